@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Rewrites a jar's Java 5 classes as Java 8 classes with stack maps, because JDK 25 leaves older classes out of an AOT
- * cache. Takes the jar as its argument, and needs an unchanged copy on the class path to resolve superclasses.
+ * Rewrites a jar's Java 5 classes as Java 8 classes with stack maps, because JDK 25 omits Java 5 classes from an AOT
+ * cache. The argument is the jar. An unchanged copy of the jar must be on the class path, so that superclasses can be
+ * resolved.
  */
 final class UpgradeClassFiles {
     private static final ClassFile FORMAT = ClassFile.of(ClassFile.StackMapsOption.GENERATE_STACK_MAPS);

@@ -57,7 +57,10 @@ public final class AotTrainingRun extends Application {
         Application.launch(AotTrainingRun.class, arguments);
     }
 
-    /** Creates the cluster in advance, because the Start button would use etcd's default ports. */
+    /**
+     * Creates the cluster in advance, on unusual ports. If the Start button created it, the cluster would use etcd's
+     * default ports.
+     */
     @Override
     public void init() throws ClusterException, InterruptedException {
         LocalClusterControl.create(

@@ -54,8 +54,8 @@ public final class Browser extends Application {
                 .map(Path::of)
                 .toList();
         files.forEach(wiring.window()::openSnapshot);
-        // FinderEvents can be loaded only if JavaFX's internal package is exported to the app. Only the macOS
-        // application bundle needs FinderEvents.
+        // On macOS, also open the files that the Finder sends. FinderEvents can be loaded only if an internal JavaFX
+        // package is exported to the app, as it is in the application bundle.
         if (OperatingSystem.current() == OperatingSystem.MAC
                 && Application.class.getModule().isExported("com.sun.glass.ui", Browser.class.getModule())) {
             FinderEvents.install(files, file -> {

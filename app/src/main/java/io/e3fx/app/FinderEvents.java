@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Receives the files that macOS asks the app to open. JavaFX has no public API for this, and AWT's handler is
- * called only if AWT owns the application, which would disable JavaFX's system menu bar. Confined to the FX
- * thread.
+ * Receives the files that macOS asks the app to open. It uses an internal JavaFX API, because there is no public one.
+ * AWT's handler is no alternative: it works only if AWT owns the application, which disables JavaFX's system menu bar.
+ * Confined to the FX thread.
  */
 final class FinderEvents extends Application.EventHandler {
 

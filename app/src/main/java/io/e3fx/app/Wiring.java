@@ -103,7 +103,9 @@ public final class Wiring {
         window.warn(Texts.load().get("settings.notSaved", cause));
     }
 
-    /** Warns that changes are not saved, because this settings file has a newer format. */
+    /**
+     * Warns that changes to the settings will not be saved, because the settings file is in a newer release's format.
+     */
     void warnOfNewerSettings(Path file) {
         window.warn(Texts.load().get("settings.newer", file));
     }

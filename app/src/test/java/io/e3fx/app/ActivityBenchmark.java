@@ -111,8 +111,8 @@ class ActivityBenchmark {
     }
 
     /**
-     * Writes the first hot key 40 times a second, the second 38 times, and so on. The remaining puts cycle through all
-     * keys. Returns the puts per second.
+     * Generates load, and returns the achieved puts per second. Each second, {@code hot[0]} is written 40 times,
+     * {@code hot[1]} 38 times, and so on. The remaining puts cycle through all keys.
      */
     private double write(V3Client client, List<String> hot, int seconds) throws Exception {
         long startNanos = System.nanoTime();

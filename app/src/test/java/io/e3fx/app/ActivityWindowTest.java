@@ -83,7 +83,7 @@ class ActivityWindowTest extends KitWindow {
     }
 
     @Test
-    void stopsWhenWatchedMemberIsIsolatedAndCanRestartOnAnother() {
+    void recordingStopsWhenItsMemberIsIsolatedAndCanRestartOnAnotherMember() {
         cluster = kit.cluster(3);
         connect();
         driver.click("#page-activity");
@@ -100,7 +100,7 @@ class ActivityWindowTest extends KitWindow {
     }
 
     @Test
-    void stopsAboveTheTrafficLimitAndShowsTheCause() {
+    void recordingStopsAboveTrafficLimitAndShowsCause() {
         connect();
         driver.click("#page-activity");
         driver.click("#activity-start");

@@ -206,8 +206,8 @@ class ArchitectureTest {
             .belongToAnyOf(Session.class, ClusterClient.class);
 
     /**
-     * Features must not depend on the API version. The packages {@code connect} and {@code shell} are exempt because
-     * the user selects an API there, and {@code copyas} because it formats commands for each API.
+     * Features must not depend on the API version. Three packages are exempt. In {@code connect} and {@code shell}, the
+     * user selects an API. {@code copyas} formats commands for each API.
      */
     @ArchTest
     static final ArchRule featuresCheckTraitsInsteadOfTheApi = noClasses()
@@ -246,7 +246,8 @@ class ArchitectureTest {
 
     /**
      * Classes must get time and threads from the scheduler, so that tests can advance time and wait until the app is
-     * idle. The exempt classes wait for real processes and sockets, or limit CPU time.
+     * idle. A few classes are exempt, because they need real time to wait for processes or sockets, or to limit CPU
+     * time.
      */
     @ArchTest
     static void timeAndThreadsComeFromTheScheduler(JavaClasses app) {

@@ -74,7 +74,7 @@ class AuthWindowTest extends KitWindow {
     }
 
     @Test
-    void disablesChangesWithoutWritePermission() {
+    void disablesKeyChangesWithoutWritePermission() {
         Credentials team = enableAuthWithUserTeam();
         cluster.grant("team", V3Permission.Type.READ, "/other/");
         open(access(ApiVersion.V3).withCredentials(team, Accounts.UNKNOWN));

@@ -64,7 +64,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void writesAndRestoresFollowThePermissions() {
+    void enablesWritesAndRestoreOnlyWithWritePermission() {
         Credentials reader = cluster.addUser("reader");
         cluster.grant("reader", V3Permission.Type.READ, "/app/");
         cluster.enableAuth();
@@ -150,7 +150,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void copyToOtherApiSucceedsIfAlarmWasDisarmedWhileTargetPageWasHidden() {
+    void alarmThatWasDisarmedDoesNotBlockCopyToHiddenKeyspace() {
         cluster.putV2("/old", "1");
         connect();
         cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
@@ -193,7 +193,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void newestRevisionHasNoNextChangeAndNothingToRestore() {
+    void disablesNextAndRestoreButtonsAtNewestRevision() {
         List<String> buttons = List.of("#revision-next", "#revision-restore");
         connect();
         driver.reveal("/app/a");

@@ -29,7 +29,7 @@ public final class CuttableProxy implements AutoCloseable {
         FORWARD,
         /** The bytes are dropped and the connection is closed. */
         DROP,
-        /** The client is disconnected, and the member receives the bytes when {@link #deliverDelayed} is called. */
+        /** The proxy disconnects the client, and holds the bytes back until {@link #deliverDelayed} is called. */
         DELAY
     }
 
@@ -78,7 +78,7 @@ public final class CuttableProxy implements AutoCloseable {
         open.forEach(CuttableProxy::closeQuietly);
     }
 
-    /** Closes a connection instead of forwarding response bytes while the condition holds. */
+    /** While the condition holds, makes the proxy discard each response and close its connection. */
     public void dropResponseIf(BooleanSupplier condition) {
         dropsResponse = condition;
     }
@@ -91,12 +91,15 @@ public final class CuttableProxy implements AutoCloseable {
         policy = decision;
     }
 
-    /** Rewrites each chunk read from the member, decoded as ISO 8859-1. The edit must not change the length. */
+    /**
+     * Sets a function that rewrites each chunk of data from the member. The function receives the chunk decoded as ISO
+     * 8859-1, and must not change its length.
+     */
     public void editResponses(UnaryOperator<String> edit) {
         responseEdit = edit;
     }
 
-    /** Sends the delayed bytes to the member. */
+    /** Sends the member the request bytes that the {@code DELAY} action has held back. */
     public void deliverDelayed() {
         for (Delayed request = delayed.poll(); request != null; request = delayed.poll()) {
             try {

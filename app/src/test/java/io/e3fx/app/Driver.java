@@ -86,7 +86,7 @@ abstract class Driver {
         scroll.layout();
     }
 
-    /** Opens the page, Cluster page section or tool pane with the given ID. */
+    /** Opens the view with the given ID. It can be a page, a tool pane, or a section of the Cluster page. */
     void open(String id) {
         require("a cluster is shown", this::hasWorkspace);
         robot.interact(() -> {

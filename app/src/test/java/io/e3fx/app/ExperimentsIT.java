@@ -195,8 +195,8 @@ class ExperimentsIT {
     }
 
     /**
-     * Runs the experiment to completion and accepts either verdict, because on a busy machine a write may time out and
-     * be reported as unexpected.
+     * Runs the experiment to completion. Does not require the report to show the expected behaviour, because on a busy
+     * machine a write may time out.
      */
     private Report complete(Experiment experiment) throws Exception {
         begin(experiment);
@@ -248,7 +248,10 @@ class ExperimentsIT {
         }
     }
 
-    /** Returns each member's keys and v3 revision. Omits the v2 index, which membership changes also increase. */
+    /**
+     * Returns each member's keys and v3 revision. Omits the v2 index, because a membership change increases it even
+     * though no key has changed.
+     */
     private static List<String> contents() throws Exception {
         List<String> contents = new ArrayList<>();
         for (Endpoint endpoint : cluster.endpoints()) {

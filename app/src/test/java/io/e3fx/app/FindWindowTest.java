@@ -134,7 +134,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void partialSearchResultWithChildKeysOpensAsKey() {
+    void resultOfPartialSearchShowsItsValueEvenIfItHasChildKeys() {
         selectInPartialScan(2);
         driver.expect("the value", () -> driver.value().equals("own"));
     }
@@ -197,7 +197,7 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void setsTtlOfPartialSearchResults() {
+    void setsTtlOfSelectedResultsOfPartialSearch() {
         putBeyondFirstPage();
         long lease = cluster.grantLease(Duration.ofHours(1));
         cluster.put("/p/b", "own", lease);
@@ -273,7 +273,10 @@ class FindWindowTest extends KitWindow {
         selectResults("/p/", count);
     }
 
-    /** Writes so many keys that the first page of a search has {@code /p/b} but not {@code /p/b/below}. */
+    /**
+     * Writes {@code /p/b}, its child {@code /p/b/below}, and 500 keys that sort between them. The first page of a
+     * search then contains the parent but not the child.
+     */
     private void putBeyondFirstPage() {
         put("/p/a", "");
         put("/p/b", "own");

@@ -21,7 +21,7 @@ import java.util.concurrent.Future;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
-/** The window on a cluster without quorum or space. */
+/** Tests the app with a cluster that has lost its quorum or run out of space. */
 class HealthWindowTest extends KitWindow {
 
     @Test

@@ -199,8 +199,8 @@ class HistoryWindowTest extends KitWindow {
         openRevision("2");
         driver.advance(Duration.ofSeconds(2));
 
-        // Count the overwrites that etcd would scan. It scans every revision from a watch's start revision on, even if
-        // the client stops reading.
+        // Count the overwrites that the app's watches would make etcd scan. For each watch, etcd scans all revisions
+        // from the start revision to the newest, even if the client stops reading.
         long scannedOverwrites = cluster.traffic().takeRequests().stream()
                 .flatMap(request -> request.message().stream())
                 .mapToLong(message -> message instanceof WatchRequest watch && watch.hasCreateRequest()
@@ -214,7 +214,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void searchingFurtherOnceMarksOlderChangesDespiteLargeValues() {
+    void oneSearchFurtherClickLoadsChangeMarksEvenIfValuesAreLarge() {
         put("/old/a", "1");
         cluster.deletePrefix("/old/");
         IntStream.range(0, 1000).forEach(i -> put("/busy", i < 990 ? "" : "x".repeat(900_000)));
@@ -233,7 +233,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void copiesToAnotherClusterOnlyFromCurrentRevisionAndKeepsTtls() {
+    void copyToAnotherClusterUsesOnlyCurrentKeysAndKeepsTtls() {
         long lease = cluster.grantLease(Duration.ofMinutes(10));
         cluster.put("/a", "old", lease);
         cluster.put("/a", "current", lease);
@@ -410,7 +410,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void restoreReportNamesCommonDirectoryOfKeys() {
+    void restoreMessageShowsCommonParentOfRestoredKeys() {
         put("/mail/a/x", "1");
         put("/mail/b", "2");
         cluster.deletePrefix("/mail/");
@@ -441,7 +441,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void restoresNothingAfterCompaction() {
+    void restoreFailsIfRevisionWasCompactedWhileDialogWasOpen() {
         put("/old/a", "1");
         cluster.deletePrefix("/old/");
         connect();
@@ -491,7 +491,8 @@ class HistoryWindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.expect("all keys", () -> driver.shows("Restore " + keys + " keys"));
         driver.click("#deleted-keys");
-        // Restore in stages, because on a busy machine the test kit would mistake one long operation for a hang.
+        // Pause the restore several times. On a busy machine, the test kit would mistake one long, uninterrupted
+        // operation for a hang.
         long deleted = cluster.revision();
         List<Hold> stages = IntStream.rangeClosed(1, 7)
                 .mapToObj(stage -> cluster.traffic()

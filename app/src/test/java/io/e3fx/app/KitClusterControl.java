@@ -73,8 +73,8 @@ final class KitClusterControl implements ClusterControl {
     }
 
     /**
-     * Makes the next start block until the test completes the returned future. An empty value lets the members start; a
-     * failure outcome makes the start fail.
+     * Makes the next start block until the test completes the returned future. Complete it with an empty
+     * {@code Optional} to let the members start, or with a failure to make the start fail.
      */
     CompletableFuture<Optional<Outcome>> holdStart() {
         startup = new CompletableFuture<>();

@@ -14,7 +14,7 @@ import org.testfx.api.FxRobot;
  */
 final class KitDriver extends Driver {
 
-    /** Long enough for the app's debounce delays and one member poll. */
+    /** How far {@code expect} advances the clock: enough for the app's debounce delays and one member poll. */
     private static final Duration MOMENT = Duration.ofMillis(500);
 
     private final VirtualScheduler clock;
@@ -57,7 +57,10 @@ final class KitDriver extends Driver {
                 .anyMatch(toast -> toast.getMessage().contains(text)));
     }
 
-    /** Advances the virtual clock, because the closing app waits for background work that may be sleeping on it. */
+    /**
+     * Advances the virtual clock so that the app can close. Closing waits for background threads, which may be sleeping
+     * in virtual time.
+     */
     @Override
     void whileClosing() {
         advance(DEADLINE);

@@ -22,7 +22,7 @@ class LargeDirectoryTest extends KitWindow {
     private static final int KEYS = 12_000;
 
     @Test
-    void visibleRowsShowValueAndTtlAndAllKeysAreExported() throws Exception {
+    void showsValueAndTtlOfVisibleRowsAndExportsAllKeys() throws Exception {
         long lease = cluster.grantLease(Duration.ofMinutes(150));
         for (int i = 0; i < KEYS; i++) {
             cluster.put("/big/%05d".formatted(i), "value " + i, lease);

@@ -31,7 +31,10 @@ class LargeSearchTest extends KitWindow {
     private static final int V2_KEYS = 100;
     private static final int PUTS_PER_TXN = 125;
 
-    /** The index of the request that the test delays. It is in the middle of the scan, after the first hit. */
+    /**
+     * The test delays the response to the read with this number, so that it can inspect a running search. This read
+     * comes after the first hit and before the end of the scan.
+     */
     private static final int HELD_READ = 20;
 
     @Test

@@ -265,7 +265,10 @@ class LeaseWindowTest extends KitWindow {
         driver.expect("both keys are attached", () -> leaseKeys().equals(List.of("/session/new", "/session/old")));
     }
 
-    /** Requires the keys {@code /session/900} and {@code /session/300}, with TTLs of 900 and 300 seconds. */
+    /**
+     * Extends and then removes the TTL of {@code /session/300}. The caller must have created that key with a TTL of 300
+     * seconds, and {@code /session/900} with one of 900 seconds.
+     */
     private void extendThenRemoveTtl(Runnable confirm) {
         driver.robot().interact(() -> driver.workspace().run(SearchTool.EXPIRING));
         driver.expect("the next expiry first", () -> expiringKeys().equals(List.of("/session/300", "/session/900")));

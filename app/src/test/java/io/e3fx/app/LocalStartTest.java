@@ -67,7 +67,7 @@ class LocalStartTest extends KitWindow {
     }
 
     @Test
-    void newClusterDialogDoesNotSuggestNameOfJustCreatedCluster() throws Exception {
+    void newClusterDialogAvoidsNameTakenWhileHomeTabWasHidden() throws Exception {
         finish(Optional.empty());
         LocalClusterControl.create(clusterFolder, ClusterSpec.ANY);
 
@@ -150,8 +150,8 @@ class LocalStartTest extends KitWindow {
 
     private void finish(Optional<Outcome> failure) {
         startup.complete(failure);
-        // Advance far enough for one batch of watch updates (100 ms), but not for the shortest reconnect backoff (200
-        // ms).
+        // Advance the clock by 100 ms, so that one batch of watch updates is delivered. The shortest reconnect backoff
+        // is 200 ms, so a tab that wrongly waits for a backoff stays disconnected.
         driver.advance(Duration.ofMillis(100));
     }
 

@@ -30,7 +30,7 @@ class MembershipWindowTest extends KitWindow {
         "8, , true, true, true",
         "9, , false, true, true"
     })
-    void offersOnlyChangesThatTheLauncherAccepts(
+    void enablesOnlyMembershipChangesThatLauncherAccepts(
             int members, String killed, boolean canAdd, boolean canWipe, boolean canRemove) throws Throwable {
         restart(() -> size = members);
         driver.click("#start-local");

@@ -94,7 +94,7 @@ class MenusTest extends KitWindow {
     }
 
     @Test
-    void productionPromptDoesNotDescribeDefragmentationAsKeyChange() {
+    void productionConfirmationForDefragmentationDoesNotMentionKeys() {
         connect();
         driver.choose(AppCommand.PRODUCTION);
         driver.expect("the check mark", ((CheckMenuItem) driver.menuItem(AppCommand.PRODUCTION))::isSelected);

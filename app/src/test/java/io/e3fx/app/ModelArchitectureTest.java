@@ -107,9 +107,9 @@ class ModelArchitectureTest {
             .resideInAPackage("io.e3fx.app..")
             .and()
             .resideOutsideOfPackages("..v2..", "..app.keys.tree", "..app.keys.search", "..app.keys.events")
-            // Exempt, because it writes a folder for a directory that is dragged out of the app.
+            // OutgoingFiles is exempt, because it creates a folder on disk when a directory is dragged out of the app.
             .and(not(named("OutgoingFiles")))
-            // Exempt, because they display a node of the key tree.
+            // These classes are exempt, because they display a node of the key tree, which may be a directory.
             .and(not(named("CenterPane|DetailsView|CopyCommands|MemberComparisonViewModel")))
             .and(not(named("DeleteDialog|PlanPane|PlanRows|ChangedDialog|EntryPane")))
             .should()
@@ -126,7 +126,7 @@ class ModelArchitectureTest {
             .callMethodWhere(method(DirectoryTree.class, "listing"));
 
     /**
-     * Only tree code may deal with "own keys", which are keys that have the same name as a directory. The formats
+     * An "own key" is a key that has the same name as a directory. Only tree code may handle own keys. The formats
      * package is exempt, because it writes keys as trees.
      */
     @ArchTest

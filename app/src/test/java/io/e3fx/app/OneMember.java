@@ -106,12 +106,12 @@ public final class OneMember implements AutoCloseable {
         return new OneMember(program, folder, 0);
     }
 
-    /** Starts real etcd that advertises a different local port than the one it listens on. */
+    /** Starts a real etcd that advertises {@code advertisedPort} but listens on a different port. */
     public static OneMember ofEtcd(Path folder, int advertisedPort) throws IOException {
         return new OneMember(etcd(), folder, advertisedPort);
     }
 
-    /** Starts a separate cluster with the same cluster and member IDs. */
+    /** Starts a second, independent cluster that has the same cluster ID and member ID as this one. */
     public OneMember twin(Path other) throws IOException {
         return new OneMember(program, other, 0, FreePorts.next(), certificates, Optional.of(this));
     }

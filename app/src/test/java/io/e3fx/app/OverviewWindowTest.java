@@ -65,7 +65,7 @@ class OverviewWindowTest extends KitWindow {
     }
 
     @Test
-    void stoppedVoterBlocksReclaimingSpaceButNotLeadershipTransfer() {
+    void stoppedVoterDisablesReclaimSpaceButNotMoveLeader() {
         cluster = kit.cluster(3);
         cluster.member("m2").kill();
         connect();

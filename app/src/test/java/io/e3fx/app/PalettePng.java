@@ -92,7 +92,10 @@ final class PalettePng {
         return boxes;
     }
 
-    /** The priority for splitting a box: mainly its colour range, and to a lesser degree its pixel count. */
+    /**
+     * Returns the priority with which median cut splits this box (a group of colours). The priority grows mainly with
+     * the colour range, and less with the pixel count.
+     */
     private static long weight(List<Integer> box, Map<Integer, Integer> counts) {
         long pixels = box.stream().mapToLong(counts::get).sum();
         int range = range(box, widestPart(box));

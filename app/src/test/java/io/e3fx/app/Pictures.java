@@ -542,7 +542,8 @@ class Pictures {
     }
 
     /**
-     * Whether the UI shows the resource bundle text with this name. The values in the text's placeholders are ignored.
+     * Whether the UI shows the message with this resource bundle key. Only the longest part between placeholders is
+     * matched.
      */
     private boolean showsText(String name) {
         return driver.showsPartly(Stream.of(texts.get(name).split("\\{[^}]*}"))

@@ -75,8 +75,8 @@ final class ProcessDriver extends Driver {
     }
 
     /**
-     * Waits until the cluster has finished restarting. Waiting for a live tab is not enough, because an open tab can
-     * become live before the last member is ready.
+     * Waits until the local cluster has finished restarting. It is not enough to wait until the tab shows live keys,
+     * which can happen before the last member is ready.
      */
     void awaitRestart() {
         await(

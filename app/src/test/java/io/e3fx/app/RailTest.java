@@ -96,7 +96,7 @@ class RailTest extends KitWindow {
      * the details pane.
      */
     @Test
-    void detailsKeepTheirWidthWhenTheConnectionIsReplaced() {
+    void detailsPaneKeepsItsWidthWhenConnectionIsReplaced() {
         driver.reveal("/k10");
         double before = FxExtension.onFx(() -> bounds(".details").getWidth());
         driver.open("access");

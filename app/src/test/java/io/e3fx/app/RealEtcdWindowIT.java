@@ -209,8 +209,8 @@ class RealEtcdWindowIT {
     }
 
     /**
-     * The app must recover even though its auth token predates the restore. etcd does not reject such a token. It
-     * blocks the request until the cluster reaches the Raft index stored in the token.
+     * After the restore, the app still holds an auth token that contains a Raft index from the old cluster. Instead of
+     * rejecting that token, etcd blocks each request until it reaches that index. The app must recover anyway.
      */
     @Test
     void reloadsARestoredClusterWithAuthAndOverwritesNothing() throws Exception {
@@ -238,8 +238,8 @@ class RealEtcdWindowIT {
         driver.await("the notice", ProcessDriver.START, () -> driver.showsToast("rolled back from revision 4 to 2"));
         driver.await("reloaded", ProcessDriver.START, () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
-        // This put gets revision 3, as the app's save did before the restore. So a mod revision guard alone would let
-        // the app overwrite it.
+        // After the restore, this put reuses revision 3, which the app's earlier save also had. The app must not
+        // overwrite the put, although the mod revision is the one that it expects.
         etcdctl(ROOT, "put", "/k", "theirs");
         assertThat(FxExtension.onFx(() -> driver.workspace()
                         .cluster()
@@ -263,8 +263,8 @@ class RealEtcdWindowIT {
     }
 
     /**
-     * Fills the database beyond its quota. The transaction is small enough to pass the quota check, but each value
-     * takes a whole database page. So the database exceeds the quota even after defragmentation.
+     * Fills the database so far that it exceeds its quota even after defragmentation. etcd accepts the transaction
+     * because the request itself is small, but each value then occupies a whole database page.
      */
     private void fill() {
         String puts = IntStream.range(0, 40)

@@ -23,7 +23,7 @@ class RequestsPaneTest extends KitWindow {
     private static final String ALL_KEYS = "'key':'AA==','range_end':'AA=='";
 
     @Test
-    void cannotCopyRequestWhoseBodyWasOmitted() {
+    void cannotCopyRequestWhoseBodyWasTooLargeToLog() {
         openDialog(access(ApiVersion.V3));
         run("put /a '" + ("x".repeat(99) + "\n").repeat(2000) + "'");
         expect("Done.");
@@ -234,7 +234,7 @@ class RequestsPaneTest extends KitWindow {
     }
 
     @Test
-    void completesKeysAndKeepsPasswordsOutOfHistory() {
+    void autocompletesKeysAndOmitsPasswordsFromCommandHistory() {
         put("/my app/name", "1");
         openDialog(access(ApiVersion.V3));
         driver.type("get /m");

@@ -22,7 +22,7 @@ final class Screenshots {
     static final double WIDTH = Integer.getInteger("e3fx.pictures.width", 1920);
     static final double HEIGHT = Integer.getInteger("e3fx.pictures.height", 1200);
 
-    /** Enough frames for CSS, layout and the fade-in of popups to finish. */
+    /** The number of frames to wait before a screenshot, so that CSS, layout and the fade-in of popups can finish. */
     private static final int FRAMES = 30;
 
     private static final int EDGE = 2;

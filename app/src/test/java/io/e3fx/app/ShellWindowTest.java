@@ -64,7 +64,7 @@ class ShellWindowTest extends KitWindow {
     }
 
     @Test
-    void readOnlyModeDisablesWriteCommandsAndTheirShortcutsShowReason() {
+    void readOnlyModeDisablesWriteCommandsAndExplainsWhyOnShortcut() {
         put("/app/a", "text");
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         driver.reveal("/app/a");

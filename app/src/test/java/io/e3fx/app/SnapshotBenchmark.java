@@ -96,8 +96,8 @@ class SnapshotBenchmark {
                 .redirectOutput(folder.resolve("etcd.log").toFile())
                 .start();
         try {
-            // No retry is needed: etcd accepts the connection while it is still loading its index, and etcdctl waits
-            // for the response.
+            // etcd may still be starting, but one attempt is enough. It accepts the connection while it loads its
+            // index, and etcdctl waits for the response.
             assertThat(run(
                             "etcdctl",
                             "--endpoints=" + client,

@@ -29,7 +29,7 @@ class SnapshotWindowTest extends KitWindow {
     private static final int CHECKSUM_BYTES = 32;
 
     @Test
-    void restoresDeletedPrefixFromSnapshotAndUndoesTheRestore() throws Exception {
+    void restoresDeletedAndCompactedPrefixFromSnapshotAndUndoesTheRestore() throws Exception {
         put("/app/config", "first");
         put("/app/config", "second");
         callKv("put", "{\"key\":\"" + BINARY_KEY + "\",\"value\":\"/wA=\"}");

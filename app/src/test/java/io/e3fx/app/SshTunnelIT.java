@@ -202,7 +202,7 @@ class SshTunnelIT {
     }
 
     /**
-     * The members are also reachable directly, so the failing requests prove that the client does not bypass the
+     * The requests would succeed over a direct connection. So their failure proves that the client does not bypass the
      * tunnel.
      */
     @ParameterizedTest

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** OpenSSH's server on loopback, with its own keys. Its {@code sudo} is a stand-in that logs its calls. */
+/**
+ * Runs an OpenSSH server on the loopback interface, with its own keys. Remote commands get a fake {@code sudo} that
+ * logs its calls.
+ */
 final class Sshd implements AutoCloseable {
 
     static final String PASSPHRASE = "open $esame \\";

@@ -13,10 +13,12 @@ import java.util.stream.Collectors;
 import javafx.application.Platform;
 
 /**
- * Measures UI responsiveness. A stall is the time that work, such as a key press, waits for the FX thread. The meter
- * posts an empty action every millisecond, one at a time, and measures its wait. During a long wait, it also records
- * the samples that it would have taken each millisecond, so percentiles weight a stall by its duration. The wait
- * includes events, earlier actions, the pulse with its layout, and CPU scheduling.
+ * Measures UI responsiveness. A stall is the time that work, such as a key press, waits for the FX thread. It includes
+ * the time for events, earlier actions, the pulse with its layout, and CPU scheduling.
+ *
+ * <p>Every millisecond, the meter posts an empty action and measures how long it waits. Only one action is pending at a
+ * time, so a long stall causes missed samples. The meter fills these in, so that the percentiles weight a stall by its
+ * duration.
  *
  * <p>Call {@code start()}, run the scenario on any thread but the FX thread, then call {@code stop()}.
  */
@@ -24,7 +26,10 @@ public final class StallMeter {
 
     private static final long PERIOD_NANOS = 1_000_000;
 
-    /** The FX thread's stack is sampled once a wait reaches this threshold, which is well below a noticeable delay. */
+    /**
+     * Once a stall has lasted this long, the meter samples the FX thread's stack. The threshold is well below a delay
+     * that users notice.
+     */
     private static final Duration STACK_SAMPLE_THRESHOLD = Duration.ofMillis(25);
 
     /** The width of a histogram bucket. */

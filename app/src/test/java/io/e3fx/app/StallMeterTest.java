@@ -19,7 +19,7 @@ class StallMeterTest {
     private static final Duration STALL = Duration.ofMillis(200);
 
     @Test
-    void recordsDurationAndStackTraceOfStall() {
+    void recordsStackTraceOfStallAndWeightsStallByDuration() {
         StallMeter meter = new StallMeter();
         Thread sampler = Thread.currentThread();
         AtomicBoolean isBusy = new AtomicBoolean();
@@ -59,8 +59,7 @@ class StallMeterTest {
 
     private static void keepBusy(AtomicBoolean isBusy, Thread sampler) {
         isBusy.set(true);
-        // Wait until the sampler has captured this thread's stack. The sampler enters the WAITING state only after
-        // that.
+        // Wait for the sampler's WAITING state, which shows that it has captured this thread's stack.
         await(() -> sampler.getState() == Thread.State.WAITING);
         long end = System.nanoTime() + STALL.toNanos();
         while (System.nanoTime() < end) {

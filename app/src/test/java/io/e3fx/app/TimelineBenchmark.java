@@ -131,8 +131,8 @@ class TimelineBenchmark {
                 long revision = client.confirm().etcdIndex().orElseThrow();
                 double perSecond = write(client, step);
                 long draws = FxExtension.onFx(chart::drawCount) - drawsBefore;
-                // Compact to stay within the quota, but only up to an earlier revision, so that the watch loses no
-                // events.
+                // Compact to stay within the quota. Keep the revisions that this step wrote, because the app's watch
+                // may still need them.
                 if (revision > compacted) {
                     client.maintenance().compact(revision);
                     compacted = revision;

@@ -75,7 +75,8 @@ class TimelineWindowTest extends KitWindow {
                         && readout().contains("Leader")
                         && readout().contains("Write latency"));
 
-        // A failover may be too quick to register as a write gap, so cause a loss of quorum too.
+        // The failover may have been too quick for the timeline to show a write outage. Force one by isolating the new
+        // leader.
         robot.interact(() -> driver.workspace()
                 .members()
                 .actions()

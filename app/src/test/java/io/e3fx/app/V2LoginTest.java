@@ -33,7 +33,7 @@ class V2LoginTest {
     private final Queue<LoggedRequest> requests = new ConcurrentLinkedQueue<>();
 
     @Test
-    void doesNotRetryRejectedPasswordAutomatically() throws Exception {
+    void retriesRejectedPasswordOnlyWhenUserReconnects() throws Exception {
         List<Endpoint> endpoints = kit.cluster().endpoints();
         Credentials root = new Credentials("root", "r");
         try (V2Client admin = new V2Client(endpoints, kit.options().withCredentials(root));

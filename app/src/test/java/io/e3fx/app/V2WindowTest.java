@@ -30,7 +30,10 @@ import org.testfx.api.FxRobot;
 /** Browsing and editing v2 keys. */
 class V2WindowTest extends KitWindow {
 
-    /** More events than the v2 event history holds, so that a resumed watch gets error 401. */
+    /**
+     * The number of writes by another client. It exceeds the size of the v2 event history, so that a resumed watch gets
+     * error 401.
+     */
     private static final int FOREIGN_EVENTS = 1_100;
 
     @Test
@@ -174,7 +177,7 @@ class V2WindowTest extends KitWindow {
     void mergesConcurrentEditsOfOneKey() {
         String key = "/shared/list";
         cluster.putV2(key, "one\ntwo\nthree\nfour\nfive\n");
-        // A second app, with its own drafts.
+        // Start a second instance of the app with its own home directory, so that the two do not share drafts.
         Wiring elsewhere = FxExtension.onFx(() -> new Wiring(
                 new Stage(),
                 Optional.of(home.resolve("elsewhere")),

@@ -71,15 +71,15 @@ class V3ConnectionIT {
     }
 
     @Test
-    void keepsIdleWatchOpenAndDetectsSilentDrop() throws Exception {
+    void keepsIdleWatchOpenAndDetectsSilentlyDroppedConnection() throws Exception {
         start("--grpc-keepalive-min-time=1ms");
         CuttableProxy proxy = closeLater(new CuttableProxy());
         proxy.connect(member.port());
         V3Client client = impatientClient(proxy);
         WatchStream watch = client.keys().follow(TreePath.ROOT, 0);
 
-        // Keep the watch idle for longer than the idle timeout. Waiting for two ping responses is enough, because the
-        // ping interval is two thirds of that timeout.
+        // Keep the watch idle for longer than the idle timeout. Waiting for two ping responses is enough, because
+        // successful pings are two thirds of that timeout apart.
         int before = proxy.responseReads();
         WaitForAsyncUtils.waitFor(60, SECONDS, () -> proxy.responseReads() >= before + 2);
         etcdctl("put /a 1");

@@ -88,7 +88,7 @@ class V3ConnectionTest {
     }
 
     @Test
-    void massDeleteReportsDirectoryBeforeKeysThenWatchBecomesLive() throws Exception {
+    void watchReportsMassDeleteForDirectoryFirstAndIsLiveOnlyAfterAllEvents() throws Exception {
         for (int i = 0; i < 6_000; i++) {
             cluster.put("/a/big/" + i, "");
         }

@@ -416,7 +416,7 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void productionRequiresTypedConfirmationForRecursiveDeleteAndCompaction() throws Exception {
+    void recursiveDeleteAndCompactionNeedTypedConfirmationOnProductionCluster() throws Exception {
         put("/app/one", "1");
         put("/app/two", "2");
         open(access(ApiVersion.V3).with(WriteCaution.PRODUCTION));
@@ -472,7 +472,7 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void clusterRestoreReloadsKeysClearsUndoAndMakesDraftConflict() throws Exception {
+    void restoringClusterReloadsKeysClearsUndoAndPutsDraftInConflict() throws Exception {
         put("/k", "in the snapshot");
         cluster.enableAuth();
         var backup = cluster.state();
@@ -491,8 +491,8 @@ class V3WindowTest extends KitWindow {
         driver.expect("it stays behind the conflict", () -> driver.shows("1 more"));
         driver.expect("reloaded", () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
-        // This put reuses revision 3, on which the draft from before the restore is based. Saving the draft must report
-        // a conflict even though the revisions match.
+        // The draft is based on revision 3 from before the restore, and this put creates a different revision 3. Saving
+        // the draft must report a conflict even though the revision numbers match.
         put("/k", "theirs");
         assertThat(FxExtension.onFx(() -> driver.workspace()
                         .cluster()

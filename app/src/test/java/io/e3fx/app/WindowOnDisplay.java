@@ -140,8 +140,8 @@ class WindowOnDisplay {
         List<Path> before = dragFolders();
         Point2D row = middle(driver.label("key"));
         drag(row, row.add(60, 0));
-        // Wait to see whether the app wrongly writes a file. That could happen because the system reports an unaccepted
-        // drop in the same way as a drag out of the window.
+        // Give the app time to write a file by mistake. The app could confuse this rejected drop with a drag out of the
+        // window, because the operating system reports both in the same way.
         Frames.await(90);
         assertThat(dragFolders()).isSubsetOf(before);
     }

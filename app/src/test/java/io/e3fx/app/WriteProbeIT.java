@@ -42,14 +42,14 @@ class WriteProbeIT {
     Path folder;
 
     @Test
-    void probeCommitsOnE3fx() throws Exception {
+    void writeProbeIsCommittedByE3fx() throws Exception {
         try (OneMember member = OneMember.ofOurs(folder)) {
             check(member.awaitReady());
         }
     }
 
     @Test
-    void probeCommitsOnRealEtcd() throws Exception {
+    void writeProbeIsCommittedByRealEtcd() throws Exception {
         assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed");
         try (OneMember member = OneMember.ofEtcd(folder)) {
             check(member.awaitReady());

@@ -9,23 +9,27 @@ import java.util.Deque;
 import java.util.OptionalLong;
 
 /**
- * Decides up to which revision the v3 history is compacted, by age or size. Every member samples revisions
- * continuously, so that a new leader knows their age. Confined to the ticker thread.
+ * Decides up to which revision the v3 history is compacted, based on its age or size. Every member continuously samples
+ * its revision with a timestamp, so that it knows the age of past revisions if it becomes the leader. Confined to the
+ * ticker thread.
  */
 final class AutoCompaction {
-    /** The history may exceed the retention by a tenth, so that not every write triggers a compaction. */
+    /**
+     * The history may grow 1/10 beyond the configured retention before it is compacted. Without this slack, every write
+     * would trigger a compaction.
+     */
     private static final int SLACK_DIVISOR = 10;
 
     /**
-     * The history must take at least 1% of the quota before it is compacted to free space. Without this minimum, a
-     * nearly full store would be compacted constantly, which would cancel every lagging watch.
+     * A compaction to free space runs only if the history occupies more than 1/100 of the quota. Without this minimum,
+     * a nearly full store would be compacted constantly, which would cancel every lagging watch.
      */
     private static final int MIN_GAIN_DIVISOR = 100;
 
     private final Retention retention;
     private final Deque<Sample> samples = new ArrayDeque<>();
 
-    /** The newest revision that is known to be older than the retention setting allows. */
+    /** The revision up to which the retention setting allows compaction, as of the last check. */
     private long oldRevision;
 
     /** The revision that the store had at the time {@code nanos}. */
@@ -44,8 +48,8 @@ final class AutoCompaction {
         Keyspace keyspace = store.keyspace();
         long compacted = keyspace.compactedRevision();
         oldRevision = retentionCutoff(retention, keyspace, nanos);
-        // To free space, compact half of the revisions, which needs no scan of the history. Later calls repeat this
-        // until enough space is free.
+        // To free space, compact the older half of the revisions. This avoids scanning the history for an exact cutoff.
+        // Later calls halve it again until enough space is free.
         long due = dependsOnSize() && fillsQuota(store, quotaBytes)
                 ? Math.max(oldRevision, Math.ceilDiv(compacted + keyspace.revision(), 2))
                 : oldRevision;
@@ -69,7 +73,10 @@ final class AutoCompaction {
         };
     }
 
-    /** Whether less than a quarter of the quota is free, and the history takes more than that free space. */
+    /**
+     * Returns whether the history should be compacted to free space. This requires that less than a quarter of the
+     * quota is free, and that the history is larger than the free space.
+     */
     private static boolean fillsQuota(V3Store store, long quotaBytes) {
         Keyspace keyspace = store.keyspace();
         long freeBytes = quotaBytes - store.bytes();

@@ -26,8 +26,10 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * Queries the peers on a member's first start. An initial member verifies that it has not already bootstrapped with a
- * data directory that was since lost; a joining member learns its ID. Error messages match etcd's.
+ * Queries the peers on a member's first start. Error messages match etcd's.
+ *
+ * <p>An initial member checks that it has never started before, since it may merely have lost its data directory. A
+ * member that joins an existing cluster learns its ID.
  *
  * @param fetch fetches the cluster info from the given peers, with a timeout per peer
  */
@@ -108,7 +110,10 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         return new DataFolder.BootstrapResult(identity, Optional.of(ClusterInfoCodec.encode(newest)));
     }
 
-    /** Returns this member's ID, after checking that {@code initial} lists exactly the cluster's members. */
+    /**
+     * Returns this member's ID. First checks that {@code initial}, the value of {@code --initial-cluster}, lists
+     * exactly the cluster's members.
+     */
     private static MemberId matchMemberId(
             Membership membership, String name, SortedMap<String, List<MemberUrl>> initial) throws IOException {
         if (membership.members().size() != initial.size()) {

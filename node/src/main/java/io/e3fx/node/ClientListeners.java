@@ -40,8 +40,8 @@ record ClientListeners(NodeConfig config) {
     }
 
     /**
-     * Starts a server for each metrics URL. An unusable URL is skipped with a warning, because earlier releases
-     * accepted such URLs.
+     * Starts a server for each metrics URL. An unusable URL only causes a warning, so that a configuration that earlier
+     * releases accepted still starts.
      */
     List<ApiServer> serveMetrics(Metrics metrics, Api api) {
         List<ApiServer> servers = new ArrayList<>();

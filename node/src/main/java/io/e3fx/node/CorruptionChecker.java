@@ -79,11 +79,11 @@ final class CorruptionChecker implements AutoCloseable {
     }
 
     /**
-     * Stops this member if its hash differs from a peer's, unless a majority has the same hash as this member. Does not
-     * block.
+     * Compares this member's hash with its peers' hashes, without blocking. A mismatch stops this member, unless a
+     * majority agrees with it.
      *
-     * <p>Call this only after the member has caught up. Until then, its membership may list former peers that
-     * {@code --force-new-cluster} has removed, and their data may have diverged since.
+     * <p>Call this only after the member has caught up. Before that, it could compare itself with former peers that
+     * {@code --force-new-cluster} has removed, whose data may have diverged.
      *
      * @param maxDelay after this time, startup continues while the check runs in the background
      * @param proceed continues startup; not called if a mismatch is found within {@code maxDelay}

@@ -43,8 +43,8 @@ final class LogSetup {
             System.setProperty(PROPERTY + "log.org.eclipse.jetty", level);
         }
         if (!logging.outputs().equals(List.of(LogOutput.Standard.ERROR))) {
-            // Redirect System.out, which a member does not otherwise use, and log to it. On its own, SimpleLogger can
-            // only write to one standard stream or overwrite one file.
+            // SimpleLogger can neither write to several outputs nor append to a file. So make it log to System.out, and
+            // redirect System.out to the configured outputs. A member prints nothing else there.
             System.setOut(stream(logging.outputs()));
             System.setProperty(PROPERTY + "logFile", "System.out");
         }

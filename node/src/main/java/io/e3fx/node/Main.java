@@ -157,7 +157,10 @@ public final class Main {
             Runtime.getRuntime().halt(FAILED);
         }
 
-        /** Exits on a new thread, because the shutdown waits for the thread that calls this method. */
+        /**
+         * Exits the process from a new thread. Exiting from the calling thread would deadlock, because the shutdown
+         * waits for that thread.
+         */
         @Override
         public void removed() {
             isRemoved = true;

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The v3 keyspace hashes of several members, at the same revision and compaction.
+ * The v3 keyspace hashes of several members, all computed at the same revision and with the same compacted revision.
  *
- * @param byMember excludes members that could not be compared
+ * @param byMember each member's hash; members that could not provide a comparable hash are omitted
  * @param members the cluster size
  */
 record MemberHashes(long revision, Map<MemberId, Integer> byMember, int members) {

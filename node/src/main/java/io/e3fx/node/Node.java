@@ -250,7 +250,8 @@ final class Node implements AutoCloseable {
     }
 
     /**
-     * Loads the JWT keys. Unusable keys cause only a warning, because earlier releases started without reading them.
+     * Loads the JWT keys. If they are unusable, logs a warning and returns empty, so that the member uses simple
+     * tokens. Earlier e3fx releases ignored the keys, and a configuration that worked then must still start.
      */
     private static Optional<JsonWebTokens> jsonWebTokens(NodeConfig.Jwt jwt) {
         try {

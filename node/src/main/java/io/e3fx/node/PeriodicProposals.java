@@ -92,8 +92,8 @@ final class PeriodicProposals implements AutoCloseable {
     }
 
     /**
-     * Publishes the name and client URLs, retrying until it succeeds; until then the peers do not know this member's
-     * client URLs.
+     * Publishes this member's name and client URLs to the cluster. Retries until it succeeds, because this is how the
+     * peers learn the client URLs.
      */
     private void publish() {
         try {
@@ -126,7 +126,8 @@ final class PeriodicProposals implements AutoCloseable {
                 // Tick immediately, so that the leader of a new cluster sets the cluster version.
                 ticker.execute(this::tick);
             } else {
-                // Delay the retry: an overloaded or stopping member rejects proposals immediately.
+                // Delay the retry to avoid a busy loop, because an overloaded or stopping member rejects proposals
+                // immediately.
                 var _ = ticker.schedule(this::publish, interval.toMillis(), TimeUnit.MILLISECONDS);
             }
         } catch (RejectedExecutionException e) {

@@ -3,8 +3,8 @@ package io.e3fx.node;
 import java.io.IOException;
 
 /**
- * Signals that the member was permanently removed from the cluster. The process exits, or does not start, with a
- * success status.
+ * Signals that the member was permanently removed from the cluster. The process exits with status 0, even if this
+ * happens during startup.
  */
 final class RemovedException extends IOException {
     private static final long serialVersionUID = 1L;

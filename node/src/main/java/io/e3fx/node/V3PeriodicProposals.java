@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Makes the periodic proposals for the v3 store. Each member publishes its quota. The leader also compacts old history,
- * and proposes the entries that make all members free the compacted history. Confined to the ticker thread.
+ * and then proposes no-ops, each of which lets the members free a part of that history. Confined to the ticker thread.
  */
 final class V3PeriodicProposals {
     /** For this long after a write, the leader checks the store's size against the quota more often. */
@@ -61,10 +61,10 @@ final class V3PeriodicProposals {
     }
 
     /**
-     * Makes the next proposal, unless the previous one is still in flight.
+     * Proposes the next command that is due, unless the previous proposal is still in flight.
      *
-     * @return whether to call this method again soon, because compacted history is being freed or recent writes may
-     *     fill the quota
+     * @return true if the caller should call again soon: this member is the leader, and either compacted history
+     *     remains to be freed or recent writes may fill the quota
      */
     boolean tick(Leadership.Role role) {
         State state = consensus.applied().state();
@@ -96,7 +96,8 @@ final class V3PeriodicProposals {
         if (compactRevision.isPresent()) {
             return Optional.of(v3(new V3Request.Compact(compactRevision.getAsLong())));
         }
-        // Propose a no-op, because each applied batch frees part of the compacted history.
+        // Members free compacted history only when they apply a batch, so keep proposing no-ops until all of it is
+        // freed.
         return state.v3().keyspace().needsSweep()
                 ? Optional.of(new Command.Barrier(clock.instant()))
                 : Optional.empty();

@@ -22,8 +22,8 @@ class AlertMetricsTest {
                     {"success":[{"request_put":{"key":"Yg=="}},{"request_txn":{"success":[{"request_put":{"key":"Yw=="}}]}}]}""");
             node.post("/v3/kv/deleterange", "{\"key\":\"Yg==\"}");
 
-            // Poll, because the quota is published only after startup, and a call is counted only after its response is
-            // sent.
+            // Poll, because two metrics may appear late. The quota appears only after startup, and a gRPC call is
+            // counted only after its response is sent.
             String metrics = "";
             while (!metrics.contains("\netcd_server_quota_backend_bytes 1000000.0\n")
                     || !metrics.contains("grpc_code=\"OK\",grpc_method=\"DeleteRange\"")) {

@@ -50,7 +50,7 @@ class BootstrapTest {
     }
 
     @Test
-    void treatsHostAliasesAsEqual() throws Exception {
+    void joinAcceptsLocalhostAsAliasOfLoopbackAddress() throws Exception {
         responses = List.of(known(added(INITIAL_MEMBERS.membership()), 9));
         SortedMap<String, List<MemberUrl>> local = new TreeMap<>(ALL);
         local.put("c", List.of(new MemberUrl("http://localhost:3")));

@@ -76,7 +76,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     }
 
     @Test
-    void alarmIdentifiesNoMemberIfNoMajorityAgrees() {
+    void alarmHasMemberIdZeroIfNoMajorityHasSameHash() {
         setPeer(C, state("1", "x"));
         checker.checkCurrentRevision();
 
@@ -116,7 +116,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     }
 
     @Test
-    void majorityMemberStartsDespiteCorruptPeer() throws Exception {
+    void startsDespiteCorruptPeerIfOwnHashMatchesMajority() throws Exception {
         setPeer(B, state("1", "x"));
         setPeer(C, state("1", "2"));
         checkAtStart(Duration.ofDays(1));

@@ -25,7 +25,7 @@ import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /**
  * Tests that enabling auth on one API (v2 or v3) also protects the cluster from changes through the other. Each API has
- * the users root and ann, whose password is the API's name.
+ * the users root and ann. Their password is "v2" in the v2 API and "v3" in the v3 API.
  */
 @Timeout(60)
 class CrossApiAuthWireTest {
@@ -114,7 +114,7 @@ class CrossApiAuthWireTest {
     }
 
     @Test
-    void v2KeysAndListingsNeedNoCredentialsWithOnlyV3Auth() throws IOException {
+    void v3AuthDoesNotProtectV2KeysOrListings() throws IOException {
         enable("v3");
 
         for (String path : List.of("keys", "members", "auth/users", "auth/users/ann")) {
@@ -133,8 +133,8 @@ class CrossApiAuthWireTest {
     }
 
     /**
-     * With only v2 auth enabled, v3 keys must remain accessible. So a v3 login fails with "authentication is not
-     * enabled", which makes clients continue without a token.
+     * If only v2 has auth enabled, v3 clients that send credentials must still be able to use v3 keys. Their login must
+     * fail with "authentication is not enabled", because clients then continue without a token.
      */
     @ParameterizedTest
     @CsvSource({"root:v3", "ann:v2", "unknown:v2"})

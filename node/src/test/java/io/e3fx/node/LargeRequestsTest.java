@@ -34,7 +34,7 @@ class LargeRequestsTest {
     private Path folder;
 
     @Test
-    void largeValuesReplicateAndSurviveRestartWithDefaultLimit() throws Exception {
+    void largeValuesReplicateAndStayReadableAfterRequestLimitIsLowered() throws Exception {
         try (StartedNode one = start(0, RAISED);
                 StartedNode two = start(1, RAISED)) {
             put(one.awaitReady(), "a", VALUE);

@@ -46,7 +46,7 @@ class ListenersTest {
     }
 
     @Test
-    void startsDespiteBusyMetricsPortOrMissingCertificate(@TempDir Path folder) throws Exception {
+    void startsEvenIfSomeMetricsListenersCannotBeOpened(@TempDir Path folder) throws Exception {
         String usable = freeUrl();
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 StartedNode node = StartedNode.alone(
@@ -73,7 +73,7 @@ class ListenersTest {
     }
 
     @Test
-    void servesOnUnixSocketDespiteStaleFileAndDeletesSocketOnClose(@TempDir Path folder) throws Exception {
+    void unixListenerReplacesStaleSocketFileAndDeletesItOnClose(@TempDir Path folder) throws Exception {
         Path socket = folder.resolve("s");
         listen(socket).close();
         String url = "unix://" + socket;

@@ -38,7 +38,7 @@ class OwnerWatchTest {
     }
 
     @Test
-    void detachedMemberExitsOnceMarkerFileAndOwnerAreGone() throws Exception {
+    void detachedMemberExitsOnceStayFileIsDeletedAndOwnerHasExited() throws Exception {
         Files.createFile(stay);
         Thread waiting;
         try (FileChannel owner = FileChannel.open(lock, StandardOpenOption.WRITE)) {

@@ -169,8 +169,8 @@ class PeriodicProposalsTest {
                         .orElseThrow()
                         .clientUrls())
                 .isEqualTo(PUBLICATION.clientUrls());
-        // Check that the client URLs are not published again. The ticker has one thread, so a repeat would arrive
-        // before the proposal expected below.
+        // Check that the client URLs are not published again. The ticker proposes from a single thread, so a second
+        // publication would arrive before SET_CLUSTER_VERSION.
         cluster.role = Leadership.Role.LEADER;
         assertThat(cluster.take()).isEqualTo(SET_CLUSTER_VERSION);
     }

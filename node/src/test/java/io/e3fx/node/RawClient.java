@@ -101,7 +101,10 @@ public final class RawClient implements AutoCloseable {
         return new Response(Integer.parseInt(statusLine.split(" ", -1)[1]), headers, "");
     }
 
-    /** Reads one chunk including its final CRLF, as Python's urllib3 does. The last chunk of a body is empty. */
+    /**
+     * Reads one chunk of a chunked body. Like Python's urllib3, it returns only after the chunk's final CRLF has
+     * arrived. The last chunk of a body is empty.
+     */
     public String chunk() throws IOException {
         int length = Integer.parseInt(line().toLowerCase(Locale.ROOT), 16);
         String chunk = new String(in.readNBytes(length), UTF_8);

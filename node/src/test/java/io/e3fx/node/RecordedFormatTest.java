@@ -36,7 +36,7 @@ class RecordedFormatTest {
     private Path folder;
 
     @Test
-    void upgradesDataFormatOnlyWhenLearnerIsAddedWithRaisedMaxLearners() throws Exception {
+    void upgradesDataFormatOnlyWhenLearnerIsAddedUnderRaisedLimit() throws Exception {
         unpack();
         try (StartedNode node = StartedNode.alone(folder, FLAGS)) {
             assertWhole(node);

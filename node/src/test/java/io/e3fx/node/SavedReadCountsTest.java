@@ -63,7 +63,7 @@ final class SavedReadCountsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "reads.found=1\n", "reads.found=x\nreads.missed=1\n", "\\uzzzz=1"})
-    void corruptFileOnlyResetsCounters(String content) throws IOException {
+    void corruptFileResetsCountersWithoutFailing(String content) throws IOException {
         Files.writeString(file, content);
         SavedReadCounts reads = open();
         assertThat(reads.stats().reads().read()).isEqualTo(Reading.NONE);

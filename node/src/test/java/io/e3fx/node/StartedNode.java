@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** A whole member in this process, started from flags and variables as {@link Main} does. */
+/**
+ * A complete member that runs in the test's JVM. It is configured by flags and environment variables, as in
+ * {@link Main}.
+ */
 final class StartedNode implements AutoCloseable, TerminationListener {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<String> failure = new CompletableFuture<>();

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Cluster setups that often break features which work on a plain, healthy cluster. All have v3 keys below {@code /app}
- * and {@code /other}, two leases and some history. The app's tests run every feature against every constant.
+ * Cluster setups that tend to reveal bugs that a plain, healthy cluster hides. All have v3 keys below {@code /app} and
+ * {@code /other}, two leases and some history. The app's tests run every feature against every setup.
  */
 public enum AwkwardCluster {
     /** A healthy cluster, as the baseline. */
@@ -68,8 +68,8 @@ public enum AwkwardCluster {
     },
 
     /**
-     * After {@link Fixture#injectLateFaults}, only a stale member and an up-to-date member are running, and they cannot
-     * reach each other.
+     * A cluster that loses its quorum in {@link Fixture#injectLateFaults}. Two members keep running but cannot reach
+     * each other. One of them is stale, and the other is up to date.
      */
     NO_QUORUM(3) {
         @Override
@@ -215,7 +215,7 @@ public enum AwkwardCluster {
         }
 
         /**
-         * Returns the voters that the user can reach and that still belong to a quorum after {@link #injectLateFaults}.
+         * Returns the voters that are reachable by the user and still have a quorum after {@link #injectLateFaults}.
          */
         public List<TestMember> usableVoters() {
             return List.copyOf(usableVoters);
@@ -226,8 +226,8 @@ public enum AwkwardCluster {
         }
 
         /**
-         * Injects the faults that would have prevented the test from connecting and setting up, and gives clients time
-         * to notice them.
+         * Injects the scenario's remaining faults, and gives clients time to notice them. These faults are deferred
+         * because they would prevent the test from connecting and setting up.
          */
         public void injectLateFaults() {
             while (!lateFaults.isEmpty()) {
@@ -240,7 +240,10 @@ public enum AwkwardCluster {
             endpointMembers.addFirst(cluster.addLearner());
         }
 
-        /** Moves all members away from their advertised ports. The user knows only the first member's new port. */
+        /**
+         * Simulates a port mapping: each member listens on a new port that it does not advertise. The user knows only
+         * the first member's new port.
+         */
         private void mapPorts() {
             cluster.members().forEach(member -> member.listenAt(kit.freeEndpoint()));
             endpointMembers.subList(1, endpointMembers.size()).clear();
@@ -248,8 +251,8 @@ public enum AwkwardCluster {
         }
 
         /**
-         * Starts a second cluster with the same IDs, revision and leases, so that a guarded write sent to it by mistake
-         * would succeed.
+         * Starts a second cluster with the same IDs, revision and leases. If the app sends a write there by mistake,
+         * the write's guard does not stop it, so a test can detect the mistake.
          */
         private void addTwin() {
             TestCluster other = cluster.twin();

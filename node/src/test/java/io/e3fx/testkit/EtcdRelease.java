@@ -19,7 +19,8 @@ import java.util.List;
 /** The etcd release whose gRPC responses a test cluster emulates. */
 public enum EtcdRelease {
     /**
-     * The responses of etcd 3.5. They are those of an e3fx member, minus the quota field that etcd 3.6 added to Status.
+     * Emulates etcd 3.5. The responses equal an e3fx member's, except that Status lacks the quota field that etcd 3.6
+     * added.
      */
     V3_5,
     /**

@@ -7,8 +7,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Allocates ports for servers that bind later or restart. They lie below the ephemeral range, and each test JVM has its
- * own range, so neither an outgoing connection nor a parallel test can take a port in the meantime.
+ * Allocates ports for servers that bind later or restart. Such a port must stay free while it is not bound. The ports
+ * lie below the ephemeral range, so outgoing connections cannot take them. Each test JVM has its own range, so parallel
+ * tests cannot either.
  */
 public final class FreePorts {
     private static final int PER_FORK = 3_000;

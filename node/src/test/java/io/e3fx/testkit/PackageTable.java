@@ -32,8 +32,8 @@ public final class PackageTable extends ArchCondition<JavaClass> {
     /**
      * Returns a rule that fails for each package or dependency that the table does not list.
      *
-     * @param table one line per package: its name, a colon, and the packages that it may use. Names are relative to the
-     *     root, which is written as a dot. A name that ends in two dots includes its subpackages.
+     * @param table one line per package, in the form {@code package: packages that it may use}. Names are relative to
+     *     {@code root}, and "." means the root itself. A name that ends in ".." includes its subpackages.
      */
     public static ArchRule rule(String root, String table) {
         return classes().that().resideInAPackage(root + "..").should(new PackageTable(root, table));

@@ -29,8 +29,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A fake for Raft. Elections are instant, and so are commits while a majority is connected. Its own {@link Consensus}
- * methods act on the leader's state and need no quorum. Thread-safe.
+ * A fake for Raft. Elections are instant. Commits are instant too, as long as a majority is connected. The
+ * {@link Consensus} methods of this class, unlike those of a {@code Replica}, act directly on the leader's state and
+ * need no quorum. Thread-safe.
  */
 final class ReplicatedLog implements Consensus {
 
@@ -100,7 +101,7 @@ final class ReplicatedLog implements Consensus {
         return result;
     }
 
-    @SuppressWarnings("unchecked") // A batch of one command has that command's outcome.
+    @SuppressWarnings("unchecked") // The batch has one command, so its only outcome has type R.
     private <R> Committed<R> append(Command<R> command) {
         long raftIndex = committed.raftIndex() + 1;
         Batch batch = new Batch(origin, raftIndex, List.of(command));
@@ -112,7 +113,7 @@ final class ReplicatedLog implements Consensus {
         return new Committed<>((R) step.outcomes().getFirst(), entry.applied());
     }
 
-    /** Replaces the state of all replicas, whose members must be stopped. */
+    /** Replaces the state of all replicas. The caller must stop all members first. */
     synchronized void reset(State state) {
         committed = new Applied(state, committed.raftIndex(), committed.raftTerm());
         for (Replica replica : replicas) {
@@ -194,7 +195,7 @@ final class ReplicatedLog implements Consensus {
             }
         }
 
-        /** Forgets the requests that wait for a quorum, as a killed process does. */
+        /** Discards the requests that are waiting for a quorum, to simulate that the process was killed. */
         void discardRequests() {
             synchronized (ReplicatedLog.this) {
                 waiting.clear();

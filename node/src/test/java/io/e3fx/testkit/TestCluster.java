@@ -83,8 +83,8 @@ public final class TestCluster {
     }
 
     /**
-     * Returns a member's peer URLs. All members share one host, because the app uses a member's loopback client URL
-     * only if that member appears to be on the same machine.
+     * Returns a member's peer URLs. All members get the same host, so that they appear to be on one machine. Otherwise
+     * the app would not use their loopback client URLs.
      */
     private static List<MemberUrl> peerUrls(String name) {
         return List.of(new MemberUrl("http://peers.invalid:" + (2380 + Integer.parseInt(name.substring(1)))));
@@ -159,7 +159,8 @@ public final class TestCluster {
     }
 
     /**
-     * A client that bypasses {@link #traffic}, and is root while v3 authentication is enabled. It need not be closed.
+     * Returns a client whose requests bypass {@link #traffic}. A v3 client logs in as root if authentication is
+     * enabled. The client need not be closed.
      */
     public ClusterClient otherClient(ApiVersion api) {
         ClientOptions options = kit.unobservedOptions();

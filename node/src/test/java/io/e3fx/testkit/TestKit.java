@@ -25,8 +25,8 @@ public final class TestKit implements AutoCloseable {
     private final Environment environment = new Environment(clock, Optional.of(new KitNetwork(true)));
 
     /**
-     * The next simulated port. It starts in a range that is assigned to no service, so that a client that accidentally
-     * bypasses the simulated network reaches no real server.
+     * The next simulated port. The first ports are ones that no known service uses. A client that accidentally bypasses
+     * the simulated network thus reaches no real server.
      */
     private final AtomicInteger nextPort = new AtomicInteger(287);
 
@@ -108,7 +108,10 @@ public final class TestKit implements AutoCloseable {
             return new KitChannel(TestKit.this, isIntercepted);
         }
 
-        /** Only checks that a member is listening. The returned socket is not connected. */
+        /**
+         * Simulates a connection attempt, which fails unless a member is listening at the endpoint. Returns an
+         * unconnected dummy socket.
+         */
         @Override
         public Socket connect(Endpoint member, Duration timeout) throws ConnectException {
             return listeningAt(member)

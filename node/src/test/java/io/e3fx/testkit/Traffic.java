@@ -37,8 +37,8 @@ public final class Traffic {
     }
 
     /**
-     * Drops the next matching response, running {@code concurrently} after the request is executed and before the
-     * connection breaks.
+     * The member executes the next matching request. Then {@code concurrently} runs, and the connection breaks before
+     * the response is delivered.
      */
     public void dropNextResponse(Predicate<SentRequest> filter, Runnable concurrently) {
         rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.dropResponse(concurrently)));
@@ -78,7 +78,10 @@ public final class Traffic {
         return taken;
     }
 
-    /** Records a request and applies the matching rules. Of the one-shot rules, only the first match is consumed. */
+    /**
+     * Records a request and applies the matching rules. If several one-shot rules match, only the first is applied and
+     * removed.
+     */
     void intercept(SentRequest request, Roundtrip roundtrip) {
         synchronized (this) {
             requests.add(request);

@@ -150,9 +150,9 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     }
 
     /**
-     * Makes {@link #settle} include an event loop, such as the FX thread.
+     * Makes {@link #settle} also wait for an event loop, such as the FX thread.
      *
-     * @param drain returns when the loop has run all queued tasks
+     * @param drain blocks until the loop has run all queued tasks
      * @return an executor that posts to the loop until the test ends
      */
     public Executor track(Executor loop, Runnable drain) {
@@ -251,10 +251,12 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     }
 
     /**
-     * Waits until all threads are idle. Two checks are combined, because neither is enough alone. The first scans the
-     * thread states. It sees a virtual thread as soon as it is woken, but the scan is not atomic and can miss threads
-     * that wake each other. The second counts the busy carrier threads. It is atomic, but misses threads that wait for
-     * a monitor.
+     * Waits until all threads are idle. This takes two checks, because each can miss a busy thread.
+     *
+     * <p>The first check scans the thread states. It sees a virtual thread as soon as that thread is woken. But the
+     * scan is not atomic, so it can miss threads that wake each other.
+     *
+     * <p>The second check counts the busy carrier threads. It is atomic, but misses threads that wait for a monitor.
      *
      * @return the value of the activity counter when all threads were idle
      */

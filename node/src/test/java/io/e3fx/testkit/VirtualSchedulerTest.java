@@ -31,8 +31,8 @@ class VirtualSchedulerTest {
     }
 
     /**
-     * This is a hard case for {@code settle()}: the two threads look idle, because neither calls the scheduler and
-     * usually one of them is parked.
+     * Two busy threads keep waking each other, and {@code settle()} must not mistake them for idle. They look idle
+     * because neither calls the scheduler, and one of them is usually parked.
      */
     @Test
     void settlesOnlyAfterThreadsHaveStoppedWakingEachOther() {

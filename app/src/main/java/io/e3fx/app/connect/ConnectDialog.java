@@ -34,7 +34,7 @@ public final class ConnectDialog extends RequestDialog {
 
     /** Receives the result of the dialog. */
     public interface Actions {
-        /** Opens the cluster after the check has reached it. */
+        /** Opens the cluster. Called after the connection check has reached the cluster. */
         void open(ConnectionSettings access, Connection connection);
 
         /** Saves the connection. Its name is never empty. */
@@ -147,7 +147,10 @@ public final class ConnectDialog extends RequestDialog {
         actions.save(typed);
     }
 
-    /** Starts the check. Collapses the advanced fields first, so that the check's steps fit on a small screen. */
+    /**
+     * Starts the connection check. Collapses the advanced fields first, so that the list of check steps fits on a small
+     * screen.
+     */
     @Override
     protected void send() {
         if (pasteIfCommand(fields.connection())) {

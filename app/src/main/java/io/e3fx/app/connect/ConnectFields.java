@@ -172,8 +172,8 @@ final class ConnectFields extends VBox {
     }
 
     /**
-     * Fills the fields from etcdctl options. New endpoints first clear the credentials and TLS files, so that these are
-     * not sent to the wrong cluster.
+     * Fills the fields from etcdctl options. If the options include endpoints, the old credentials and TLS files are
+     * cleared first, so that they are not sent to the wrong cluster.
      */
     void fill(Map<Option, String> options) {
         Map<Option, TextField> inputs = Map.of(

@@ -20,7 +20,7 @@ import javafx.scene.control.TextArea;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 
-/** Asks for the secrets and host keys that a connection needs. */
+/** The dialogs that ask the user for a connection's passwords, or to approve its SSH host key or tunnel command. */
 public final class ConnectPrompts {
 
     private ConnectPrompts() {}
@@ -68,7 +68,7 @@ public final class ConnectPrompts {
         form.withoutDefaultButton().focusingCancel().confirm(allowed);
     }
 
-    /** Returns a handler that shows each SSH prompt above the window, or above the window's open dialog. */
+    /** Returns a handler that shows each SSH prompt in a dialog, on top of any dialog that is already open. */
     public static SshPrompt.Handler sshHandler(Supplier<Window> window, FxMailbox mailbox, Texts texts) {
         return prompt -> {
             BlockingQueue<Optional<String>> replies = new ArrayBlockingQueue<>(1);

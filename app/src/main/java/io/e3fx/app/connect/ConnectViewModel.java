@@ -94,7 +94,10 @@ public final class ConnectViewModel implements AutoCloseable {
         }
     }
 
-    /** Returns the checked connection if the server responded as etcd, even if other steps found problems. */
+    /**
+     * Returns the settings that were last checked, provided that the server proved to be etcd. Problems that other
+     * steps of the check found are ignored.
+     */
     public Optional<ConnectionSettings> accessIgnoringFindings() {
         boolean isEtcd = result.get()
                 .step(CheckStep.VERSION)
@@ -166,8 +169,8 @@ public final class ConnectViewModel implements AutoCloseable {
     }
 
     /**
-     * Whether to warn of this step. A denied v3 member list needs no warning, because the user can still work with
-     * keys.
+     * Whether the user should be warned about this step's result. Lacking permission to list the v3 members needs no
+     * warning, because the user can still work with keys.
      */
     private static boolean isWarning(CheckResult result, CheckResult.Step step) {
         boolean isMemberListDenied =

@@ -65,9 +65,10 @@ public record Connection(
         return new Connection("", "", Kind.OTHER, Colour.NONE, Optional.empty(), Secrets.ASKED, form);
     }
 
-    /** Returns a copy whose form describes the given settings, without passwords. */
+    /** Returns a copy whose form fields are filled in from the given settings. Passwords are left blank. */
     public Connection with(ConnectionSettings access) {
-        // Read the settings as v3 to get the separator that the user entered. For v2, the separator is always a slash.
+        // Convert the settings to v3, because v2 settings always report a slash instead of the separator that the user
+        // entered.
         ConnectionSettings typed = access.with(ApiVersion.V3);
         Route route = access.route().orElse(null);
         ConnectForm.Location location = route instanceof Route.Ssh(var _, RemoteFiles files)

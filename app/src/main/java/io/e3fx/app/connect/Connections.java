@@ -14,8 +14,8 @@ public final class Connections {
     private Connections() {}
 
     /**
-     * Returns the list with {@code connection} replacing the entries that have its old or new name, or appended if
-     * there are none.
+     * Returns a copy of the list that contains {@code connection}. It replaces any entry that has the same name or is
+     * named {@code oldName}. If there is no such entry, it is appended.
      */
     public static List<Connection> with(List<Connection> all, Optional<String> oldName, Connection connection) {
         List<Connection> next = new ArrayList<>();
@@ -35,7 +35,10 @@ public final class Connections {
         return List.copyOf(next);
     }
 
-    /** Merges two lists, skipping duplicates and renaming added connections whose name is taken. */
+    /**
+     * Appends {@code others} to {@code all}, and skips exact duplicates. If an appended connection's name is already
+     * taken, it gets a new name.
+     */
     public static List<Connection> join(List<Connection> all, List<Connection> others) {
         List<Connection> next = new ArrayList<>(all);
         for (Connection other : others) {
@@ -47,8 +50,8 @@ public final class Connections {
     }
 
     /**
-     * Merges a cluster's v2 tab and v3 tab, which earlier releases stored separately, into one tab that opens on v3.
-     * The merged tab takes the v2 tab's name and colour if only the v2 tab came from a saved connection.
+     * Merges each cluster's v2 tab and v3 tab into one tab that opens on v3. Earlier releases stored the two
+     * separately. The merged tab has the v3 tab's name and colour, or the v2 tab's if the v3 tab has no name.
      */
     public static List<Connection> oneTabPerCluster(List<Connection> tabs) {
         List<Connection> merged = new ArrayList<>(tabs);

@@ -45,9 +45,9 @@ public final class ConnectionsJson {
             "metrics");
 
     /**
-     * A prefix that is added to a connection's stored addresses if the connection has a tunnel command or remote TLS
-     * files. Earlier releases ignore those settings and would connect to whatever listens on the local port. The prefix
-     * makes them reject the address instead.
+     * The prefix of a saved connection's addresses if the connection has a tunnel command or remote TLS files. Earlier
+     * e3fx releases ignore those settings, and would connect to whatever listens on the local port. The prefix makes
+     * those releases reject the address instead.
      */
     private static final String GUARD = "needs-tunnel://";
 
@@ -186,8 +186,8 @@ public final class ConnectionsJson {
         }
         ConnectForm.Location location =
                 value(ConnectForm.Location.values(), json.text("tlsFiles")).orElse(ConnectForm.Location.LOCAL);
-        // Strip the GUARD prefix from the addresses only if a tunnel is still configured. An earlier release may have
-        // dropped the tunnel when it saved the connection.
+        // An earlier e3fx release may have saved this connection without its tunnel settings. In that case, leave the
+        // GUARD prefix on the addresses, so that they cannot be used without the tunnel.
         boolean hasTunnel = !json.text("command").isBlank() || !json.text("ssh").isBlank();
         return new Connection(
                 json.text("name"),

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the connection options in an etcdctl command or in {@code ETCDCTL_} assignments. Runs and expands nothing. */
+/**
+ * Extracts the connection options from an etcdctl command line or from {@code ETCDCTL_} variable assignments. The text
+ * is only parsed: no command is run and no variable is expanded.
+ */
 public final class EtcdctlOptions {
 
     /** An option, with its names in etcdctl v3 and v2. */
@@ -27,7 +30,10 @@ public final class EtcdctlOptions {
         PASSWORD("password"),
         SKIP_VERIFY("insecure-skip-tls-verify"),
         API("api"),
-        /** The host of an enclosing ssh command. No flag or variable sets it. */
+        /**
+         * The host to which ssh connects, if etcdctl is run through ssh. The pattern matches nothing, because no
+         * etcdctl flag or variable sets this option.
+         */
         SSH("(?!)"),
         DISCOVERY("discovery-srv|d|D");
 
@@ -60,8 +66,8 @@ public final class EtcdctlOptions {
     }
 
     /**
-     * Returns the options set by {@code ETCDCTL_} variables, overridden by the flags of the first command that has
-     * connection flags.
+     * Returns the connection options in the text. Flags override {@code ETCDCTL_} variables. If several commands have
+     * connection flags, only the first is used.
      */
     static Map<Option, String> parse(String text) throws InvalidFieldException {
         EtcdctlOptions parser = new EtcdctlOptions();

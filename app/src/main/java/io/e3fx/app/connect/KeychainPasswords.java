@@ -5,7 +5,7 @@ import com.github.javakeyring.PasswordAccessException;
 import java.util.Optional;
 
 /** Stores connection passwords in the system keychain. Blocks, so do not use it on the FX thread. Stateless. */
-// The compiler warns because Keyring.close() declares Exception, which includes InterruptedException.
+// Suppresses the warning that Keyring.close(), which declares Exception, could throw InterruptedException.
 @SuppressWarnings("try")
 public final class KeychainPasswords {
 

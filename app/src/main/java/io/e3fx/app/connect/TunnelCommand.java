@@ -16,7 +16,10 @@ final class TunnelCommand {
 
     private TunnelCommand() {}
 
-    /** Parses the command and checks that the endpoints are loopback addresses. Blocks to resolve their host names. */
+    /**
+     * Parses the command and checks that the endpoints are loopback addresses. This method blocks while it resolves
+     * their host names.
+     */
     static Route.Command parse(String line, List<Endpoint> endpoints) throws InvalidFieldException {
         List<InetSocketAddress> addresses = new ArrayList<>();
         for (Endpoint endpoint : endpoints) {

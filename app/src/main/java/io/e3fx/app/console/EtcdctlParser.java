@@ -41,7 +41,8 @@ final class EtcdctlParser {
             }
         }
         if (words.contains("put") && command.rest().startsWith("\n")) {
-            // Reject further lines after a put, because the next command of a pasted script would become its value.
+            // Reject further lines after a put. They would count as its standard input, so the next command of a pasted
+            // script could become the key's value.
             requireEnd(command.rest());
         }
         String input = piped.orElse(input(command.rest()));
@@ -49,8 +50,8 @@ final class EtcdctlParser {
     }
 
     /**
-     * Returns what the command before a pipe prints. Supports only an {@code echo} without options or escapes, and the
-     * {@code printf} that "Copy as" generates.
+     * Returns the output of the command on the left of a pipe, without running it. Supports only two commands:
+     * {@code echo} without options or escapes, and the {@code printf} that the app's "Copy as" menu generates.
      */
     private static Optional<String> printed(List<String> words) {
         if (words.size() > 2 && words.subList(0, 2).equals(List.of("printf", "%s\\n"))) {

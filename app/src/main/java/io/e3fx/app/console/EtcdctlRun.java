@@ -31,11 +31,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An etcdctl command on a tab's connection, subject to its safeguards and recorded in its journal. Immutable. */
+/**
+ * An etcdctl command that runs on a tab's connection. The tab's safeguards apply to it, and the tab's undo journal
+ * records its key changes. Immutable.
+ */
 record EtcdctlRun(
         Page page, CommandCalls calls, ObservedCluster cluster, EtcdctlParser.Line line, EmbeddedCommand.Planned plan) {
 
-    /** Returns the kind of write that the tab must allow for this command; empty for a read. */
+    /** Returns the kind of write access that this command needs, or empty if the command only reads. */
     Optional<Need> need() {
         List<Message> operations = CommandCalls.operations(plan.request());
         return switch (plan.name()) {
@@ -110,8 +113,8 @@ record EtcdctlRun(
     }
 
     /**
-     * Returns the addresses at which the tab reaches the members. Other advertised URLs are excluded, because they may
-     * lead to another cluster.
+     * Returns the member addresses that this tab actually uses. Other URLs that the members advertise are excluded,
+     * because from this machine they may lead to another cluster.
      */
     private Stream<Endpoint> addresses() {
         return Stream.concat(

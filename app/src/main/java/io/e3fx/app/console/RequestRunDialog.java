@@ -42,15 +42,22 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
 /**
- * Previews a request to the tab's cluster, sends it after confirmation, and shows the response. The request is an
- * etcdctl or curl command, or a replay of an earlier one.
+ * Previews a request, sends it to the tab's cluster after confirmation, and shows the response. The user either enters
+ * an etcdctl or curl command, or resends an earlier request.
  */
 final class RequestRunDialog extends RequestDialog {
 
-    /** The most characters that a text area shows without stalling. A response can be as large as 1 MiB. */
+    /**
+     * The maximum number of response characters to show. A response can be as large as 1 MiB, which would stall the
+     * text area.
+     */
     private static final int MAX_SHOWN_CHARS = 64 * 1024;
 
-    /** A valid command. {@code need} is the kind of write that the tab must allow; it is empty for a read. */
+    /**
+     * A command that is valid and can be sent.
+     *
+     * @param need the kind of write access that the command requires; empty for a read
+     */
     private record Ready(Optional<Need> need, boolean hasPassword, boolean runsOnEnter, Runnable send) {}
 
     private final Page page;
@@ -147,8 +154,8 @@ final class RequestRunDialog extends RequestDialog {
         switch (CurlParser.parse(text)) {
             case CurlParser.Result.Invalid(var reason, var what) -> {
                 notes.setText(texts.get("run.wrong." + reason, what));
-                // Try the text as an etcdctl command, even if it looked like curl: an etcdctl argument may be the word
-                // "curl".
+                // Fall back to parsing the text as an etcdctl command. An etcdctl command can be mistaken for an
+                // invalid curl command if one of its arguments is the word "curl".
                 if (reason == CurlParser.Reason.NOT_CURL
                         || (reason != CurlParser.Reason.TOO_LONG && isKeyCommand(text))) {
                     readEtcdctl(text);
@@ -194,7 +201,12 @@ final class RequestRunDialog extends RequestDialog {
         }
     }
 
-    /** Previews an etcdctl command. {@code next} is called again for each run, because the members may have changed. */
+    /**
+     * Previews an etcdctl command.
+     *
+     * @param next prepares the command for the current members; called again before each run, because the members may
+     *     have changed since the preview
+     */
     private void prepare(Supplier<EtcdctlRun> next, String text) {
         EtcdctlRun run = next.get();
         boolean hasPassword = run.plan().hasPassword() || hasPassword(run.request());

@@ -48,7 +48,7 @@ public final class RequestsViewModel {
         return filter;
     }
 
-    /** Whether to include member polls, of which there are many per second. */
+    /** Whether to list the requests that poll the members' status. The app sends many of them per second. */
     public BooleanProperty showsPollsProperty() {
         return showsPolls;
     }

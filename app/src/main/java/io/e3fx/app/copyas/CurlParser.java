@@ -33,7 +33,10 @@ public final class CurlParser {
         record Invalid(Reason reason, String offendingPart) implements Result {}
     }
 
-    /** A part of the command that is ignored, because the request uses the tab's connection. */
+    /**
+     * The kinds of curl option that are ignored, because the app sends the request with the tab's own connection
+     * settings.
+     */
     public enum Note {
         /** Options that supply a user or a token. */
         USER,
@@ -66,7 +69,10 @@ public final class CurlParser {
     /** The maximum length of a command. It leaves space for the largest value that a member accepts. */
     static final int MAX_LENGTH = 4 << 20;
 
-    /** Matches curl, optionally with a path and preceded by a shell prompt or another program. */
+    /**
+     * Matches a command line up to the word "curl". That word may have a directory in front, and may follow a shell
+     * prompt or another program such as sudo.
+     */
     private static final Pattern CURL =
             Pattern.compile("(?i)(?:[^'\"|;&\\n]*?\\s)?(?:\\S*[/\\\\])?curl(?:\\.exe)?(?=\\s|$)");
 

@@ -183,7 +183,7 @@ public final class EtcdctlCommand {
         return with(words, key);
     }
 
-    /** Appends the arguments, after {@code --} if any of them looks like an option. */
+    /** Appends the arguments. If any of them looks like an option, inserts {@code --} before them. */
     private static List<String> with(List<String> words, String... arguments) {
         List<String> last = List.of(arguments);
         addIf(words, last.stream().anyMatch(argument -> argument.startsWith("-")), "--");

@@ -27,8 +27,8 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
     private static final int LAST_BYTE = 0xff;
 
     /**
-     * The placeholder for {@code $LEASE}, which is substituted after a line has been quoted for the shell. Keys and
-     * values cannot contain it, since their control characters are escaped.
+     * Stands in for {@code $LEASE} until a line has been quoted, because the shell would not expand the variable inside
+     * the quotes. This character cannot come from a key or value, whose control characters are escaped.
      */
     private static final String LEASE_MARK = "\u0001";
 
@@ -58,7 +58,10 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
         }
     }
 
-    /** Translates user, role and auth requests. etcdctl prompts for new passwords itself. */
+    /**
+     * Translates user, role and auth requests. New passwords are omitted from the command, because etcdctl prompts for
+     * them.
+     */
     private static Optional<EtcdctlV3Command> accounts(String path, JsonObject body) {
         String name = body.text("name");
         String role = body.text("role");
@@ -178,7 +181,10 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
                 .map(operation -> new EtcdctlV3Command(operation.words(), List.of()));
     }
 
-    /** Returns the key arguments of a range, and adds {@code --prefix} or {@code --from-key} where they apply. */
+    /**
+     * Returns the etcdctl arguments that select a range. If the range needs {@code --prefix} or {@code --from-key},
+     * adds that flag to {@code options}.
+     */
     private static List<byte[]> range(List<String> options, JsonObject range) {
         byte[] key = range.bytes("key");
         byte[] end = range.bytes("range_end");

@@ -50,7 +50,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
         this(endpoint, Optional.empty(), Optional.empty());
     }
 
-    /** Creates a formatter for one member, with the connection's settings. */
+    /** Creates a formatter for requests to one member, using the connection's user, TLS files and SSH host. */
     public static RequestText to(ConnectionSettings access, Endpoint endpoint) {
         return new RequestText(
                 endpoint,
@@ -216,8 +216,8 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     }
 
     /**
-     * Adds the curl arguments for a form field. A simple value needs no URL encoding, and curl encodes most other
-     * values. A value with a NUL byte is encoded here, because an argument cannot contain that byte.
+     * Adds the curl arguments for a form field. If the value needs URL encoding, curl normally does it. A value with a
+     * NUL byte is encoded here instead, because an argument cannot contain that byte.
      */
     private static void addData(List<String> words, Map.Entry<String, String> field) {
         String value = field.getValue();
@@ -241,7 +241,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
                         field.getKey().matches("[A-Za-z]+") && !field.getValue().matches("(?s)[=@].*|.*[\\\\\0].*"));
     }
 
-    /** Puts the {@code value} field first, as is customary. */
+    /** Returns the form's fields with {@code value} first, which is the customary order in curl commands for etcd. */
     private static List<Map.Entry<String, String>> fields(RawRequest.Body.Form form) {
         return Stream.concat(
                         form.parameters().entrySet().stream()

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
  * Generates the shell commands that must run before a copied v3 request: they prompt for the password, log in, and
  * grant a new lease. Immutable.
  *
- * @param request the v3 request; if it needs a new lease, its lease ID is the negated TTL in seconds (see
- *     {@code KeyCalls})
+ * @param request the v3 request. If it needs a new lease, its lease ID is a placeholder: the negated TTL in seconds
+ *     (see {@code KeyCalls}). The generated commands replace it with the granted lease's ID.
  * @param user empty for anonymous requests
  */
 public record ShellSteps(RawRequest request, Optional<String> user) {
@@ -20,12 +20,14 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
     private static final Pattern NEW_LEASE = Pattern.compile("\"lease\":\"-([0-9]+)\"");
 
     /**
-     * Builds a command for the JSON gateway. Responses are parsed with {@code sed}, which is available everywhere.
+     * Builds a shell command for the JSON gateway, preceded by a login and a lease grant if they are needed. The token
+     * and the lease ID are extracted with {@code sed}, because it is available everywhere.
      *
      * @param line the command without authentication
      * @param post a command that posts its standard input and prints the response; this method appends the URL
      * @param url the gateway's base URL
-     * @param header the start of the argument that sets the Authorization header, up to the token
+     * @param header the argument that sets the Authorization header; this method appends the token and the closing
+     *     quote
      */
     String gateway(String line, String post, String url, String header) {
         String asUser = user.isPresent() ? " " + header + "$TOKEN\"" : "";

@@ -110,7 +110,7 @@ public final class ShellWords {
         return isPipe;
     }
 
-    /** Skips a redirection, including its target and a preceding file descriptor: {@code 2>&1}. */
+    /** Skips a whole output redirection such as {@code 2>&1}, including the file descriptor and the target. */
     private void redirect() {
         if (word.chars().allMatch(Character::isDigit)) {
             word.setLength(0);
@@ -162,7 +162,10 @@ public final class ShellWords {
         throw new UnsupportedSyntaxException("\"");
     }
 
-    /** Handles an escape or a line continuation, skipping a pasted shell prompt on the next line. */
+    /**
+     * Handles a backslash, which escapes a character or continues the line. A continued line that was copied from a
+     * terminal may start with the shell's prompt, which is skipped.
+     */
     private void backslash() {
         if (position >= line.length()) {
             return;

@@ -14,9 +14,9 @@ import java.util.Optional;
 public record DiffTexts(String before, String after) {
 
     /**
-     * Decodes both values for a diff. If different values decode to the same text, decodes them again with Kubernetes'
-     * {@code managedFields} shown. If the texts are still equal, returns hex dumps, unless that would reveal a masked
-     * Secret.
+     * Decodes both values into texts for a diff. Different values may decode to the same text. In that case, this
+     * method tries again with Kubernetes' {@code managedFields} included. As a last resort it returns hex dumps, unless
+     * they would reveal a masked Secret.
      */
     public static DiffTexts of(Bytes before, Bytes after, Disclosure disclosure) {
         DiffTexts texts = decode(before, after, disclosure);

@@ -10,7 +10,8 @@ import java.util.Optional;
 public sealed interface ValueWarning {
 
     /**
-     * The v2 API returns U+FFFD in place of bytes that are not valid UTF-8, so writing the value back would lose them.
+     * Warns that writing the value may destroy data. The v2 API returns U+FFFD in place of bytes that are not valid
+     * UTF-8, so writing the value back would lose those bytes.
      *
      * @param replacementCount the number of U+FFFD characters in the value
      */
@@ -28,7 +29,7 @@ public sealed interface ValueWarning {
     /** The new value has a syntax error, whereas the old one is valid. */
     record Broken(Format format, FormatCheck.Invalid error) implements ValueWarning {
 
-        /** Longer values are not validated, because the check blocks the UI. */
+        /** The maximum length of a JSON value that is validated. It is limited because validation blocks the UI. */
         private static final int MAX_JSON_CHARS = 2_000_000;
 
         /**

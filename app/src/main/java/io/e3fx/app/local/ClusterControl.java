@@ -85,7 +85,10 @@ public interface ClusterControl {
         return Optional.empty();
     }
 
-    /** Returns a connection with the certificates and the password that were last read. Does not block. */
+    /**
+     * Returns the settings for connecting to this cluster, with the certificates and root password that were last read
+     * from its files. Does not block.
+     */
     default ConnectionSettings connection(List<Endpoint> endpoints) {
         return ConnectionSettings.of(endpoints);
     }
@@ -134,7 +137,10 @@ public interface ClusterControl {
         return Optional.empty();
     }
 
-    /** Returns the last Stop, Kill, Pause, Isolate or Slow command since the member was started or resumed. */
+    /**
+     * Returns the last fault command (Stop, Kill, Pause, Isolate or Slow) that was issued for the member. The result is
+     * empty if the member has since been started or resumed.
+     */
     default Optional<IssuedCommand> lastFault(String member) {
         return Optional.empty();
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 
-/** The input for the etcd flags of every member. */
+/** A text field for the etcd flags that are passed to all members of a local cluster. */
 public final class FlagsField extends VBox {
     private final TextField input = new TextField();
 
@@ -17,7 +17,10 @@ public final class FlagsField extends VBox {
         getChildren().add(RequestDialog.field(texts.get("clusterFlags.field"), input));
     }
 
-    /** Returns the unvalidated flags. A flag ends where the next begins, so a value with spaces needs no quotes. */
+    /**
+     * Returns the flags, without validating them. The text is split only before words that start with a hyphen, so a
+     * value with spaces needs no quotes.
+     */
     public List<String> value() {
         return input.getText().isBlank()
                 ? List.of()

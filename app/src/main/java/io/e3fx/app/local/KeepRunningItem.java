@@ -11,7 +11,8 @@ public final class KeepRunningItem extends CheckMenuItem {
         super(texts.get("local.keep"));
         setId("menu-keep-running");
         setOnAction(_ -> {
-            // Undo the click; the check mark follows the model once the change has succeeded.
+            // The click has toggled the check mark, so reset it. It is updated from the model once the change has
+            // succeeded.
             setSelected(selected.getValue().keptRunningProperty().get());
             selected.getValue().toggleKeepRunning();
         });

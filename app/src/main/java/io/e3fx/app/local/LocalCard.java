@@ -119,7 +119,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         subscriptions.onChange(this::show, model.phaseProperty(), model.progressProperty(), model.originProperty());
         subscriptions.add(model.addressesProperty().subscribe(now -> {
             portsText.setText(texts.get("local.fact.ports", ports(now)));
-            // The addresses may cover only the running members, so use the endpoints to count the stopped ones too.
+            // Count all members. The address list may omit stopped members, whereas the endpoint list includes them.
             int all = Math.max(now.size(), model.endpointsProperty().get().size());
             size.setText(texts.get("local.subtitle", all));
         }));
@@ -131,7 +131,10 @@ public final class LocalCard extends VBox implements AutoCloseable {
         }
     }
 
-    /** Switches back to the default cluster if this cluster has finished starting or stopping without a failure. */
+    /**
+     * Runs {@code back}, which shows the default cluster again. Does nothing while this card's cluster is starting or
+     * stopping, or if it has failed.
+     */
     private void leave(Runnable back) {
         LocalViewModel.Phase phase = model.phaseProperty().get();
         boolean isDone = phase == LocalViewModel.Phase.RUNNING || phase == LocalViewModel.Phase.STOPPED;

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** Controls one local cluster, which the app owns from start to close. Thread-safe. */
 public final class LocalClusterControl implements ClusterControl, AutoCloseable {
 
-    /** How long to wait for the remaining members when the cluster is already usable. */
+    /** Once the cluster is usable, how long to wait for the members that are not ready yet. */
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(15);
 
     private static final ClientLimits FAULT_LIMITS =
@@ -73,7 +73,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             prepared.accept(opened.layout().members());
             return startAndAwaitReady(opened, spawned);
         } catch (ClusterInUseException inUse) {
-            var _ = readLogin(); // Ignore errors: the owner may still be creating the credentials.
+            var _ = readLogin(); // Ignore errors: the cluster's owner may not have written the credentials yet.
             return new Outcome.Failed(texts.message(inUse), inUse.endpoints());
         } catch (ClusterException failure) {
             return new Outcome.Failed(texts.message(failure), List.of());
@@ -310,7 +310,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
         if (cluster == null) {
             ClusterSpec requested = new KnownCluster(folder).exists() ? ClusterSpec.ANY : spec;
             cluster = LocalCluster.open(folder, requested, NodeRuntime.find(), events::accept);
-            var _ = readLogin(); // Ignore errors: open() has just read the same files.
+            var _ = readLogin(); // No error is expected, because open() has just read the credentials.
         }
         return cluster;
     }

@@ -114,9 +114,9 @@ public final class LocalClusters implements AutoCloseable {
     }
 
     /**
-     * Refreshes the clusters and their states in the background. Does nothing while a cluster is being changed.
-     * Otherwise a stopping cluster could be listed as stopped while it is still locked and cannot be started or
-     * deleted.
+     * Refreshes the clusters and their states in the background. The refresh is skipped while a cluster is being
+     * changed. A stopping cluster would be listed as stopped too early, when its lock still prevents starting or
+     * deleting it.
      */
     public void refresh() {
         if (!isRefreshing && !isClosed && pendingChanges == 0) {

@@ -13,7 +13,7 @@ public final class LocalNotifications {
     /**
      * Starts showing notifications.
      *
-     * @param isWelcome whether the welcome page reports the cluster's failure, so that no warning is needed
+     * @param isWelcome whether the welcome page already shows the cluster's failure; if so, no warning is shown
      */
     public static Subscription install(LocalViewModel local, PageHost host, BooleanSupplier isWelcome, Texts texts) {
         return Subscription.combine(

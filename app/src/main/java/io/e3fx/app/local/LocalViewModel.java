@@ -100,8 +100,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     /**
-     * The client endpoints of the running members, or the planned ones if none is running. Empty until they have been
-     * looked up.
+     * The client endpoints of the running members. If no member is running, these are the endpoints that the next start
+     * will use, provided that their ports are free. Empty until the endpoints have been looked up.
      */
     public ReadOnlyObjectProperty<List<Endpoint>> addressesProperty() {
         return addresses.getReadOnlyProperty();
@@ -142,7 +142,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     /**
      * Starts the cluster, creating it from {@code spec} if it is new.
      *
-     * @param show receives the endpoints once the processes exist, and again if the ready cluster has different ones
+     * @param show receives the client endpoints as soon as the processes have started. It is called again when the
+     *     cluster is ready, if the endpoints have changed.
      */
     public void start(ClusterSpec spec, Consumer<List<Endpoint>> show) {
         if (phase.get() != Phase.STOPPED) {
@@ -243,8 +244,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     /**
-     * Whether the last check found no running member, whichever process owns the cluster. Each call starts a new check
-     * in the background and returns at once, so callers should poll this method.
+     * Whether no member was running at the last check, regardless of which process owns the cluster. Does not block:
+     * the call starts a new check in the background, and a later call returns the result.
      */
     @Override
     public boolean isStopped() {
@@ -258,7 +259,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         return isStopped;
     }
 
-    /** Called when the app exits. The caller is responsible for releasing the cluster. */
+    /** Called when the app exits. Does not give up ownership of the cluster; the caller must do that. */
     @Override
     public void close() {
         isClosed = true;
@@ -403,8 +404,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     /**
-     * Gives up ownership of the cluster when another process shuts the cluster down, because that process waits until
-     * the cluster has no owner.
+     * Waits in the background for another process to shut the cluster down, and then gives up ownership. The other
+     * process cannot finish until the cluster has no owner.
      */
     private void releaseWhenDown() {
         background.run(

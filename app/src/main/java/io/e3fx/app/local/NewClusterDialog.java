@@ -87,8 +87,8 @@ public final class NewClusterDialog extends RequestDialog {
                 Nodes.paragraph(texts.get("newCluster.access"), "dialog-sentence"),
                 tls.selectedProperty().or(auth.selectedProperty()));
         name.setId("new-cluster-name");
-        // For a cluster created from a snapshot, do not suggest the default cluster's name. Such a cluster also
-        // defaults to one member, to save memory.
+        // A cluster created from a snapshot gets different suggestions: a name other than the default cluster's, and
+        // only one member, to save memory.
         name.setText(NewCluster.freeName(
                 snapshot.isEmpty()
                         ? taken

@@ -17,27 +17,28 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     /** The place of a command in the menu. */
     public enum Place {
         /**
-         * The menu bar's own code decides where the command appears. The command is available without an open cluster.
+         * The command is placed explicitly by the code that builds the menu bar. It is available without an open
+         * cluster.
          */
         WINDOW,
         /**
-         * The menu bar's own code decides where the command appears. The command requires an open cluster, as do
-         * commands with any of the constants below.
+         * The command is placed explicitly by the code that builds the menu bar. It requires an open cluster, as in
+         * every place except {@code WINDOW}.
          */
         PAGE,
-        /** Next to the commands that open the pages of the navigation rail. */
+        /** The command appears next to the commands that open the pages of the navigation rail. */
         RAIL,
-        /** At the top of the Edit menu. */
+        /** The command appears at the top of the Edit menu. */
         EDIT,
-        /** Next to the search commands, and in the tree's context menu. */
+        /** The command appears next to the search commands, and in the tree's context menu. */
         FIND,
-        /** In the Cluster menu. */
+        /** The command appears in the Cluster menu. */
         CLUSTER,
-        /** In the File menu, next to import and export. */
+        /** The command appears in the File menu, next to import and export. */
         KEYS,
-        /** In the History submenu of the Key menu and of the tree's menu. */
+        /** The command appears in the History submenu, both in the Key menu and in the tree's context menu. */
         PAST,
-        /** Next to the bookmark and watch commands, in the Key menu and the tree's context menu. */
+        /** The command appears next to the bookmark and watch commands, in the Key menu and the tree's context menu. */
         MARK
     }
 
@@ -147,7 +148,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
         this(name, icon, shortcut, place, false);
     }
 
-    /** The same command as a check item. */
+    /** Returns a copy of this command that menus show as a {@code CheckMenuItem}. */
     public AppCommand asToggle() {
         return new AppCommand(name, icon, shortcut, place, true);
     }

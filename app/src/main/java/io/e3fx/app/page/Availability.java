@@ -31,7 +31,7 @@ public final class Availability {
      */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
-    /** A condition that blocks some operations. If several apply, the first in this order is reported. */
+    /** A condition that blocks some operations. If several apply, the user sees the one that is declared first. */
     private enum Obstacle {
         PAST("travel.readOnly"),
         MEMBER_DATA("stale.memberData.readOnly"),
@@ -50,7 +50,7 @@ public final class Availability {
         }
     }
 
-    /** The kind of an operation, which determines the obstacles that block it. */
+    /** A kind of operation. Each kind is blocked by its own set of obstacles. */
     public enum Need {
         SIGN_IN,
         READ,
@@ -192,8 +192,8 @@ public final class Availability {
     }
 
     /**
-     * Whether a connected member reports the alarm. Isolated members are ignored, because they may still report an
-     * alarm that has been disarmed. Always false for v2, whose keys are not affected by alarms.
+     * Whether a connected member reports the alarm. Partitioned members are ignored, because they may not know that the
+     * alarm has been disarmed. Always false for v2, because alarms do not affect v2 keys.
      */
     private boolean hasAlarm(Alarm.Kind kind) {
         return !areAlarmsStale

@@ -29,7 +29,10 @@ public final class Banners extends HBox {
     /** The origin of a banner, most urgent first. An informational banner ranks below a warning from any source. */
     public enum Source {
         EDITOR,
-        /** An experiment ranks above the outages that it causes, so that its Cancel button stays visible. */
+        /**
+         * A running experiment. Its banner ranks above those of the outages that it causes, so that its Cancel button
+         * stays visible.
+         */
         EXPERIMENT,
         CONNECTION,
         HEALTH,

@@ -16,8 +16,9 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
 /**
- * Maps the commands of the window or of a cluster's page to their actions and enabled states. Menus, the palette and
- * buttons all use this table. A command without an action is not offered. Confined to the FX thread.
+ * Holds each command's action and enabled state. A table belongs either to the window or to one cluster's page. Menus,
+ * buttons and the command palette all use the table, and offer only commands that have an action. Confined to the FX
+ * thread.
  */
 public final class CommandTable {
 
@@ -140,7 +141,7 @@ public final class CommandTable {
         return this;
     }
 
-    /** The actions that are offered now. */
+    /** Returns the actions that the command palette currently offers in addition to the commands. */
     public List<PaletteAction> paletteActions() {
         return offers.stream().flatMap(source -> source.get().stream()).toList();
     }

@@ -46,7 +46,10 @@ public record ConnectionStatus(
         return state != State.CONNECTING && state != State.STALE;
     }
 
-    /** Whether the connection is lost. A denied watch is not an outage, because other requests may still succeed. */
+    /**
+     * Whether the connection is lost. Returns false if the watch was only denied access, because other requests may
+     * still succeed.
+     */
     public boolean isOutage() {
         return state == State.STALE && !needsLogin();
     }
@@ -79,7 +82,7 @@ public record ConnectionStatus(
         return failure.filter(EtcdException::mayNeedLogin).isPresent();
     }
 
-    /** Combines this watch status with the freshness of the key tree. */
+    /** Returns this status, downgraded from live if the key tree is reloading or outdated. */
     public ConnectionStatus with(Freshness tree) {
         State shown = switch (tree) {
             case CURRENT -> State.LIVE;

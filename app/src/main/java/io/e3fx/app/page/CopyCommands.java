@@ -16,7 +16,7 @@ import javafx.beans.value.ObservableValue;
 /** Copies keys, values and equivalent command lines to the clipboard. */
 public record CopyCommands(Page page) {
 
-    /** The "Copy as" commands for one program, such as curl. They copy a command line that reads, writes or watches. */
+    /** The three "Copy as" commands for one program, such as curl: one each for a read, a write and a watch. */
     private record Lines(Program program, AppCommand read) {
 
         AppCommand write() {

@@ -3,7 +3,7 @@ package io.e3fx.app.page;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.kv.KeyHistory.Coverage;
 
-/** Describes how much of the history was searched. */
+/** The UI texts that say how much of the revision history a search has covered. */
 public final class CoverageTexts {
 
     private CoverageTexts() {}
@@ -18,8 +18,8 @@ public final class CoverageTexts {
     }
 
     /**
-     * Returns the label of the button that searches older history, or that repeats the search if there is no older
-     * history.
+     * Returns the label of the search button. The button searches older history if there is any, and otherwise repeats
+     * the search.
      */
     public static String action(Coverage coverage, Texts texts) {
         return texts.get(coverage.hasOlder() ? "past.further" : "past.again");

@@ -8,7 +8,10 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.Pane;
 
-/** A bar of buttons, each of which shows one node. Unlike in a tab pane, the other nodes are not in the scene graph. */
+/**
+ * A bar of buttons, each of which shows one JavaFX node. Unlike a tab pane, it keeps only the shown node in the scene
+ * graph.
+ */
 public final class Deck {
 
     private final Pane bar;

@@ -30,7 +30,10 @@ public final class Drawer extends BorderPane {
 
     private static final double MIN_HEIGHT = 120;
 
-    /** The main area's minimum height is capped at this share of the total height, so that an open pane still fits. */
+    /**
+     * The largest share of the total height that the main area may claim as its minimum height. This leaves space for
+     * an open pane in a small window.
+     */
     private static final double MAX_SHARE_ABOVE = 0.6;
 
     private static final double MAX_SHARE = 0.3;
@@ -45,7 +48,7 @@ public final class Drawer extends BorderPane {
     private Optional<Pane> last = Optional.empty();
     private double divider;
 
-    /** The user's preferred height for the open pane. The pane is shorter while space is lacking. */
+    /** The user's preferred height for the open pane. The actual height is less if the window is too small. */
     private double wantedHeight;
 
     private double grabbedDivider;
@@ -100,7 +103,7 @@ public final class Drawer extends BorderPane {
         return button.textProperty();
     }
 
-    /** Opens this pane and puts the focus into it. */
+    /** Opens and focuses the pane with the given ID. */
     void open(String id) {
         Pane pane = panes.get(id);
         if (pane == null) {
@@ -154,8 +157,8 @@ public final class Drawer extends BorderPane {
                 // The pane was opened before the page had a size, so its height can only be computed now.
                 wantedHeight = (1 - divider) * height;
             }
-            // Run a layout pass first, because the first pass after a resize would override the divider position that
-            // is set below.
+            // Lay out before positioning the divider, because the first layout pass after a resize spreads the change
+            // over both areas.
             split.layout();
             split.setDividerPositions(1 - wantedHeight / height);
         }
@@ -172,9 +175,9 @@ public final class Drawer extends BorderPane {
     private void show(Pane pane) {
         if (open.isEmpty()) {
             split.getItems().add(shown);
-            // Run a layout pass first, because the first pass after adding the pane would override the divider position
-            // that is set below. Skip the pass while the drawer has no size: a layout at zero size would push the main
-            // area's own dividers to their limits.
+            // Lay out before positioning the divider, because the first layout pass moves it to give the new pane its
+            // minimum height. Skip the pass while the drawer has no size, because it would push the dividers inside the
+            // main area to their limits.
             split.applyCss();
             if (split.getHeight() > 0) {
                 split.layout();
@@ -196,7 +199,8 @@ public final class Drawer extends BorderPane {
 
     /** Focuses the first focusable control. */
     private static void focus(Pane pane) {
-        // Apply CSS before searching for a control, because a scroll or split pane attaches its content only then.
+        // Apply CSS first. Until CSS is applied, the content of a scroll or split pane is not among its children, so
+        // the search would miss it.
         pane.content().applyCss();
         firstFocusable(pane.content()).ifPresent(Node::requestFocus);
     }

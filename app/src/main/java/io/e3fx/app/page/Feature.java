@@ -5,9 +5,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Declares a feature to the shell. The commands are listed here because menus are built before any page exists.
+ * Declares a feature to the shell. The feature's commands are declared here rather than by its tool, because menus are
+ * built before any page exists.
  *
- * @param <M> the owner of the models that several features share
+ * @param <M> the type of the object that gives the tool access to shared view-models
  * @param tool creates the feature's tool for a page; returns empty if the page does not support the feature
  */
 public record Feature<M>(List<AppCommand> commands, BiFunction<Page, M, Optional<Tool>> tool) {

@@ -3,7 +3,10 @@ package io.e3fx.app.page;
 import io.e3fx.client.tree.TreePath;
 import java.util.List;
 
-/** A navigation target in another feature, usable without depending on it. {@link ToolPanes#follow} opens a link. */
+/**
+ * A place in the app to navigate to. Links let one feature open another without depending on its classes.
+ * {@link ToolPanes#follow} opens a link.
+ */
 public sealed interface Link {
 
     record SignIn() implements Link {}
@@ -12,6 +15,6 @@ public sealed interface Link {
 
     record MemberLog(String member) implements Link {}
 
-    /** The preview of restoring keys from a snapshot. Empty {@code paths} means all keys. */
+    /** A link to the preview that precedes restoring keys from a snapshot. Empty {@code paths} means all keys. */
     record Restore(ShownCluster snapshot, List<TreePath> paths) implements Link {}
 }

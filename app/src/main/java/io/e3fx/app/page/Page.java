@@ -40,7 +40,7 @@ public record Page(ShownCluster cluster, Safeguard safeguard, PageContext contex
     }
 
     /**
-     * Creates the placeholder that a v3-only feature shows in the v2 keyspace. Uses the feature's bundle texts
+     * Creates the placeholder that a v3-only feature shows in the v2 keyspace. The feature must define the messages
      * {@code title}, {@code v2} and {@code showV3}.
      */
     public EmptyState v3Only(String feature, Icon icon, CommandTable commands) {

@@ -30,7 +30,7 @@ public interface PageHost {
     /** Opens the page's cluster as another user, in a separate tab. */
     void open(ConnectionSettings access);
 
-    /** Reopens the page's cluster in the same tab as the user who has just signed in, then runs the command. */
+    /** Reconnects the page's tab with the credentials of the user who has just signed in, then runs the command. */
     void reopen(ConnectionSettings access, AppCommand then);
 
     /** All clusters that are open, in the order of their tabs. */

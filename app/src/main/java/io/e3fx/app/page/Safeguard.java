@@ -28,8 +28,9 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /**
- * Marks a read-only or production cluster with chips, and confirms dangerous changes. The client enforces
- * read-only mode; this class only warns early. Confined to the FX thread.
+ * Shows badges (chips) that mark a read-only or production cluster, and asks the user to confirm dangerous changes.
+ * Read-only mode is enforced by the client; this class only warns before a change is attempted. Confined to the FX
+ * thread.
  */
 public final class Safeguard {
 
@@ -55,7 +56,10 @@ public final class Safeguard {
         chips = createChips();
     }
 
-    /** Registers the commands that allow changes and protect Kubernetes keys. The chips offer the same actions. */
+    /**
+     * Registers the {@code ALLOW_CHANGES} and {@code PROTECT_KEYS} commands. The badges from {@code chips()} offer the
+     * same actions.
+     */
     public void register(CommandTable commands) {
         commands.on(AppCommand.ALLOW_CHANGES, this::allow)
                 .on(AppCommand.PROTECT_KEYS, cluster.kubernetesGuard()::reinstate);
@@ -103,8 +107,8 @@ public final class Safeguard {
     }
 
     /**
-     * Checks the keys against the Kubernetes guard, then runs the change if it is allowed. Use this for changes that
-     * bypass {@link ShownCluster#access}.
+     * Runs the change if the Kubernetes guard allows changing these keys. Use this for changes that bypass
+     * {@link ShownCluster#access}, which has the guard built in.
      */
     public void beforeChanging(List<TreePath> keys, Runnable change) {
         var _ = context.background()
@@ -174,7 +178,10 @@ public final class Safeguard {
         }
     }
 
-    /** Whether the Kubernetes guard is in the given state. False on a read-only connection, which has its own chip. */
+    /**
+     * Whether the Kubernetes guard is in the given state. Always false on a read-only connection, where the read-only
+     * badge replaces the guard's badge.
+     */
     private BooleanBinding isGuardIn(KubernetesGuard.State state) {
         return isReadOnly.not().and(cluster.guardStateProperty().isEqualTo(state));
     }

@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 
-/** One cluster in the window. Confined to the FX thread. */
+/** The open cluster that a tab shows, as features see it. Confined to the FX thread. */
 public interface ShownCluster {
 
     KeyspaceSession session();
 
-    /** Reads and writes keys, and keeps a journal of the writes for undo. */
+    /** Returns the object that reads and writes the cluster's keys. It records each write for undo. */
     KeyAccess access();
 
-    /** The keys that the tree, the editor and Find display. */
+    /** The source of the keys that are shown in the tree, the editor and the search results. */
     ReadOnlyObjectProperty<KeySource> sourceProperty();
 
     default KeySource source() {
@@ -38,8 +38,8 @@ public interface ShownCluster {
     }
 
     /**
-     * Returns the keys to export or copy: the displayed past revision, or else the live cluster. Never returns a single
-     * member's local data, which may lack committed writes.
+     * Returns the source of keys for an export or a copy. That is the past revision if one is displayed, and otherwise
+     * the live cluster. It is never a single member's local data, which may lack committed writes.
      */
     default KeyAccess committedKeys() {
         return source().isPast() ? source().keys() : access();

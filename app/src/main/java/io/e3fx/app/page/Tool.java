@@ -1,7 +1,7 @@
 package io.e3fx.app.page;
 
 /**
- * The instance of a {@link Feature} on one page. It registers its resources with {@link Page#scope}. Confined to the FX
+ * A {@link Feature} as it runs on one page. A tool registers its resources with {@link Page#scope}. Confined to the FX
  * thread.
  */
 public interface Tool {

@@ -136,7 +136,7 @@ public final class ToolPanes extends BorderPane {
         }
     }
 
-    /** Shows the Keys page, so that its controls can be focused immediately. */
+    /** Shows the Keys page. Its controls can take the focus as soon as this method returns. */
     public void showKeys() {
         if (!showsKeys()) {
             pages.show(KEYS);
@@ -186,7 +186,7 @@ public final class ToolPanes extends BorderPane {
         paletteActions.add(new PaletteAction(paletteGroup, title, () -> open(id)));
     }
 
-    /** Stacks two nodes. The top node is added first, because the order of the children is the Tab order. */
+    /** Stacks two nodes vertically. The top node is added first, so that the Tab key reaches it first. */
     private static BorderPane stack(Node top, Node below) {
         BorderPane pane = new BorderPane();
         pane.setTop(top);

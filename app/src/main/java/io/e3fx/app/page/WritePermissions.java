@@ -15,8 +15,8 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
 /**
- * The commands that the user's roles do not permit for the current selection. Nothing is denied while the roles are
- * unknown, since the cluster checks each write anyway. Confined to the FX thread.
+ * Tracks which commands the user's roles forbid for the selected keys. While the roles are unknown, all commands are
+ * allowed, since the cluster checks each write anyway. Confined to the FX thread.
  */
 public final class WritePermissions {
 
@@ -52,7 +52,7 @@ public final class WritePermissions {
         this.reads = new Latest(background);
     }
 
-    /** The commands that can be denied. */
+    /** Returns the commands that the user may be denied for lack of write permission. */
     public static List<AppCommand> commands() {
         return Stream.of(CHANGING, CREATING, ANYWHERE).flatMap(List::stream).toList();
     }
@@ -62,7 +62,10 @@ public final class WritePermissions {
         return denied.getReadOnlyProperty();
     }
 
-    /** Reads the roles once the cluster is connected, and follows the selection. */
+    /**
+     * Starts updating the denied commands whenever the selection or the tree changes. Reads the user's roles as soon as
+     * the cluster is connected.
+     */
     public Subscription follow() {
         KeyTreeViewModel keys = cluster.keys();
         return Subscription.combine(
@@ -75,7 +78,7 @@ public final class WritePermissions {
                 keys.subscribe((_, _) -> update()));
     }
 
-    /** Reads the roles again. */
+    /** Reloads the user's roles in the background, and then updates the denied commands. */
     public void refresh() {
         wasRead = true;
         cluster.session()

@@ -54,8 +54,8 @@ public final class ClusterAccounts {
     }
 
     /**
-     * Reads which keys the user may write, assuming all keys if the request fails. Do not poll with this method,
-     * because its requests are logged as the user's own actions.
+     * Reads which keys the user may write. If the request fails, assumes that all keys are writable. Do not poll with
+     * this method, because the request log shows its requests as the user's own actions.
      */
     public WritableKeys writableKeys() throws InterruptedException {
         try {

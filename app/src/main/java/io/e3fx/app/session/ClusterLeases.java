@@ -106,10 +106,11 @@ public final class ClusterLeases {
     }
 
     /**
-     * Revokes a lease and deletes its keys, unless more keys were attached after the user saw the lease. The check is
-     * not atomic: a key attached between the check and the revocation is deleted too.
+     * Revokes a lease, which deletes its keys. Does nothing if the lease now has keys that {@code shown} lacks, because
+     * the user has not seen them. This check is not atomic: a key attached between the check and the revocation is
+     * deleted too.
      *
-     * @return the current lease if it was not revoked
+     * @return empty on success, or the lease with its current keys if it was not revoked
      */
     public Optional<Lease> revoke(Lease shown) throws EtcdException, InterruptedException {
 
@@ -143,8 +144,8 @@ public final class ClusterLeases {
     }
 
     /**
-     * Adds the current TTLs to keys that were read at an earlier revision, because such a read omits them. A key whose
-     * lease no longer exists is returned without a lease.
+     * Adds the current TTLs to keys that were read at an earlier revision, because such a read returns no TTLs. A key
+     * whose lease no longer exists is returned without a lease.
      */
     public Subtree withTtls(Subtree past) throws EtcdException, InterruptedException {
         Map<Long, Duration> ttls = new HashMap<>();

@@ -13,8 +13,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Maintains the key count of a keyspace that the user has not opened. It recounts only after a change, and pauses
- * between counts for a multiple of the last count's duration. Used by one thread.
+ * Maintains the key count of a keyspace that the user has not opened. It recounts only after a change. The pause
+ * between counts is proportional to how long the last count took. Used by one thread.
  */
 public final class KeyCounter {
 
@@ -52,8 +52,8 @@ public final class KeyCounter {
                 recount();
             }
         } catch (UnexpectedReplyException e) {
-            // Keep the previous count, if there is one. An earlier success proves that the server has this API enabled,
-            // so the unexpected response may be just a transient proxy error.
+            // If an earlier count succeeded, the server has this API enabled, and the response may be just a transient
+            // proxy error. So keep the earlier count, and fail only if there is none.
             return Optional.of(count.orElseThrow(() -> e).outdated());
         } catch (RuntimeException defect) {
             var _ = Polling.report(defect);
@@ -84,8 +84,9 @@ public final class KeyCounter {
     }
 
     /**
-     * Returns the pause between counts, as a multiple of a count's duration. Larger keyspaces get a longer pause:
-     * counting many keys blocks etcd's index, whereas a small count is mostly network latency.
+     * Returns the factor by which a count's duration is multiplied to get the pause before the next count. The factor
+     * grows with the number of keys, because a large count blocks etcd's index. A small count spends most of its time
+     * on the network.
      */
     public static int pauseFactor(KeyCount last) {
         int min = last.precision() == KeyCount.Precision.AT_LEAST ? BOUNDED_PAUSE_FACTOR : MIN_PAUSE_FACTOR;

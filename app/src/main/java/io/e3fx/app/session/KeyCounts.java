@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The keyspaces that a cluster is known to serve, with their key counts. Immutable.
  *
- * @param served the key count per API version; empty if the user may not read that keyspace
+ * @param served the key count of each API version; a count is empty if the user may not read that keyspace
  */
 public record KeyCounts(Map<ApiVersion, Optional<KeyCount>> served) {
 

@@ -73,7 +73,10 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Samples values for the {@link KubernetesGuard}; absent if this keyspace needs no guard. */
+    /**
+     * Returns the sampler with which the {@link KubernetesGuard} looks for Kubernetes data; absent if this keyspace
+     * needs no guard.
+     */
     default Optional<KubernetesGuard.Sampler> sampler() {
         return Optional.empty();
     }
@@ -104,12 +107,15 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Serializable reads from individual members. */
+    /** Returns the service for serializable reads from individual members. */
     default Optional<MemberReads> memberReads() {
         return Optional.empty();
     }
 
-    /** Reads a member's local keys when there is no quorum; absent if {@link #keys} works without a quorum. */
+    /**
+     * Returns the service that reads one member's local keys while there is no quorum; absent if {@link #keys} itself
+     * works without a quorum.
+     */
     default Optional<MemberData.Source> memberData() {
         return Optional.empty();
     }
@@ -123,17 +129,17 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Tests whether the cluster commits writes. */
+    /** Returns the probe that tests whether the cluster commits writes. */
     default Optional<WriteProbe> writeProbe() {
         return Optional.empty();
     }
 
-    /** Sends raw requests that the user has typed. */
+    /** Returns the service that sends raw requests typed by the user. */
     default Optional<RawRequests> rawRequests() {
         return Optional.empty();
     }
 
-    /** Sends the v3 requests of etcdctl commands that the user has typed. */
+    /** Returns the service that sends the v3 requests of etcdctl commands typed by the user. */
     default Optional<CommandCalls> commandCalls() {
         return Optional.empty();
     }

@@ -74,8 +74,8 @@ public final class Keyspaces implements AutoCloseable {
     }
 
     /**
-     * Pauses recounts while the tab is hidden. The first count still runs, because it detects whether the cluster
-     * serves the API.
+     * Pauses or resumes the periodic key counts when the tab is hidden or shown. The first count runs even in a hidden
+     * tab, because it detects whether the cluster serves the API.
      */
     public void setHidden(boolean isNowHidden) {
         isHidden = isNowHidden;
@@ -95,7 +95,8 @@ public final class Keyspaces implements AutoCloseable {
     private synchronized void add(ApiVersion api, Opened keyspace) {
         keyspace.session.setPolling(api == shown);
         if (opened.put(api, keyspace) != null) {
-            // Stop the counters of the replaced session, because the new session may have different credentials.
+            // The new session replaces an old one and may have different credentials, so stop the key counters that use
+            // the old credentials.
             stopCounting();
         }
     }
@@ -121,8 +122,8 @@ public final class Keyspaces implements AutoCloseable {
     }
 
     /**
-     * Runs the counting loop. Gives up if the API has never responded or rejects the user; the next reconnect tries
-     * again.
+     * Counts a keyspace's keys periodically until that keyspace is opened. Stops early if its API has never responded
+     * or rejects the user. In that case, counting starts again after the next reconnect.
      */
     private void count(ConnectionSettings access) {
         ApiVersion api = access.api();
@@ -130,7 +131,8 @@ public final class Keyspaces implements AutoCloseable {
         try (ClusterClient client = Clients.open(access, access.options().withListener(log))) {
             KeyCounter counter = new KeyCounter(client, access.start(), clock);
             useEndpoints(client);
-            // Connect and log in first, so that neither adds to the measured duration of the first count.
+            // The counter measures how long each count takes. Send another request first, so that the first measurement
+            // does not include connecting and logging in.
             var _ = client.newestIndex(access.start().range());
             update(api, counter);
             while (!opened.containsKey(api)) {
@@ -148,8 +150,8 @@ public final class Keyspaces implements AutoCloseable {
                 change(all -> all.without(api));
             }
         } catch (EtcdException _) {
-            // Only a 404 proves that the API is disabled. Any other failure may be due to a gRPC-only port or an
-            // outage.
+            // Do not mark the API as disabled, because only a 404 proves that. This failure may be due to a gRPC-only
+            // port or an outage.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -231,8 +233,8 @@ public final class Keyspaces implements AutoCloseable {
         }
 
         /**
-         * Shares the member states with the other API's session, but only while this session's watch is live. A session
-         * that the cluster rejects would wrongly report all members as down.
+         * Passes the member states on to the other API's session. Does so only while this session's watch is live,
+         * because a session that is denied access wrongly sees all members as down.
          */
         private void share(Map<Endpoint, ObservedState> observedStates) {
             Opened other = opened.get(session.access().api().other());

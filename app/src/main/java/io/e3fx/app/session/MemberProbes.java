@@ -21,8 +21,8 @@ import java.util.concurrent.Executor;
 final class MemberProbes implements ClusterMaintenance.Quotas {
 
     /**
-     * The period that the metrics cover: one minute, plus 8 s of slack because each scrape is delayed until the next
-     * member poll.
+     * The period over which metrics are evaluated. It is 8 s longer than the intended minute, because a scrape that is
+     * due runs only at the next member poll.
      */
     private static final Duration WINDOW = Duration.ofSeconds(68);
 

@@ -171,7 +171,8 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     /** Returns the ID under which the drafts and tabs of this API's keyspace are stored. */
     Optional<String> clusterId(ApiVersion api) {
-        // Include the tunnel, because clusters started with the same flags have the same ID even on different hosts.
+        // Add a digest of the tunnel to the ID. Clusters that were started with the same flags have the same cluster
+        // ID, even if they run on different hosts.
         String host = access.route().map(route -> "-" + route.digest()).orElse("");
         return cluster.id().map(id -> api == ApiVersion.V2 ? id + host : id + host + "-" + api);
     }
@@ -253,8 +254,8 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     /**
-     * Returns the client's key access, set up to restart the watch when the user's permissions change. A change is
-     * detected by listing the start directory, which every refresh does.
+     * Returns the client's {@code KeyAccess}, which restarts the watch when the user's permissions change. It reloads
+     * the permissions whenever the connection's start directory is listed, as happens on every refresh.
      */
     private KeyAccess keysOf(V3Client reader) {
         return reader.keys().startingAt(access.start(), watch::restart);
@@ -353,7 +354,10 @@ public final class Session implements KeyspaceSession, RawRequests {
         watch.retryNow();
     }
 
-    /** Sends requests only to members connected to the leader, if there are any. Other members return stale data. */
+    /**
+     * Restricts the client to the members that are connected to the leader, because other members may return stale
+     * data. There is no such restriction if no member is connected.
+     */
     void use(Map<Endpoint, ObservedState> observedStates) {
         List<Endpoint> used = MemberObserver.preferred(observedStates);
         client.useEndpoints(used);

@@ -61,10 +61,11 @@ public final class SnapshotSession implements KeyspaceSession {
     }
 
     /**
-     * Verifies and indexes a file, with at most half of the free heap. Blocks; interruption cancels it.
+     * Verifies and indexes a file, using at most half of the free heap. This method blocks; interrupt the thread to
+     * cancel it.
      *
      * @param path a snapshot, a member's database or a data directory
-     * @param progress receives the completed share, from 0 to 1, very often and on the calling thread
+     * @param progress receives the progress from 0 to 1; called very often, on the calling thread
      * @throws io.e3fx.snapshot.SnapshotException if the file is not a usable snapshot
      */
     public static SnapshotSession open(Path path, char separator, Scheduler scheduler, DoubleConsumer progress)

@@ -23,7 +23,8 @@ public record SnapshotSummary(
         LaterWrites laterWrites) {
 
     /**
-     * Returns the file name. For a member's database, returns the full path, because all such files have the same name.
+     * Returns the snapshot's display name, which is normally its file name. Every member's database file is named
+     * {@code db}, so for such a file returns the full path.
      */
     public String name() {
         Path name = path.getFileName();

@@ -29,7 +29,8 @@ final class ClusterTabs implements AutoCloseable {
      * The identity of a tab.
      *
      * @param key identifies the cluster
-     * @param connection reopens the tab on the next launch; empty for local clusters and snapshots
+     * @param connection the connection with which the app reopens the tab on the next launch; empty for local clusters
+     *     and snapshots
      */
     private record Place(Object key, Optional<Connection> connection) {}
 
@@ -78,8 +79,8 @@ final class ClusterTabs implements AutoCloseable {
     }
 
     /**
-     * Returns the title of the cluster's tab, including the API version if the cluster serves both; empty if the tab is
-     * closed.
+     * Returns the title of the cluster's tab, or an empty string if the tab is closed. If the cluster serves both v2
+     * and v3, appends the API version.
      */
     String title(ShownCluster cluster) {
         for (Tab tab : pane.getTabs()) {
@@ -93,7 +94,7 @@ final class ClusterTabs implements AutoCloseable {
         return "";
     }
 
-    /** Selects the tab and the keyspace that show this cluster. */
+    /** Selects the cluster's tab and, within it, the matching keyspace (v2 or v3). */
     void show(ShownCluster cluster) {
         for (Tab tab : pane.getTabs()) {
             page(tab, cluster).ifPresent(page -> {
@@ -115,7 +116,10 @@ final class ClusterTabs implements AutoCloseable {
         return welcome.isSelected();
     }
 
-    /** The connections to reopen on the next launch, in tab order, each with its current keyspace. */
+    /**
+     * Returns the connections to reopen on the next launch, in tab order. Each one records whether its tab shows the v2
+     * or the v3 keyspace.
+     */
     List<Connection> connections() {
         return pane.getTabs().stream().flatMap(tab -> connection(tab).stream()).toList();
     }
@@ -146,7 +150,7 @@ final class ClusterTabs implements AutoCloseable {
     /**
      * Shows a keyspace in the cluster's existing tab, or in a new one.
      *
-     * @param connection reopens the tab on the next launch, if present
+     * @param connection if present, the app uses it to reopen the tab on the next launch
      */
     void open(String title, ConnectionSettings access, Supplier<ClusterPages> pages, Optional<Connection> connection) {
         Optional<Tab> open =
@@ -189,8 +193,8 @@ final class ClusterTabs implements AutoCloseable {
     }
 
     /**
-     * Selects the tab with this title. If the tab is disconnected, and its cluster has since moved to other endpoints
-     * or been replaced, the tab gets new pages.
+     * Selects the tab with this title. A disconnected tab is also rebuilt if its cluster has moved to other endpoints
+     * or has been replaced.
      *
      * @return false if there is no such tab
      */

@@ -155,7 +155,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         context.background().run(() -> read(file), Runnable::run);
     }
 
-    /** Reads the file, and returns what to do on the FX thread. */
+    /** Reads connections from the file. Returns an action for the FX thread that imports them or shows the error. */
     private Runnable read(Path file) {
         try {
             List<Connection> imported = ConnectionsJson.parse(UserFiles.text(file));

@@ -399,8 +399,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     /**
-     * Opens a local cluster's tab while its members start. Afterwards, connects the tab if the start succeeded, or else
-     * closes it.
+     * Manages the tabs of local clusters. A tab opens while the members are still starting. It connects if the start
+     * succeeds, and closes if the start fails.
      */
     private final class LocalTabs implements LocalCommands.Place {
 
@@ -425,8 +425,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 focusPage();
             } else if (actions.isStarting()) {
                 open.accept(ApiVersion.V3);
-                // Focus the tab bar. The page is disabled while the cluster starts, so the focus could otherwise land
-                // on the Cancel button.
+                // Focus the tab bar explicitly. The page is disabled while the cluster starts, so JavaFX might focus
+                // the Cancel button instead.
                 tabs.pane().requestFocus();
             } else {
                 searchApi(access, open);

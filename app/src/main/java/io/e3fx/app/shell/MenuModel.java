@@ -70,8 +70,8 @@ final class MenuModel {
     }
 
     /**
-     * Handles navigation shortcuts before the focused control sees them. A text area would treat them as input, and a
-     * tree or table consumes F2 even if it is not editable.
+     * Handles navigation shortcuts before the focused control can consume them. For example, a text area would treat
+     * them as input, and even a read-only tree or table consumes F2.
      */
     void press(KeyEvent press) {
         zoom(press).ifPresent(command -> {
@@ -85,7 +85,10 @@ final class MenuModel {
         }
     }
 
-    /** Handles the shortcut of a disabled menu item, which JavaFX ignores, to show why the command is denied. */
+    /**
+     * If the key press is the shortcut of a denied command, shows the reason for the denial. JavaFX itself ignores the
+     * shortcut, because the command's menu item is disabled.
+     */
     void explainDisabledShortcut(KeyEvent press) {
         items.forEach((command, item) -> {
             if (item.isDisable() && matches(command, press)) {

@@ -25,8 +25,8 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 
 /**
- * The status bar. It shows the connection state, followed by the tab's banner. If there is no banner, it shows the
- * member that the tab reads from.
+ * The status bar. It shows the connection state, followed by the selected tab's banner. If the tab has no banner, the
+ * bar shows which member the tab reads from.
  */
 final class StatusLine {
 
@@ -71,7 +71,9 @@ final class StatusLine {
         workspace.ifPresentOrElse(this::showCluster, () -> showState(Icon.HOME, "welcome.tab"));
     }
 
-    /** Sets or clears a cluster's notice, which appears in the banner slot of whichever tab is selected. */
+    /**
+     * Sets or clears a cluster's notice. The notice is shown as a banner even while another cluster's tab is selected.
+     */
     void notice(Object clusterId, Optional<Notice> notice, Runnable selectTab) {
         NoticeBanner previous = notices.remove(clusterId);
         notice.ifPresent(now -> {

@@ -13,7 +13,10 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
-/** The graphic of a cluster's tab: its icon or colour, title and key count, and a badge while it has an alarm or an outage. */
+/**
+ * The graphic of a cluster's tab. It shows the cluster's icon or colour, its title and its key count. During an alarm
+ * or an outage, it also shows a badge.
+ */
 final class TabMark extends HBox {
 
     private final Texts texts;

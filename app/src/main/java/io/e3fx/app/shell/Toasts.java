@@ -59,7 +59,8 @@ final class Toasts extends VBox {
     }
 
     private Notification show(String message, Icon icon, String tone, Duration duration) {
-        // Replace an identical warning, because each keystroke in a read-only value would add another toast.
+        // Remove any identical warning first. Without this, typing in a read-only value would add one toast per
+        // keystroke.
         getChildren()
                 .removeIf(old ->
                         icon == Icon.ERROR && ((Notification) old).getMessage().equals(message));

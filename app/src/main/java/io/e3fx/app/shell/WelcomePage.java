@@ -45,7 +45,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
 
     /** The ways to connect to a cluster. */
     interface Connecting extends ConnectionsView.Actions {
-        /** Opens a cluster by its address only, with the default separator. */
+        /** Opens a cluster for which the user has entered only an address. Uses the default key separator. */
         void openNew(ConnectionSettings access);
 
         /** Runs the connection check to diagnose a failure. */
@@ -290,7 +290,10 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         context.background().runInterruptibly(() -> search(text), found -> searchFinished(text, found));
     }
 
-    /** Connects and detects the best API to show; empty if the connection fails. */
+    /**
+     * Connects to the typed address, and returns its settings with the API (v2 or v3) to show. Returns empty if the
+     * address is invalid or the connection fails.
+     */
     private Optional<ConnectionSettings> search(String text) throws InterruptedException {
         try {
             ConnectionSettings access = ConnectForm.of(text).access().withEnvironment(context.environment());

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The {@code SSH_ASKPASS} program for one ssh process and its jump hosts, kept in a private directory. The program
- * writes the prompt to a file, announces it on ssh's standard error, and reads the reply from a FIFO, so no secret
- * reaches the disk. Requires POSIX.
+ * The {@code SSH_ASKPASS} script for one ssh process and its jump hosts, kept in a private directory. The script writes
+ * the prompt to a file and notifies the app through ssh's standard error. It reads the reply from a FIFO, so that no
+ * secret reaches the disk. Requires POSIX.
  */
 final class Askpass implements AutoCloseable {
 

@@ -6,6 +6,9 @@ interface Attempt {
     /** Runs the tunnel, blocks while it is up, and returns the failure that ended it. */
     TunnelFailure run() throws InterruptedException;
 
-    /** Whether a login has failed. If so, the attempt is not retried automatically, which could lock the account. */
+    /**
+     * Whether a login has failed. If so, the attempt is not retried automatically, because repeated failures could lock
+     * the account.
+     */
     boolean hasFailedLogin();
 }

@@ -20,8 +20,8 @@ final class ChildProcess implements AutoCloseable {
     private static final int MAX_LINES = 20;
 
     /**
-     * A shell script that stops the process tree when its standard input closes, which happens even if the app is
-     * killed with SIGKILL.
+     * A shell script that stops the child's process tree when the app exits. The script waits for its own standard
+     * input to close, which happens even if the app is killed with SIGKILL.
      */
     private static final String WATCHDOG = """
     stop() { set -- "$1" $(pgrep -P "$1"); kill "$1"; shift; for child; do stop "$child"; done; }
@@ -34,7 +34,11 @@ final class ChildProcess implements AutoCloseable {
     private final Thread reader;
     private Optional<Process> watchdog = Optional.empty();
 
-    /** Starts the process. {@code temporary} is deleted if the app is killed. */
+    /**
+     * Starts the process.
+     *
+     * @param temporary a directory that the watchdog script deletes if the app is killed
+     */
     ChildProcess(ProcessBuilder builder, Optional<Path> temporary) throws IOException {
         process = UserCommand.start(builder.redirectErrorStream(true));
         reader = Thread.ofPlatform().daemon().name("tunnel-output").start(this::read);
@@ -51,7 +55,7 @@ final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /** The output line by line, and an empty {@code Optional} at its end. */
+    /** Returns the queue of output lines. An empty {@code Optional} marks the end of the output. */
     BlockingQueue<Optional<String>> output() {
         return output;
     }

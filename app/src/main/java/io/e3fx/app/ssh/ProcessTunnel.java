@@ -20,14 +20,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supervises ssh or a tunnel command. It runs while the tunnel has at least one hold, and is restarted with back-off when the
- * connection drops. After a failure that needs user action, it waits for {@link #retry}. Thread-safe.
+ * Supervises the process of a tunnel: ssh or a tunnel command. The process runs while at least one {@code Hold} is
+ * open, and is restarted with back-off when the connection drops. If a failure needs user action, the process is not
+ * restarted until {@link #retry} is called. Thread-safe.
  */
 public final class ProcessTunnel implements Tunnel {
 
     /**
-     * How long the process keeps running after the last hold is released. A tab that opens right after the connection
-     * check can thus reuse the tunnel without a second login.
+     * How long the process keeps running after the last {@code Hold} is closed. The delay lets a new tab reuse the
+     * tunnel that the connection check has just opened, without a second login.
      */
     static final Duration LINGER = Duration.ofSeconds(3);
 
@@ -77,7 +78,10 @@ public final class ProcessTunnel implements Tunnel {
         return content.clone();
     }
 
-    /** Acquires a hold, and starts the process if it is not running. Does not block. */
+    /**
+     * Keeps the tunnel open until the returned handle is closed. Starts the process if it is not running. Does not
+     * block.
+     */
     public synchronized Hold hold() {
         holders++;
         if (supervisor == null) {
@@ -103,7 +107,8 @@ public final class ProcessTunnel implements Tunnel {
     }
 
     /**
-     * Calls {@code retry}, and waits until the tunnel is up or has failed. The caller must have acquired a hold.
+     * Reconnects if the tunnel is down, and waits until it is up or has failed. The caller must have an open
+     * {@code Hold}.
      *
      * @return the failure, or empty if the tunnel is up
      */
@@ -145,7 +150,8 @@ public final class ProcessTunnel implements Tunnel {
 
     private synchronized Proxy proxy(Duration timeout) throws IOException {
         try {
-            // Do not wait for a reconnect after a failure: it may take long, and requests should fail fast.
+            // Wait for the tunnel to connect, unless it has already failed. Reconnecting may take long, and requests
+            // should fail fast.
             await(() -> !(state instanceof State.Connecting) || failure.isPresent(), timeout);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -23,8 +23,8 @@ public record RemoteFiles(List<String> paths, boolean usesSudo) {
     private static final int MAX_BYTES = 1024 * 1024;
 
     /**
-     * One transfer of the files. Each data line has a random prefix, which distinguishes it from what login scripts and
-     * sudo write to the same stream.
+     * One download of the files over ssh. Login scripts and sudo may write to the same output stream, so each line of
+     * file data is marked with a random prefix.
      */
     final class Transfer {
         private final String mark = "file-" + UUID.randomUUID() + ":";

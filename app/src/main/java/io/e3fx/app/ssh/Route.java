@@ -9,10 +9,16 @@ public sealed interface Route {
     /** A short name for messages. */
     String name();
 
-    /** A hash of the route, which distinguishes clusters with the same ID in stored data. */
+    /**
+     * Returns a hash of the route. The app uses it to store data separately for clusters that have the same ID but
+     * different routes.
+     */
     String digest();
 
-    /** The text that is appended to an address in titles and storage keys. */
+    /**
+     * Returns a text such as " (ssh HOST)". The app appends it to a cluster's address, both in titles and when it
+     * stores data under that address.
+     */
     String suffix();
 
     record Ssh(SshHost host, RemoteFiles files) implements Route {

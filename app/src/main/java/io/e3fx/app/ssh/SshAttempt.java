@@ -27,8 +27,8 @@ final class SshAttempt implements Attempt {
 
     /** Overrides the ssh_config(5) options that would break the tunnel. The user's login options are left alone. */
     private static final List<String> OVERRIDES = List.of(
-            // Older ssh versions reject some of the options below, so ignore unknown options. The wildcard is needed
-            // because this setting replaces the user's own IgnoreUnknown list.
+            // Ignore unknown options, because older ssh versions would reject some of those below. Listing only those
+            // options is not enough, since this setting replaces the user's own IgnoreUnknown list.
             "IgnoreUnknown=*",
             "ServerAliveInterval=10",
             "ServerAliveCountMax=3",
@@ -36,10 +36,10 @@ final class SshAttempt implements Attempt {
             // exits.
             "ControlPath=none",
             "ForkAfterAuthentication=no",
-            // ClearAllForwardings=yes would also remove our -D forwarding.
+            // If the user's configuration enables this option, ssh also drops the -D forwarding that the tunnel needs.
             "ClearAllForwardings=no",
-            // Keep running if a LocalForward from the user's configuration fails: another ssh session may be using its
-            // port.
+            // Keep running if a LocalForward from the user's configuration fails. That can happen merely because
+            // another ssh session already uses the port.
             "ExitOnForwardFailure=no",
             // Disable the channel timeout, which would close an idle watch.
             "ChannelTimeout=none",
@@ -66,9 +66,9 @@ final class SshAttempt implements Attempt {
     private boolean isReady;
 
     /**
-     * Whether the user's {@code AddressFamily inet6} prevented ssh from listening on 127.0.0.1. If so, ssh is run again
-     * with {@code AddressFamily=any}. Always passing that option would break hosts that need
-     * {@code AddressFamily inet}.
+     * Whether ssh could not listen on 127.0.0.1 because the user's configuration has {@code AddressFamily inet6}. If
+     * so, ssh is run again with {@code AddressFamily=any}. The first run omits that option, because it would also
+     * override an {@code AddressFamily inet} that the host needs.
      */
     private boolean needsIpv4;
 
@@ -107,8 +107,8 @@ final class SshAttempt implements Attempt {
         } catch (IOException e) {
             return new TunnelFailure(route, Kind.DISCONNECTED, String.valueOf(e.getMessage()));
         } catch (RuntimeException defect) {
-            // Treat this like a dropped connection, so that it is reported and retried. Otherwise the tunnel would stay
-            // "connecting".
+            // Report an unexpected exception as a dropped connection, so that the tunnel is retried. If it propagated,
+            // the tunnel would stay in the "connecting" state forever.
             return new TunnelFailure(route, Kind.DISCONNECTED, defect.toString());
         }
     }

@@ -8,10 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The host that a tunnel leads to. No part can start with a dash or contain a character that is special to a shell, since
- * ssh substitutes the user and the host into commands of its configuration, such as {@code ProxyCommand}.
+ * The SSH host of a tunnel. The user and host names must not start with a dash or contain shell metacharacters, because
+ * ssh substitutes them into configured commands such as {@code ProxyCommand}.
  *
- * @param text {@code [user@]host[:port]}; the host may be an alias of {@code ~/.ssh/config}, or an IPv6 address in brackets
+ * @param text {@code [user@]host[:port]}; the host may be an alias from {@code ~/.ssh/config}, or an IPv6 address in
+ *     brackets
  */
 public record SshHost(String text) {
 
@@ -46,7 +47,7 @@ public record SshHost(String text) {
         return arguments;
     }
 
-    /** Sixteen hex digits that stand for the host in stored IDs and file names. */
+    /** Returns a digest of 16 hex digits, which identifies the host in stored IDs and file names. */
     public String digest() {
         return digest(text);
     }

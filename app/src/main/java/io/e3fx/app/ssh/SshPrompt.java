@@ -24,8 +24,8 @@ public record SshPrompt(SshHost host, String text) {
     }
 
     /**
-     * Whether this prompt asks to confirm a host key. Prompts sent by the server, which start with "(user@host)", never
-     * count.
+     * Whether this prompt asks to confirm a host key. A prompt that starts with "(user@host)" comes from the server
+     * rather than from ssh itself, so it is never treated as a host key prompt.
      */
     public boolean isHostKey() {
         return !text.startsWith("(") && text.contains("(yes/no");

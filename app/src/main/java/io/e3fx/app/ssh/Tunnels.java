@@ -25,7 +25,7 @@ public final class Tunnels implements AutoCloseable {
         this.prompts = prompts;
     }
 
-    /** Returns the tunnel to a host. ssh does not start until a caller acquires a hold on the tunnel. */
+    /** Returns the tunnel to a host. ssh does not start until {@code hold} is called on the tunnel. */
     public ProcessTunnel to(SshHost host) {
         return to(new Route.Ssh(host, RemoteFiles.NONE));
     }

@@ -122,8 +122,8 @@ public final class Background {
         try {
             executor.execute(task);
         } catch (RejectedExecutionException _) {
-            // Drop the task, because the app is exiting. Callbacks that were already queued can still submit work at
-            // this point.
+            // The app is exiting, so drop the task. This is expected, because queued callbacks can still submit work
+            // after the executor has shut down.
         }
     }
 

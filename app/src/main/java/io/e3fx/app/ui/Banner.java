@@ -22,7 +22,8 @@ import javafx.scene.layout.VBox;
 public final class Banner extends HBox {
 
     /**
-     * The width below which the buttons move under the text. Beside the buttons, the text would wrap after every word.
+     * If the banner is narrower than this, the buttons move below the text. They would otherwise leave so little space
+     * that the text wraps after every word.
      */
     private static final double NARROW = 600;
 

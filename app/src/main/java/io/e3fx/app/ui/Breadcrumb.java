@@ -13,19 +13,19 @@ import org.controlsfx.control.BreadCrumbBar;
 /** A key's path, with a link to each directory in it. */
 public final class Breadcrumb extends BreadCrumbBar<TreePath> {
 
-    /** The minimum width of a shortened directory name. A name that would be narrower is omitted. */
+    /** The minimum width to which a directory name is shortened. If there is less space, the name is omitted. */
     private static final double MIN_NAME_WIDTH = 140;
 
     private static final double ROOT_WIDTH = 24;
 
     private List<TreePath> parts = List.of();
     /**
-     * The number of directories after the root that are omitted for lack of space. The root's link stands in for them,
-     * and opens the deepest omitted directory.
+     * The number of leading directories that are omitted for lack of space. If any are omitted, the root's link opens
+     * the deepest of them instead of the root.
      */
     private int omitted;
 
-    /** An empty bar that passes the full path of an activated link to {@code open}. */
+    /** Creates an empty bar. When the user activates a link, {@code open} receives the link's full path. */
     public Breadcrumb(Consumer<TreePath> open) {
         setFocusTraversable(false);
         setAutoNavigationEnabled(false);

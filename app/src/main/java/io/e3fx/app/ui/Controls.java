@@ -27,9 +27,9 @@ import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 
 /**
- * Creates the controls of one feature, each from a single name. In the feature {@code leases}, the control {@code keep}
- * has the ID {@code leases-keep}, the label or accessible name {@code leases.keep} from the bundle, and the tooltip
- * {@code leases.keep.tooltip} if the bundle has one.
+ * Creates the controls of one feature, deriving each control's ID and texts from its name. For example, the control
+ * {@code keep} of the feature {@code leases} gets the ID {@code leases-keep}. Its label or accessible name has the
+ * bundle key {@code leases.keep}. Its optional tooltip has the key {@code leases.keep.tooltip}.
  */
 public record Controls(Texts texts, String feature) {
 
@@ -120,7 +120,10 @@ public record Controls(Texts texts, String feature) {
         return field;
     }
 
-    /** A drop-down list whose values are labelled {@code NAME.VALUE} in the bundle. The first is selected. */
+    /**
+     * Creates a drop-down list with the first value selected. Each value's label has the key {@code NAME.VALUE} in the
+     * resource bundle.
+     */
     public <T extends Enum<T>> ComboBox<T> choice(String name, List<T> values) {
         return choice(name, values, value -> text(name + "." + value.name()));
     }
@@ -132,7 +135,10 @@ public record Controls(Texts texts, String feature) {
         return choice;
     }
 
-    /** Labels the values of a drop-down list that is not editable. */
+    /**
+     * Creates a converter that supplies the labels of a drop-down list. It cannot parse text, so the list must not be
+     * editable.
+     */
     public static <T> StringConverter<T> converter(Function<T, String> label) {
         return new StringConverter<>() {
             @Override
@@ -166,7 +172,9 @@ public record Controls(Texts texts, String feature) {
         return list;
     }
 
-    /** Creates a table. {@code title} names the bundle text that becomes its accessible name. */
+    /**
+     * Creates a table. {@code title} is the bundle key of the table's accessible name, without the feature's prefix.
+     */
     public <T> Table<T> table(String name, String title) {
         return id(name, named(title, new Table<>(this)));
     }

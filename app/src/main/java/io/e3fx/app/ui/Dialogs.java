@@ -63,7 +63,7 @@ public final class Dialogs {
         return Nodes.head(icon, Nodes.label(title, "dialog-title"));
     }
 
-    /** Whether the control consumes Escape even when it has no edit to cancel and no popup to close. */
+    /** Whether the control would consume Escape without using it, and so keep it from closing the dialog. */
     private static boolean swallowsEscape(Object control) {
         return switch (control) {
             case ListView<?> _, TableView<?> _ -> true;

@@ -31,7 +31,7 @@ public final class EmptyState extends VBox {
         getChildren().addAll(picture, title, message, buttons);
     }
 
-    /** Changes the text and keeps the buttons, one of which may have the focus. */
+    /** Changes only the title and message. The buttons are not replaced, so a focused button keeps the focus. */
     public void setTexts(String newTitle, String newMessage) {
         title.setText(newTitle);
         message.setText(newMessage);

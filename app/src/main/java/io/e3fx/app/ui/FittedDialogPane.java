@@ -6,15 +6,19 @@ import javafx.scene.control.DialogPane;
 import javafx.stage.Stage;
 
 /**
- * A dialog pane that keeps its window as tall as its content, up to the height of the screen. The size is checked in
- * every layout pass, because a window manager can report the frame, or apply an earlier size, at any time after the
- * dialog is shown.
+ * A dialog pane that keeps its window as tall as its content, up to the height of the screen.
+ *
+ * <p>The size is checked in every layout pass, not just when the dialog is shown. A window manager may report the size
+ * of the window decorations late, or resize the window to an outdated size.
  */
 final class FittedDialogPane extends DialogPane {
 
     private static final double MAX_BORDER_PIXELS = 8;
 
-    /** A window that exceeds its minimum height by more than this (about a title bar) was enlarged by the user. */
+    /**
+     * If a window exceeds its minimum height by more than this, the pane assumes that the user has enlarged it. The
+     * value is about the height of a title bar.
+     */
     private static final double MAX_SLACK_PIXELS = 60;
 
     private double openingWidth;

@@ -20,7 +20,10 @@ import javafx.stage.Window;
  */
 public final class Form extends RequestDialog {
 
-    /** The confirmed action. It calls {@code done} on the FX thread with an error message, or with empty on success. */
+    /**
+     * The action to run when the user confirms. It must call {@code done} on the FX thread, passing an error message if
+     * it failed and an empty {@code Optional} if it succeeded.
+     */
     @FunctionalInterface
     public interface Work {
         void begin(Consumer<Optional<String>> done);

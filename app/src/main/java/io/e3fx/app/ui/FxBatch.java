@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 public final class FxBatch<T> {
 
     /**
-     * The number of undelivered items at which {@code add} blocks. It allows for 1,000 items per second during a
-     * ten-second UI freeze, which is about as long as a user would wait.
+     * {@code add} blocks once this many items are undelivered. That is enough for 1,000 items per second during a
+     * ten-second UI freeze; users would hardly wait longer.
      */
     static final int MAX_PENDING = 10_000;
 
@@ -38,7 +38,7 @@ public final class FxBatch<T> {
     private final long intervalNanos;
     private long lastNanos;
 
-    /** Confined to the FX thread. */
+    /** The current maximum number of items per batch. Confined to the FX thread. */
     private int batchSize = MIN_BATCH_SIZE;
 
     private FxBatch(FxMailbox mailbox, Duration shortestInterval, Consumer<? super List<T>> reader) {

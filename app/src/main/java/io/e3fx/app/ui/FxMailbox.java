@@ -22,9 +22,10 @@ public final class FxMailbox {
     private boolean scheduled;
 
     /**
-     * Creates a mailbox that delivers through {@code nextPulse} instead of JavaFX's pulse.
+     * Creates a mailbox in which {@code nextPulse}, instead of JavaFX, decides when the posted actions run.
      *
-     * @param nextPulse receives a delivery task when actions are pending; must run it once, on the consuming thread
+     * @param nextPulse is given a task that runs the pending actions; it must run that task once, on the thread that
+     *     stands in for the FX thread
      */
     public FxMailbox(Scheduler scheduler, Consumer<Runnable> nextPulse) {
         this.scheduler = scheduler;

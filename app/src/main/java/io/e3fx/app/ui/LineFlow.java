@@ -21,9 +21,9 @@ import javafx.scene.shape.Rectangle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A virtualized list of any length. All lines have the height set by the CSS property {@code -e3-line-height}, so the
- * cost does not depend on their number; JavaFX's own lists visit every line above the first visible one. Confined to
- * the FX thread.
+ * A virtualized list whose layout cost does not depend on the number of lines. JavaFX's own lists visit every line
+ * above the first visible one. This list need not, because all lines have the same height, set by the CSS property
+ * {@code -e3-line-height}. Confined to the FX thread.
  *
  * @param <C> the cell type
  */
@@ -107,7 +107,10 @@ public abstract class LineFlow<C extends Region> extends Region {
         }
     }
 
-    /** Scrolls the line into view. A line that was far off screen is placed a third of the way down. */
+    /**
+     * Scrolls the line into view. If the line was far off screen, it is placed a third of the viewport's height below
+     * the top.
+     */
     protected final void scrollIntoView(int index) {
         double from = index * lineHeight;
         double bottom = top + getHeight();

@@ -42,7 +42,7 @@ public final class Nodes {
         return label;
     }
 
-    /** A label that wraps and always gets the height of all its lines. */
+    /** Creates a label that wraps its text and is always tall enough to show every line. */
     public static Label paragraph(String text, String... styleClasses) {
         Label label = label(text, styleClasses);
         label.setWrapText(true);
@@ -113,7 +113,7 @@ public final class Nodes {
         return label;
     }
 
-    /** A borderless scroll pane that its content fills. */
+    /** Creates a borderless scroll pane that stretches its content to fill the viewport. */
     public static ScrollPane scrolling(Node content) {
         ScrollPane scroll = new ScrollPane(content);
         scroll.setFitToWidth(true);
@@ -142,13 +142,14 @@ public final class Nodes {
         return column;
     }
 
-    /** Joins buttons of which exactly one is selected, initially the first. */
+    /** Combines the buttons into a segmented button. Exactly one of them is always selected, initially the first. */
     public static SegmentedButton segmented(ToggleButton... buttons) {
         for (ToggleButton button : buttons) {
             button.setOnAction(_ -> button.setSelected(true));
         }
         SegmentedButton segmented = new SegmentedButton(buttons);
-        // Group the buttons now, because the skin would do so only when the control is first shown.
+        // Add the buttons to the toggle group now. The control's skin also does this, but not until the control is
+        // first shown.
         segmented.getToggleGroup().getToggles().addAll(buttons);
         segmented.setMinWidth(Region.USE_PREF_SIZE);
         buttons[0].setSelected(true);
@@ -179,7 +180,7 @@ public final class Nodes {
         return grid;
     }
 
-    /** A row of buttons that wraps. */
+    /** Creates a row of buttons that continues on the next line if it is too wide. */
     public static FlowPane flow(Node... children) {
         FlowPane flow = new FlowPane(children);
         flow.getStyleClass().add("panel-actions");
@@ -200,7 +201,10 @@ public final class Nodes {
         return spacer;
     }
 
-    /** A list that takes the given share of the width, with the details of its selection on the right. */
+    /**
+     * Creates a split pane with a list on the left and the selected item's details on the right. {@code share} is the
+     * list's fraction of the width.
+     */
     public static SplitPane masterDetail(Region master, Region detail, double share) {
         SplitPane split = new SplitPane(master, detail);
         split.setDividerPositions(share);
@@ -226,8 +230,8 @@ public final class Nodes {
     }
 
     /**
-     * Adds or removes a style class, but only if that is a change: JavaFX restyles the whole subtree whenever the list
-     * of classes is modified.
+     * Adds or removes a style class. Leaves the list of classes untouched if it is already correct, because any
+     * modification makes JavaFX restyle the whole subtree.
      */
     public static void toggleStyleClass(Node node, String name, boolean isWanted) {
         boolean has = node.getStyleClass().contains(name);

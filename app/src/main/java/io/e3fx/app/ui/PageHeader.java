@@ -10,7 +10,7 @@ import javafx.scene.layout.VBox;
 /** The top of a full page: its title above a summary, and its main controls on the right. */
 public final class PageHeader extends HBox {
 
-    /** Creates the header. The summary wraps, so that the controls keep their size. */
+    /** Creates the header. If space is short, the summary wraps and the controls keep their size. */
     public PageHeader(String title, Label summary, Region... controls) {
         getStyleClass().add("page-header");
         summary.setWrapText(true);

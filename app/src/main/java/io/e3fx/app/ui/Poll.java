@@ -17,8 +17,8 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
 /**
- * Repeats a read while its page is on screen. Rounds never overlap, and a failed round keeps the last value. Confined
- * to the FX thread.
+ * Repeats a read while its page is on screen. Each repetition is called a round, and rounds never overlap. If a round
+ * fails, the previous value is kept. Confined to the FX thread.
  */
 public final class Poll<T> implements AutoCloseable {
 
@@ -35,8 +35,8 @@ public final class Poll<T> implements AutoCloseable {
     /**
      * Creates an inactive poll.
      *
-     * @param pause maps the duration of a round to the pause after it
-     * @param round is called on the FX thread before each round, and returns the blocking read
+     * @param pause computes the delay before the next read from the duration of the last one
+     * @param round supplies each blocking read; called on the FX thread
      */
     public Poll(Background background, UnaryOperator<Duration> pause, Supplier<Retries.Call<T>> round) {
         this.clock = background.scheduler();
@@ -68,7 +68,10 @@ public final class Poll<T> implements AutoCloseable {
         return failure;
     }
 
-    /** Reads now, even while inactive. Discards a round in flight, which may predate a write. */
+    /**
+     * Reads now, even if polling is inactive. Discards any read in flight, because its result may not reflect a write
+     * that was just made.
+     */
     public void refresh() {
         if (isClosed) {
             return;

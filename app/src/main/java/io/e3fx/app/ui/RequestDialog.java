@@ -49,7 +49,10 @@ public abstract class RequestDialog {
                 texts.get(texts.has(name + ".close") ? name + ".close" : "cancel"));
     }
 
-    /** Creates the dialog. Its event handlers call subclass methods only after the dialog is shown. */
+    /**
+     * Creates the dialog. Letting {@code this} escape to the event handlers is safe, because they run only after the
+     * dialog is shown.
+     */
     @SuppressWarnings("this-escape")
     protected RequestDialog(Window owner, Icon icon, String title, String actionText, String cancelText) {
         ButtonType actionType = new ButtonType(actionText, ButtonBar.ButtonData.OK_DONE);
@@ -105,7 +108,7 @@ public abstract class RequestDialog {
         return content;
     }
 
-    /** While {@code reason} is present, shows it and hides the action button. */
+    /** While {@code reason} has a value, shows that text and hides the action button. */
     protected final void denyWhen(ObservableValue<Optional<String>> reason) {
         Label label = Nodes.paragraph("", "remark");
         label.setId("dialog-denial");
@@ -122,8 +125,8 @@ public abstract class RequestDialog {
     }
 
     public final void show() {
-        // Cap the preferred width, because JavaFX centres the dialog by it. A long paragraph prefers its unwrapped
-        // width, which would put the dialog off centre.
+        // JavaFX centres the dialog using its preferred width. A long paragraph inflates that width to the length of
+        // the unwrapped text, so cap it to keep the dialog centred.
         DialogPane pane = dialog.getDialogPane();
         pane.applyCss();
         if (pane.getMaxWidth() > 0 && pane.prefWidth(-1) > pane.getMaxWidth()) {
@@ -133,7 +136,10 @@ public abstract class RequestDialog {
         focus(firstFocus());
     }
 
-    /** The control that has the initial focus. Cancel is focused instead of a destructive action. */
+    /**
+     * Returns the control that gets the initial focus. If this is the button of a destructive action, Cancel gets the
+     * focus instead.
+     */
     protected Node firstFocus() {
         return action;
     }

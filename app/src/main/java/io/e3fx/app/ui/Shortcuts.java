@@ -29,8 +29,8 @@ public final class Shortcuts {
     }
 
     /**
-     * Returns a system's equivalent of a Linux shortcut. It avoids the modifiers that type characters: Option without
-     * Command on macOS, and Ctrl+Alt on Windows, which is how AltGr is reported.
+     * Translates a Linux shortcut for the given operating system. The result avoids modifiers that are used to type
+     * characters. On macOS, that is Option without Command. On Windows, it is Ctrl+Alt, which equals AltGr.
      */
     public static KeyCombination of(String keys, OperatingSystem os) {
         return KeyCombination.valueOf(

@@ -50,7 +50,7 @@ public final class Table<T> extends TableView<T> {
         });
     }
 
-    /** Adds a column whose header is the feature's text {@code column.NAME}. */
+    /** Adds a column. Its header is the message {@code column.NAME} in the feature's resources. */
     public Table<T> column(String name, double width, Function<T, String> text) {
         return column(name, width, text, (_, _) -> {});
     }

@@ -42,7 +42,10 @@ public final class Texts implements Messages {
                 name, locale, ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
     }
 
-    /** Returns texts that look up {@code NAME.VARIANT} first and fall back to these texts. */
+    /**
+     * Returns texts that prefer a variant of each message. For a message key {@code k}, they use {@code k + "." + name}
+     * if it exists, and otherwise fall back to these texts.
+     */
     public Texts variant(String name) {
         return new Texts(
                 bundle, Stream.concat(Stream.of("." + name), suffixes.stream()).toList());

@@ -6,8 +6,8 @@ import java.util.Optional;
 import javafx.application.Platform;
 
 /**
- * Runs an action periodically and lets JavaFX idle in between. An animation would make it render sixty frames per
- * second, however long the interval. Confined to the FX thread.
+ * Runs an action periodically and lets JavaFX idle in between. A JavaFX animation is not used, because it renders sixty
+ * frames per second however long the interval is. Confined to the FX thread.
  */
 public final class Ticker {
 

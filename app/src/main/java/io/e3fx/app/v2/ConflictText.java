@@ -40,7 +40,7 @@ public record ConflictText(String name, TreePath subject) {
                 missing = missing.parent();
             }
         } catch (EtcdException _) {
-            // Fall back to the highest path that is known to be missing.
+            // The parent could not be read, so return the shortest path found to be missing so far.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

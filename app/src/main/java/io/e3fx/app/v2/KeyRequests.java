@@ -31,8 +31,8 @@ public final class KeyRequests {
     }
 
     /**
-     * Returns a request that writes a key only if it is unchanged since it was read. The request includes the TTL that
-     * remained at that time, because a swap without a TTL would make the key permanent.
+     * Returns a request that writes a key only if it is unchanged since it was read. The request repeats the TTL that
+     * was read, because a v2 compare-and-swap without a TTL would make the key permanent.
      */
     public static RawRequest save(KeyNode node, Bytes value) {
         Ttl ttl = node.sameTtl();

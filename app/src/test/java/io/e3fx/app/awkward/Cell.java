@@ -66,8 +66,8 @@ final class Cell implements AutoCloseable {
                 fixture.endpoints(), fixture.restrictedUser(), Optional.empty(), AddressMap.NONE);
         session =
                 new Session(access.with(ApiVersion.V3).withEnvironment(kit.environment()), _ -> {}, view::set, _ -> {});
-        // No feature under test uses the metrics that a session prefetches, and rendering them for every test case is
-        // slow.
+        // Refuse the metrics requests that the session sends at startup. No feature under test uses the metrics, and
+        // rendering them for every test case is slow.
         cluster()
                 .members()
                 .forEach(_ -> cluster()

@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The maintenance features of {@link AwkwardClustersTest}. {@link Cell} checks that they change no key, and never use a
- * learner, a stale member, or another cluster with the same IDs.
+ * The maintenance features that {@link AwkwardClustersTest} exercises. {@link Cell} checks that they change no key. It
+ * also checks that they never use a learner, a stale member, or another cluster with the same IDs.
  */
 final class MaintenanceFeatures {
 
@@ -52,7 +52,8 @@ final class MaintenanceFeatures {
     }
 
     /**
-     * Without a quorum, the app saves the data of the most up-to-date member and reports the snapshot as unconfirmed.
+     * Checks that a saved snapshot contains the cluster's keys. Without a quorum, the app must save the data of the
+     * most up-to-date member, and must not report the snapshot as current.
      */
     void snapshot() {
         Path file = cell.file("snapshot.db");

@@ -268,7 +268,10 @@ final class ReadFeatures {
         cell.read(() -> assertLeases(cell));
     }
 
-    /** Deletes the keys that the user may not read, because listing leases requires read access to all their keys. */
+    /**
+     * Deletes the keys that the user may not read. To list the leases, a user needs read access to every key that is
+     * attached to one.
+     */
     static void deleteUnreadableKeys(Cell cell) {
         cell.keys("/").keySet().stream().filter(name -> !cell.isPermitted(name)).forEach(cell.cluster()::delete);
     }

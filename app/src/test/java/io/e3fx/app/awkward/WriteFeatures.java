@@ -60,9 +60,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Exercises the features that write keys, for {@link AwkwardClustersTest}. Each method describes one feature with two
- * functions. The first runs the feature's preview and returns the step that follows the user's confirmation. The second
- * states the expected change.
+ * Exercises the features that write keys, for {@link AwkwardClustersTest}. A feature with a preview passes two lambdas
+ * to {@code check}. The first runs the preview, and returns the action to run when the user confirms. The second
+ * describes the expected change to the keys.
  */
 final class WriteFeatures {
 
@@ -293,8 +293,8 @@ final class WriteFeatures {
         if (cell.fixture().keepsQuorum()) {
             cell.check(isPermitted, () -> preview.call().run(), change);
         } else {
-            // This fixture loses its quorum after the preview, so the confirmed step must fail. A new preview must also
-            // fail, instead of using stale keys.
+            // This cluster loses its quorum after the preview, so applying the change may fail. A second preview must
+            // fail, instead of showing stale keys.
             cell.check(false, cell.clock().call(preview), change);
             cell.run(() -> assertThatThrownBy(preview::call).isInstanceOf(EtcdException.class));
         }

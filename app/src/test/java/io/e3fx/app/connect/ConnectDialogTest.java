@@ -257,7 +257,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void etcdctlCommandReplacesPresetValuesAndSudoStaysOff(FxRobot robot) {
+    void enteringEtcdctlCommandOverridesPresetWithoutEnablingSudo(FxRobot robot) {
         robot.interact(() -> {
             dialog.show(Connection.of(SshConnectionTest.form("node")).named("n"));
             robot.lookup("#connect-fill")

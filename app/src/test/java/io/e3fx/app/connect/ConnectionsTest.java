@@ -92,7 +92,7 @@ class ConnectionsTest {
     }
 
     @Test
-    void unknownValueInSettingsFallsBackToSafest() throws Exception {
+    void unknownValueInSettingsFallsBackToSafestChoice() throws Exception {
         ConnectForm form = ConnectionsJson.connection(
                         JsonObject.parse("{\"kind\":\"prod\",\"readOnly\":\"true\",\"check\":\"no\"}"))
                 .form();

@@ -83,7 +83,7 @@ class SshConnectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"'command':'kubectl port-forward a 2379'", "'ssh':'a','tlsFiles':'sudo'"})
-    void rejectsStoredAddressIfOlderReleaseDroppedTunnelFields(String fields) throws Exception {
+    void rejectsSavedConnectionWhoseTunnelWasDroppedByOlderRelease(String fields) throws Exception {
         Connection connection = stored(fields + ",'metrics':'h:2381'");
         assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of(connection))))
                 .containsExactly(connection);

@@ -69,7 +69,7 @@ class CurlParserTest {
     }
 
     @Test
-    void reportsLonePercentSign() {
+    void rejectsUnescapedPercentSignInFormData() {
         assertThat(CurlParser.parse("curl h/v2/keys/a -XPUT -d ttl=5 -d 'value=100% sure'"))
                 .isEqualTo(new Result.Invalid(Reason.PERCENT, "value=100% sure"));
         assertThat(request("curl h/v2/keys/a -XPUT --data-urlencode 'value=100%'"))

@@ -76,7 +76,7 @@ class RequestTextTest {
     }
 
     @Test
-    void swapUsesPrevIndexAndKeepsRemainingTtl() {
+    void compareAndSwapUsesPrevIndexAndKeepsRemainingTtl() {
         KeyRow node = new KeyRow(
                 TreePath.of("/a"),
                 Optional.of(Bytes.of("0")),

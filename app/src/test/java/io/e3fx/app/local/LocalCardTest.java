@@ -62,7 +62,7 @@ class LocalCardTest {
     }
 
     @Test
-    void abbreviatesOnlyFoldersInsideHome() {
+    void abbreviatesPathWithTildeOnlyInsideHomeFolder() {
         Path folder = Path.of("/home/anna/data");
 
         assertThat(LocalCard.abbreviate(folder, Path.of("/home/anna")))
@@ -152,7 +152,7 @@ class LocalCardTest {
     }
 
     @Test
-    void keepRunningOptionStaysUncheckedAndShowsErrorOnFailure(FxRobot robot) throws Exception {
+    void failureToEnableKeepRunningShowsErrorAndLeavesBoxUnchecked(FxRobot robot) throws Exception {
         robot.clickOn("#start-local");
         expect(() -> keep(robot).isVisible());
         control.problem = Optional.of("cannot mark the cluster to stay: the disk is full");

@@ -35,7 +35,7 @@ class LocalClustersViewTest implements LocalClustersView.Actions {
     }
 
     @Test
-    void buttonKeepsTheFocusAcrossARefreshAndActsOnTheRefreshedCluster(FxRobot robot) {
+    void refreshKeepsButtonFocusedAndUpdatesItsCluster(FxRobot robot) {
         Node start = robot.lookup("#start-cluster-b").query();
         robot.interact(start::requestFocus);
         Known refreshed = known("b", State.STOPPED, "3g");

@@ -23,7 +23,7 @@ class NewClusterTest {
     }
 
     @Test
-    void faultToleranceIsLargestMinorityOfMembers() {
+    void clusterToleratesFailureOfFewerThanHalfItsMembers() {
         assertThat(NewCluster.SIZES.stream().map(NewCluster::faultTolerance)).containsExactly(0, 1, 2, 3);
     }
 }

@@ -52,8 +52,8 @@ class ToolPanesTest {
     }
 
     /**
-     * A pane can be opened before the first layout when the workspace has just been replaced, for example after
-     * authentication is enabled.
+     * The app can open a pane before JavaFX has laid out the page. That happens right after the workspace is replaced,
+     * for example when authentication is enabled.
      */
     @Test
     void openingPaneBeforeFirstLayoutKeepsOtherDividers(FxRobot robot) {

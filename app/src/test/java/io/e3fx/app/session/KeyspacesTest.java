@@ -84,7 +84,7 @@ class KeyspacesTest {
     }
 
     @Test
-    void countsUnopenedKeyspaceOnlyWhileTabIsVisible() throws Exception {
+    void countsKeysOfOtherApiOnlyWhileTabIsVisible() throws Exception {
         ConnectionSettings access = access(MemberFlags.DEFAULT);
         Keyspaces keyspaces = keyspaces();
         open(keyspaces, access);
@@ -125,7 +125,7 @@ class KeyspacesTest {
     }
 
     @Test
-    void v2KeyCountIsLowerBoundBeyondDirectoryOrKeyLimit() throws Exception {
+    void v2KeyCountIsLowerBoundIfThereAreTooManyDirectoriesOrKeys() throws Exception {
         ConnectionSettings access = access(MemberFlags.DEFAULT).with(ApiVersion.V2);
         ClusterClient client = client(access);
         for (int i = 0; i < 50; i++) {

@@ -40,8 +40,9 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * The keys of a new one-member cluster of the test kit. {@link #put}, {@link #node} and the like use another client,
- * which is neither recorded nor subject to the faults of {@link #traffic}. Thread-safe, except for {@link #use}.
+ * Gives a test access to the keys of a new one-member test kit cluster. Helper methods such as {@link #put} and
+ * {@link #node} use a second client, so their calls are not recorded and the faults of {@link #traffic} do not affect
+ * them. Thread-safe, except for {@link #use}.
  */
 public final class KitKeys extends RecordedKeys {
 

@@ -133,7 +133,7 @@ class KubernetesGuardSamplingTest {
     }
 
     @Test
-    void guardDoesNotBlockImportBecauseOfObjectsThatItJustImported() throws Exception {
+    void importIsNotBlockedByKubernetesObjectsThatItWroteItself() throws Exception {
         KeyAccess task = keys.withRetries(() -> false);
         assertThat(task.create(Key.of("/k/a"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(keys.findInTree(TreePath.of("/k/a"))).isPresent();

@@ -62,7 +62,7 @@ class MemberAddressesIT {
 
     @Test
     @Timeout(120)
-    void detectsSeparateClusterWithSameIdsByItsRevision(@TempDir Path folder) throws Exception {
+    void usesRevisionToDistinguishClustersWithSameIds(@TempDir Path folder) throws Exception {
         try (OneMember member = OneMember.ofEtcd(folder.resolve("member")).awaitReady();
                 OneMember twin = member.twin(folder.resolve("twin")).awaitReady();
                 V3Client client = new V3Client(Endpoint.parseList(twin.url()), ClientOptions.defaults())) {

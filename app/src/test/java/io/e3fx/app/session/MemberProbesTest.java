@@ -22,7 +22,9 @@ class MemberProbesTest {
     private Instant now = Instant.EPOCH;
     private int probeCount;
 
-    /** The members in these tests report no status and do not use TLS, so a probe sends no request. */
+    /**
+     * The probes under test. They send no requests, because the members in these tests have neither a status nor TLS.
+     */
     private final MemberProbes probes = new MemberProbes(
             new FactsReader(kit.options(), Optional.empty()),
             probe -> {
@@ -44,7 +46,7 @@ class MemberProbesTest {
     }
 
     @Test
-    void retriesMissingMetricsEvery30SecondsAndAfterRestart() {
+    void retriesFetchingMetricsEvery30SecondsAndAfterMemberRestart() {
         for (int second = 0; second < 40; second++) {
             poll(ObservedState.LEADER);
         }

@@ -29,7 +29,7 @@ class PathsAndRangesTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
 
     @Test
-    void findPathNoticesWhenKeyIsNoLongerAlsoADirectory() throws Exception {
+    void findPathNoticesThatDirectoryWithSameNameAsKeyIsGone() throws Exception {
         TreePath path = TreePath.of("/d/a");
         keys.putAll(Map.of("/d/a", "1", "/d/a/b", "2"));
         assertThat(keys.findPath(path.key())).isEqualTo(path.asOwnKey());

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Waits for the elements of a queue in virtual time. */
+/** Lets a test wait for a queue element while the virtual clock advances. */
 public final class Queues {
 
     private Queues() {}

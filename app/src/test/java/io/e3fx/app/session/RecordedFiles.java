@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class RecordedFiles {
 
     /**
-     * The keys in the recorded files. There is one for each way in which version 1 of the file format encodes a key.
+     * The keys in the recorded files. Together they cover every kind of key encoding in version 1 of the file format.
      */
     public static final List<TreePath> KEYS = List.of(
             TreePath.of("/config/db"),

@@ -120,7 +120,7 @@ class SessionTest {
     }
 
     @Test
-    void checkReportsMissingOrWrongCredentials() throws Exception {
+    void connectionCheckReportsMissingOrWrongCredentials() throws Exception {
         ConnectionSettings nobody = ConnectionSettings.of(cluster.endpoints()).withEnvironment(kit.environment());
         session.start();
         awaitLive();

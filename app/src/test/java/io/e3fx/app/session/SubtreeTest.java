@@ -101,7 +101,7 @@ class SubtreeTest {
     }
 
     @Test
-    void omitsDirectoryThatIsDeletedDuringTheRead() throws Exception {
+    void omitsDirectoryDeletedDuringRead() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/a/b/c", "1");
         Subtree subtree = keys.subtree(

@@ -185,7 +185,7 @@ class MainWindowTest {
     }
 
     @Test
-    void zoomIsAppliedSavedAndReset(FxRobot robot) throws Exception {
+    void shortcutsZoomInAndResetAndZoomLevelIsSaved(FxRobot robot) throws Exception {
         double before = bounds(robot, "#start-local").getHeight();
         robot.push(KeyCode.SHORTCUT, KeyCode.EQUALS);
         robot.push(KeyCode.SHORTCUT, KeyCode.ADD);

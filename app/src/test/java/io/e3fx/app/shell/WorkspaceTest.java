@@ -76,7 +76,7 @@ class WorkspaceTest {
     private Workspace workspace;
     private Theme theme;
 
-    /** Uses a separate stage, because resizing the shared one would affect later tests. */
+    /** Shows the page in its own stage, because resizing the stage that all tests share would affect later tests. */
     @Start
     void start(Stage shared) {
         Stage stage = new Stage();
@@ -125,13 +125,13 @@ class WorkspaceTest {
 
         // These commands exist only for snapshots; see SnapshotWindowTest.
         needed.removeAll(Set.of(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY));
-        // These exist only for read-only connections and Kubernetes.
+        // These commands exist only for read-only connections or for clusters that hold Kubernetes data.
         needed.removeAll(Set.of(AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS));
-        // These exist only for local clusters.
+        // These commands exist only for local clusters.
         needed.removeAll(Set.of(LogsTool.OPEN, ExperimentsTool.OPEN, ExperimentsTool.CANCEL));
-        // v2 has no maintenance; see OverviewWindowTest.
+        // This command does not exist for v2, which has no maintenance API; see OverviewWindowTest.
         needed.remove(MaintenanceTool.RECLAIM);
-        // v2 has no history; see HistoryWindowTest.
+        // These commands do not exist for v2, which has no revision history; see HistoryWindowTest.
         needed.removeAll(Set.of(
                 AppCommand.HISTORY,
                 AppCommand.DELETED,
@@ -168,7 +168,7 @@ class WorkspaceTest {
     }
 
     @Test
-    void treeRowsStayVisibleAboveOpenPane(FxRobot robot) throws Exception {
+    void treeKeepsUsableHeightWhenToolPaneIsOpen(FxRobot robot) throws Exception {
         robot.interact(() -> {
             workspace.getScene().getWindow().setHeight(560);
             ((ToggleButton) workspace.lookup("#tool-requests")).fire();

@@ -24,7 +24,7 @@ class BreadcrumbTest {
     private final List<TreePath> opened = new CopyOnWriteArrayList<>();
 
     @Test
-    void spaceKeyOnLinkOpensDirectoryAndKeepsAllSegments(FxRobot robot) {
+    void pressingSpaceOnSegmentOpensItsDirectoryWithoutShorteningPath(FxRobot robot) {
         robot.interact(() -> {
             Breadcrumb bar = show("/my_app/db/url");
             assertThat(drawn(bar)).containsExactly("/", "my_app", "db", "url");

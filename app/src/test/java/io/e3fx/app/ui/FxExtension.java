@@ -30,17 +30,21 @@ import org.testfx.util.NodeQueryUtils;
 import org.testfx.util.WaitForAsyncUtils;
 
 /**
- * Provides a window for each test, and a robot that looks up nodes only on the FX thread. Nodes compute their bounds
- * lazily, and TestFX queries them on the test thread, which occasionally corrupts the layout (TestFX issue 813).
+ * Provides a window for each test, and a robot that looks up nodes only on the FX thread. TestFX's own robot queries
+ * node bounds on the test thread. That occasionally corrupts the layout, because nodes compute their bounds lazily
+ * (TestFX issue 813).
  */
 public final class FxExtension extends ApplicationExtension {
     /**
-     * The timeout for work on the FX thread. It is at least the longest test deadline, because a busy machine can take
-     * many seconds to render the first frame.
+     * The timeout for work on the FX thread. A busy machine can take many seconds to render the first frame, so this
+     * timeout is no shorter than any test's deadline.
      */
     private static final long HUNG_MILLIS = 60_000;
 
-    /** Several rounds are needed, because a task may queue another task and a layout pass may request another pass. */
+    /**
+     * How many times {@code flush} drains the FX queue. Once is not enough, because a task may queue another task and a
+     * layout pass may request another pass.
+     */
     private static final int FLUSH_ROUNDS = 3;
 
     /**
@@ -49,7 +53,10 @@ public final class FxExtension extends ApplicationExtension {
      */
     private static final int CLICK_DISTANCE = 12;
 
-    /** Headless input is delivered synchronously, so TestFX's pauses after each event are needed only on a display. */
+    /**
+     * Whether the tests run without a display. Input is then delivered synchronously, so TestFX's pauses after each
+     * event are unnecessary.
+     */
     public static final boolean IS_HEADLESS = "Headless".equals(System.getProperty("glass.platform"));
 
     private Runnable settle = FxExtension::flush;
@@ -188,7 +195,10 @@ public final class FxExtension extends ApplicationExtension {
         return interact(() -> keys.reversed().forEach(new Robot()::keyRelease));
     }
 
-    /** Moves the pointer in from the side, so that two quick clicks on one point never count as a double click. */
+    /**
+     * Clicks at the point. First moves the pointer away and back, so that this click and the previous one never count
+     * as a double click.
+     */
     private FxRobot click(PointQuery place, int count, MouseButton... buttons) {
         MouseButton[] pressed = buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons;
         BaseRobot mouse = robotContext().getBaseRobot();
@@ -231,7 +241,10 @@ public final class FxExtension extends ApplicationExtension {
         return onFx(() -> point(lookup(query).match(NodeQueryUtils.isVisible()).<Node>query()));
     }
 
-    /** Recomputes the point on each query, because a menu may move while the mouse is moving towards it. */
+    /**
+     * Wraps the query so that it runs on the FX thread. The point is not cached, because a menu may move while the
+     * mouse approaches it.
+     */
     private static PointQuery queriedOnFxThread(PointQuery place) {
         return new PointQueryBase() {
             @Override

@@ -43,7 +43,7 @@ class RequestDialogTest {
     }
 
     @Test
-    void dialogFitsItsContentEvenAfterLateResize(FxRobot robot) {
+    void dialogTracksContentHeightAndCannotBeMadeSmaller(FxRobot robot) {
         Pane content = new Pane();
         Stage owner = FxExtension.onFx(Stage::new);
         robot.interact(() -> {
@@ -68,7 +68,7 @@ class RequestDialogTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void enterDoesNotToggleCheckBoxAndRunsActionUnlessDestructive(boolean isDestructive, FxRobot robot) {
+    void enterOnCheckBoxDoesNotToggleItButRunsNonDestructiveAction(boolean isDestructive, FxRobot robot) {
         robot.interact(() -> {
             Stage owner = new Stage();
             owner.setScene(new Scene(new Pane(), 900, 600));

@@ -103,7 +103,7 @@ class ComparisonPlanTest {
 
     @ParameterizedTest
     @EnumSource
-    void prependsTargetDirectoryOnlyToKeysOutsideIt(ApiVersion api) throws Exception {
+    void prefixesFileKeysWithTargetDirectoryUnlessAlreadyInsideIt(ApiVersion api) throws Exception {
         here.use(api);
         String text =
                 "{\"kvs\":[{\"key\":\"%s\"}]}".formatted(Bytes.of("/app/a").base64());

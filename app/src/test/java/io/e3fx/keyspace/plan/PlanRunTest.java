@@ -248,7 +248,7 @@ class PlanRunTest {
 
     @ParameterizedTest
     @EnumSource
-    void planRespectsLimits(ApiVersion api) throws Exception {
+    void planningFailsAboveKeyLimitOrByteLimit(ApiVersion api) throws Exception {
         keys.use(api);
         keys.putMany(9, i -> "/a/" + i, "");
         assertThat(PlanRows.of(plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")))))

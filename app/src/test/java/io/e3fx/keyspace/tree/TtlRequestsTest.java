@@ -24,7 +24,7 @@ class TtlRequestsTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
 
     @Test
-    void readsOnlyPartOfLargeSelectionBeforeOpeningDialog() throws Exception {
+    void probesOnlyPartOfLargeSelectionForExpiringKeys() throws Exception {
         List<String> paths = IntStream.range(0, 1000).mapToObj(i -> "/" + i).toList();
         keys.putMany(paths.size(), paths::get, "v");
         assertThat(probe(paths).mayExist()).as("an unread key may expire").isTrue();

@@ -58,7 +58,7 @@ class TtlRunTest {
     }
 
     @Test
-    void onlyExpiringKeysAreExtended() {
+    void extendsTtlOnlyOfKeysThatHaveOne() {
         keys.write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
         keys.put("/b", "2");
         keys.takeWrites();
@@ -92,7 +92,7 @@ class TtlRunTest {
 
     @ParameterizedTest
     @EnumSource
-    void reportsMissingKeyAndChangesOthers(ApiVersion api) {
+    void reportsMissingKeyButStillChangesRemainingKeys(ApiVersion api) {
         keys.use(api);
         keys.put("/a", "1");
         TaskReport report = run(new Change.To(HOUR), Notice.NOTIFY, "/gone", "/a");

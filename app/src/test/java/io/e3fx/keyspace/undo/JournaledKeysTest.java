@@ -86,7 +86,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void recordsRawWriteWithUnknownOutcomeButNotReadsOrErrors() throws Exception {
+    void recordsRawWriteWithUnknownOutcomeButNotReadOrFailedWrite() throws Exception {
         cluster.use(ApiVersion.V2);
         send(RawRequest.ofKey("GET", "/k"), 200, "{}");
         RawRequest delete = RawRequest.ofKey("DELETE", "/k");
@@ -143,7 +143,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void rawDirectoryDeleteCountsAsOwnChangeForDescendants() throws Exception {
+    void keysUnderDirectoryDeletedByRawRequestCountAsOwnChanges() throws Exception {
         cluster.use(ApiVersion.V2);
         send(
                 RawRequest.ofKey("DELETE", "/d").query("recursive", "true"),
@@ -167,7 +167,7 @@ class JournaledKeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void remembersOnlyMostRecentOwnWrites(ApiVersion api) {
+    void forgetsOldestOfItsOwnWritesAtLimit(ApiVersion api) {
         cluster.use(api);
         List<Long> indexes = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -227,7 +227,7 @@ class JournaledKeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void undoOfDeleteKeepsRecreatedKey(ApiVersion api) {
+    void undoOfDeleteDoesNotOverwriteKeyRecreatedByAnotherClient(ApiVersion api) {
         cluster.use(api);
         long read = cluster.put("/k", "1").node().modRevision();
         keys.write(new Write.Delete(Key.of("/k"), Guard.modRevision(read)));
@@ -267,7 +267,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void redoOfDeleteKeepsDirectoryWithNewKey() {
+    void redoOfDirectoryDeleteKeepsKeyAddedSinceUndo() {
         cluster.use(ApiVersion.V2);
         cluster.put("/d/a", "1");
         keys.write(TreePath.of("/d").deleteAll());
@@ -336,7 +336,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void doesNotRestoreExpiredKey() {
+    void undoDoesNotRestoreKeyWhoseTtlWouldHaveRunOut() {
         cluster.use(ApiVersion.V2);
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         keys.write(new Write.Delete(Key.of("/k"), Guard.modRevision(index("/k"))));
@@ -361,7 +361,7 @@ class JournaledKeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void recordsUnknownOutcomesButNotFailures(ApiVersion api) {
+    void recordsWriteWithUnknownOutcomeButNotFailedWrite(ApiVersion api) {
         cluster.use(api);
         long read = cluster.put("/k", "0").node().modRevision();
         assertThat(keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read + 1))
@@ -380,7 +380,7 @@ class JournaledKeysTest {
 
     @ParameterizedTest
     @EnumSource
-    void undoStopsWhileUnreachableAndCanBeResumed(ApiVersion api) {
+    void undoStopsIfClusterIsUnreachableAndCanBeResumed(ApiVersion api) {
         cluster.use(api);
         KeyAccess both = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.COPY, "/"));
         both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
@@ -420,7 +420,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void listsKeysThatUndoWouldRestoreWithReplacementCharacters() {
+    void reportsKeysThatUndoCouldCorruptWithReplacementCharacters() {
         cluster.use(ApiVersion.V2);
         long read = cluster.put("/k", "a\uFFFDb").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
@@ -440,7 +440,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void cancelledUndoLeavesRemainingChanges() {
+    void cancellingUndoStopsItBeforeNextChange() {
         cluster.use(ApiVersion.V2);
         KeyAccess both = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.COPY, "/"));
         both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);

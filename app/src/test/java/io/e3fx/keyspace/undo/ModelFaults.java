@@ -20,8 +20,8 @@ final class ModelFaults {
     }
 
     /**
-     * Matches the remaining TTL in an encoded LeaseTimeToLiveResponse for a lease of this test. The proxy rewrites the
-     * TTL to 0, so that every lease appears to be in its last second. This simulates a short lease that is kept alive.
+     * Matches the remaining TTL in a protobuf-encoded LeaseTimeToLiveResponse. The proxy replaces that TTL with 0, so
+     * that this test's leases always seem about to expire but never do, like short leases that are kept alive.
      */
     private static final Pattern REMAINING_TTL =
             Pattern.compile("\\x18[\\x01-\\x7f](?=\\x20\\x%02x)".formatted(ModelRun.LEASE_SECONDS));

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A previewed operation of the model test, ready to run.
+ * An operation of the model-based test that has been previewed and is ready to run.
  *
  * @param requested the groups of edits that the user has confirmed
- * @param countsGroups whether the report counts each group as a step; if false, a whole directory may be one step
+ * @param countsGroups whether the task's report counts one step per group of edits; if false, it may count a whole
+ *     directory as one step
  */
 record ModelOperation(String name, List<List<Edit>> requested, boolean countsGroups, Function<KeyAccess, Job> job) {}

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 final class ModelOracle {
 
-    /** Stands for a lease that the app grants. */
+    /** A placeholder lease ID in an expected edit. It matches whichever new lease the app grants. */
     static final long NEW_LEASE = -1;
 
     /** The change of one key. */
@@ -45,10 +45,10 @@ final class ModelOracle {
      * The outcome of the requested groups of edits. The edits of a group must be applied in one revision.
      *
      * @param applied the groups that the app applied
-     * @param preempted the requested deletes that the other client made first; after a lost response, the app cannot
-     *     tell them from its own
+     * @param preempted the requested deletes that a concurrent client made first. If a response is lost, the app cannot
+     *     know which client deleted the key
      * @param left the groups that were not applied
-     * @param foreignKeys the keys that the other client wrote
+     * @param foreignKeys the keys that the concurrent client wrote
      */
     record Verdict(
             List<List<Edit>> applied, List<List<Edit>> preempted, List<List<Edit>> left, Set<String> foreignKeys) {}
@@ -62,8 +62,8 @@ final class ModelOracle {
     }
 
     /**
-     * Checks the revisions that the app created after {@code sinceRevision}. They may contain only the requested groups
-     * of edits, and each group must be complete and applied at most once.
+     * Checks that the app's revisions after {@code sinceRevision} contain only requested edits. Each group of edits
+     * must be applied in one revision, and at most once.
      */
     Verdict judge(List<List<Edit>> requested, long sinceRevision, Set<Long> foreignRevisions) {
         List<List<Edit>> left = new ArrayList<>(requested);

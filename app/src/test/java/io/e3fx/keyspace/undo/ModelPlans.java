@@ -30,8 +30,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Builds compare, import and restore operations for the model-based test. Each operation applies all rows of its
- * preview. Its expected edits are computed from the wanted and the existing keys, ignoring directories.
+ * Builds compare, import and restore operations for the model-based test. Each operation applies every change that its
+ * preview offers. The model predicts those changes by comparing the wanted keys with the existing keys, ignoring
+ * directories.
  *
  * @param user the user who writes
  * @param shown all keys of this test run, regardless of permissions
@@ -96,7 +97,10 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         return apply("RESTORE " + path, preview, wanted, List.of());
     }
 
-    /** Returns an operation expected to write {@code wanted} and delete the other keys in {@code covered}. */
+    /**
+     * Returns an operation that applies the preview. The operation is expected to write {@code wanted}, and to delete
+     * each key of {@code covered} that is not in {@code wanted}.
+     */
     private ModelOperation apply(String name, Differences preview, Map<String, Entry> wanted, List<String> covered) {
         List<Edit> edits = new ArrayList<>();
         wanted.forEach(

@@ -99,7 +99,11 @@ final class ModelRun {
     /** A snapshot file, and the keys of this run that it contains. */
     private record Backup(SnapshotSession session, Map<String, Entry> keys) {}
 
-    /** Creates a run. The restricted session's user is granted permissions in this run's directory. */
+    /**
+     * Creates a run.
+     *
+     * @param restrictedSession a session whose user may access only some of the keys in this run's directory
+     */
     ModelRun(
             long seed,
             Session session,
@@ -235,8 +239,8 @@ final class ModelRun {
         }
         String key = pick(List.copyOf(shown.keySet()));
         String directory = key.substring(0, root.length() + 2);
-        // If the key is an e3w directory marker, exclude the editor's operations (11 and 12), because the editor cannot
-        // open such a key.
+        // Exclude operations 11 (save) and 12 (set TTL) if the key is a directory marker of e3w, a web UI for etcd. The
+        // editor cannot open such a key.
         int kind = random.nextInt(shown.get(key).value().equals(KeyEntry.MARKER.text()) ? 11 : 13);
         User user = kind < 5 ? pick(List.of(admin, restricted)) : admin;
         ModelPlans plans = new ModelPlans(user, shown);
@@ -272,8 +276,8 @@ final class ModelRun {
     }
 
     /**
-     * Whether the edits use a lease that is forbidden to the user. A lease is forbidden if it holds a key that the user
-     * may not write. etcd rejects a put with such a lease, although 3.4 omits the check inside a transaction.
+     * Whether the edits use a lease that also holds a key that the user may not write. etcd rejects a put with such a
+     * lease, except that etcd 3.4 does not check puts inside a transaction.
      */
     private boolean needsForbiddenLease(List<Edit> group, User user, long sinceRevision) {
         Set<Long> needed = group.stream()
@@ -393,8 +397,8 @@ final class ModelRun {
     }
 
     /**
-     * Picks a random destination for moving or copying the key. The destination may be an ancestor or a descendant of
-     * the key only if no keys exist below the key.
+     * Picks a random destination for moving the key. If other keys exist below the key, avoids its ancestors and
+     * descendants.
      */
     private String otherKey(String key, Map<String, Entry> shown) {
         String other = randomKey();

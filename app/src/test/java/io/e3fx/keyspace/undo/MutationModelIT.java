@@ -37,16 +37,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs random operations and undos through a proxy that drops and delays requests and responses, while a second client
- * writes and leases are kept alive. Checks that no value is lost, no lease changes unless requested, none of the second
- * client's writes is overwritten, and each report matches the cluster. Compare, import and restore also run as a
- * restricted user.
+ * Runs random operations and undos through a proxy that drops and delays messages. A second client writes concurrently,
+ * and leases are kept alive. Compare, import and restore also run as a restricted user.
+ *
+ * <p>No value may be lost, and no write of the second client may be overwritten. A key's lease may change only on
+ * request. Each operation's report must match the cluster's contents.
  *
  * <p>{@code -De3fx.model.seed} sets the first seed, and {@code -De3fx.model.seeds} the number of seeds.
  */
 abstract class MutationModelIT {
 
-    /** The transaction limit is low, so that most directory moves need several transactions. */
+    /** The member's flags. {@code --max-txn-ops} is low, so that most directory moves need several transactions. */
     static final String[] FLAGS = {"--max-txn-ops=6", "--bcrypt-cost=4"};
 
     abstract OneMember startMember(Path folder) throws IOException;

@@ -96,7 +96,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     }
 
     @Test
-    void reportsSuccessWhenDelayedRequestOvertakesRetry() throws Exception {
+    void reportsSuccessIfDelayedFirstAttemptIsAppliedBeforeRetry() throws Exception {
         AtomicInteger sent = new AtomicInteger();
         proxy.interceptRequests(bytes -> {
             if (bytes.contains("delayed value") && sent.incrementAndGet() == 1) {

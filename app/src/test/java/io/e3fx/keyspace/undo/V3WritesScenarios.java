@@ -146,7 +146,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void duplicatedKeySharesLease() throws Exception {
+    void copiedKeySharesLeaseWithOriginal() throws Exception {
         long lease = putLeased("/a");
         run(plan(Kind.COPY, "/a", "/b"));
         assertThat(keysOf(lease)).containsExactly("/a", "/b");
@@ -293,7 +293,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void moveAndUndoEachUseOneRevisionAndDoNotCountDirectories() throws Exception {
+    void directoryMoveAndItsUndoAreAtomicAndCountOnlyKeys() throws Exception {
         for (String key : List.of("/a", "/a/1", "/a/x/2", "/a/x/y/3")) {
             put(key, "v");
         }
@@ -379,7 +379,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void doesNotRetryCreateAfterLostResponseAndConcurrentDelete() {
+    void createWithLostResponseIsNotRepeatedIfKeyWasDeletedSince() {
         loseResponseWhen(() -> value("/a").equals("v"), () -> delete("/a"));
 
         assertThat(keys.create(Key.of("/a"), Bytes.of("v"), Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
@@ -435,7 +435,7 @@ abstract class V3WritesScenarios {
 
     @Test
     @Timeout(300)
-    void batchesRestoreAndUndoOfManyKeysWithMissingLeases() throws Exception {
+    void largeRestoreAndItsUndoAreBatchedEvenIfLeasesAreGone() throws Exception {
         int transactions = Math.ceilDiv(50_000, 128);
         requestCount.set(0);
 

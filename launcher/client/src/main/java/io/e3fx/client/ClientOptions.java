@@ -210,8 +210,8 @@ public record ClientOptions(
     }
 
     /**
-     * Returns options with the user agent of our etcdctl. Members inject client faults into requests with this user
-     * agent, but not into those with the default one.
+     * Returns a copy that sends the user agent of our etcdctl. This makes the requests subject to injected client
+     * faults, from which the default user agent is exempt.
      */
     public ClientOptions asEtcdctl() {
         return new ClientOptions(

@@ -11,19 +11,19 @@ import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Pins a connection to the first cluster that responds. Clients that use it ({@link ClientOptions#withCluster}) ignore
- * responses from other clusters, and send a write only to a member that has just confirmed a quorum in this cluster.
- * Thread-safe; shared by all clients of a connection.
+ * Pins a connection to the first cluster that responds. Clients with this identity ({@link ClientOptions#withCluster})
+ * ignore responses from other clusters. They send a write only to a member that has just confirmed a quorum in the
+ * pinned cluster. Thread-safe; shared by all clients of a connection.
  *
  * <p>Clusters are distinguished by ID. A cluster that was restored from a snapshot or bootstrapped again may have the
- * same ID, but reports a lower index than was seen before. A member that reports a lower index stays rejected even
- * after its index has caught up, because the same indexes now denote different changes.
+ * same ID, so a member is also rejected if it reports a lower index than was seen before. That member stays rejected
+ * even after its index has caught up, because the same indexes now denote different changes.
  */
 public final class ClusterIdentity {
 
     /**
-     * How long a member stays verified after a response. This is too short for another server to take over the member's
-     * port, but long enough that consecutive writes need no extra check.
+     * How long a member stays verified after a response. The time is long enough that consecutive writes need no extra
+     * check. It is short enough that no other server can take over the member's port before it elapses.
      */
     static final Duration VERIFICATION_TTL = Duration.ofMillis(100);
 
@@ -41,8 +41,8 @@ public final class ClusterIdentity {
     /**
      * Creates an identity that is not pinned to a cluster yet.
      *
-     * @param directory a directory that the user may read. The v2 quorum check reads a key there, because the user may
-     *     have no access to the root directory.
+     * @param directory a directory that the user may read. The v2 client checks for a quorum by reading a key in this
+     *     directory, because the user may have no access to the root.
      */
     public ClusterIdentity(String directory, Scheduler clock) {
         this.clock = clock;
@@ -64,14 +64,16 @@ public final class ClusterIdentity {
         newestIndex = Math.max(newestIndex, index);
     }
 
-    /** Returns the directory in which v2 quorum checks read a key. The user has permission to read it. */
+    /**
+     * Returns a directory that the user may read. The v2 client checks for a quorum by reading a key in this directory.
+     */
     public String directory() {
         return directory;
     }
 
     /**
-     * If any member has reported a rollback, rejects all members from now on, because a restored cluster requires a new
-     * connection. Call this when no member gives an acceptable response.
+     * Permanently rejects all members if any member has reported a rollback. A rollback suggests that the cluster was
+     * restored, which requires a new connection. Call this only when no member gives an acceptable response.
      *
      * @return the first rollback; if absent, the call had no effect
      */

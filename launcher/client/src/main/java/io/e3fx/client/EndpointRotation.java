@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Tries endpoints in turn, starting with the one that last responded. A read fails over whenever an endpoint gives no
- * usable response; a write only if it was definitely not sent. Thread-safe.
+ * usable response. A write fails over only if it was definitely not sent. Thread-safe.
  */
 public final class EndpointRotation {
 

@@ -4,8 +4,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failure of a request. Every layer, from the transport to the view-model, uses this type. Failures with the same
- * reason and details are equal, so that a poll that keeps failing does not count as a change.
+ * The failure of a request. Every layer, from the transport to the view-model, uses this type.
+ *
+ * <p>Two failures are equal if they have the same reason and details. So when a poll fails again in the same way, its
+ * result counts as unchanged.
  */
 @SuppressWarnings("ThrowableEqualsHashCode")
 public abstract sealed class EtcdException extends Exception
@@ -42,7 +44,7 @@ public abstract sealed class EtcdException extends Exception
         OTHER_CLUSTER,
         /** The cluster is at an earlier revision than before, as after a restore. */
         ROLLED_BACK,
-        /** The server does not offer the API. */
+        /** The server does not offer the requested etcd API. */
         NOT_ETCD,
         OUTCOME_UNKNOWN,
         /** A read has exceeded the size limits that the caller set. */
@@ -81,7 +83,7 @@ public abstract sealed class EtcdException extends Exception
         return this instanceof RejectedException rejected && rejected.error().needsLogin();
     }
 
-    /** Whether the password may be missing or wrong. */
+    /** Whether a missing or wrong password may have caused this failure. */
     public final boolean mayNeedLogin() {
         return this instanceof RejectedException rejected && rejected.error().mayNeedLogin();
     }

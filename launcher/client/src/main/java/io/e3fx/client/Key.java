@@ -22,7 +22,10 @@ public record Key(Bytes bytes) implements Comparable<Key> {
         return bytes.compareTo(other.bytes);
     }
 
-    /** Returns the key for display, quoted if it could be mistaken for another key or for a prefix that ends with the separator. */
+    /**
+     * Formats the key for display. The key is quoted if it could be mistaken for another key, or if it ends with the
+     * separator and so looks like a prefix.
+     */
     public String toString(char separator) {
         if (bytes.isEmpty()) {
             return "/";

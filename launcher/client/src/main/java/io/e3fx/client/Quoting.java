@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes bytes as a Go string literal in which every character is visible, and reads such a literal. */
+/** Converts bytes to and from Go string literals. Invisible characters are escaped. */
 final class Quoting {
 
     private static final String ESCAPED = "\"\\\n\r\t";

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Retries requests while the cluster is unavailable. Immutable.
  *
- * <p>If the outcome of a write is unknown, a read checks whether the write was applied; if not, a guarded write is
- * resent. The first attempt may merely be delayed, so "not applied yet" is never reported as a failure. The write's
- * guards ensure that at most one attempt succeeds. If the retry is rejected, another read checks whether the first
- * attempt was applied in the meantime.
+ * <p>If the outcome of a write is unknown, a read checks whether the write was applied. If it was not, the first
+ * attempt may still arrive later, so no failure is reported. Instead, a guarded write is resent, and its guards ensure
+ * that at most one attempt succeeds. If the resent write is rejected, another read checks whether the first attempt has
+ * been applied after all.
  */
 public final class Retries {
 
@@ -72,8 +72,8 @@ public final class Retries {
     }
 
     /**
-     * Sends a request and retries it while the cluster is unavailable. Use this for idempotent requests and for the
-     * follow-up reads of a write.
+     * Sends a request and retries it while the cluster is unavailable. Use this for idempotent requests, including the
+     * reads that follow a write.
      */
     public <T> T repeat(Call<T> request) throws EtcdException, InterruptedException {
         return repeat(request, new Backoff());

@@ -22,7 +22,10 @@ public final class ServerFaultException extends IOException {
         this(error, error.toString());
     }
 
-    /** Creates an exception with a custom message. Used for the v3 API, which has no error codes to show. */
+    /**
+     * Creates an exception whose message is {@code problem}. Used for v3 errors, because the default message includes
+     * an error code that only v2 has.
+     */
     public ServerFaultException(EtcdError error, String problem) {
         super(problem);
         this.status = error.httpStatus();

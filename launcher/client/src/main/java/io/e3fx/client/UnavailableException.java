@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * No endpoint gave a usable response. Nothing was changed, so a retry is safe: a read failed at every endpoint, or a
- * write could not be sent to any.
+ * Thrown if a read failed at every endpoint, or if a write could not be sent to any endpoint. Nothing was changed, so a
+ * retry is safe.
  */
 public final class UnavailableException extends EtcdException {
 

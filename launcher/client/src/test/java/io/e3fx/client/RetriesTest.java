@@ -15,7 +15,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A write is applied at most once, and is never reported as failed while it may have been applied. */
+/** Checks that a write is applied at most once, and is never reported as failed if it may have been applied. */
 @Timeout(30)
 class RetriesTest {
 
@@ -36,7 +36,7 @@ class RetriesTest {
     }
 
     @Test
-    void retriesUnappliedWrite() throws Exception {
+    void retriesWriteThatTurnsOutNotToHaveBeenApplied() throws Exception {
         assertThat(write(Retries.brief(Scheduler.SYSTEM), true, LOST, NOT_FOUND, UNSENT, APPLIED))
                 .isEqualTo(APPLIED);
     }
@@ -55,7 +55,7 @@ class RetriesTest {
     }
 
     @Test
-    void retriesUnsentWriteOnlyInTaskThatIsNotCancelled() throws Exception {
+    void onlyUncancelledTasksRetryUnsentWrites() throws Exception {
         assertThat(write(TASK, true, UNSENT, APPLIED)).isEqualTo(APPLIED);
         assertThatThrownBy(() -> write(Retries.brief(Scheduler.SYSTEM), true, UNSENT))
                 .isSameAs(UNSENT);
@@ -75,7 +75,7 @@ class RetriesTest {
     }
 
     @Test
-    void treatsWriteOverQuotaAsPossiblyApplied() throws Exception {
+    void treatsWriteRejectedWithNoSpaceAsPossiblyApplied() throws Exception {
         EtcdException noSpace = new RejectedException(
                 EtcdError.of(Reason.NO_SPACE, 429, "etcdserver: mvcc: database space exceeded"), MEMBER);
 
@@ -83,7 +83,10 @@ class RetriesTest {
         assertThatThrownBy(() -> write(TASK, true, noSpace, NOT_FOUND)).isSameAs(noSpace);
     }
 
-    /** Runs a write whose attempts and lookups take their results from the script. Any further call fails the test. */
+    /**
+     * Runs a write with scripted results. Each write attempt and each verification read takes the next element of
+     * {@code script}. The test fails if the script runs out.
+     */
     private static String write(Retries retries, boolean isGuarded, Object... script) throws Exception {
         Deque<Object> results = new ArrayDeque<>(List.of(script));
         Retries.Call<String> next = () -> {

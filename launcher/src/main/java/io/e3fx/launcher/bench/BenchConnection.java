@@ -72,7 +72,9 @@ abstract class BenchConnection implements AutoCloseable {
         } while (true);
     }
 
-    /** Writes all bytes. Requests are small, so the socket buffer accepts them immediately. */
+    /**
+     * Writes all bytes. Busy-waiting is acceptable here, because requests are small enough to fit in the socket buffer.
+     */
     final void send(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
             wire.write(bytes);

@@ -20,7 +20,10 @@ import javax.net.ssl.SSLContext;
 record BenchLogin(Optional<SSLContext> tls, Optional<String> token) {
     static final BenchLogin NONE = new BenchLogin(Optional.empty(), Optional.empty());
 
-    /** Logs in, if the options have a user. Call this for each workload, because an unused token expires. */
+    /**
+     * Logs in, if the options have a user. Call this again for each workload, because an earlier token may have expired
+     * while it was unused.
+     */
     static BenchLogin of(Endpoint member, ClientOptions options) throws IOException, InterruptedException {
         if (options.credentials().isEmpty()) {
             return new BenchLogin(options.tls(), Optional.empty());

@@ -75,8 +75,8 @@ public final class Generator implements AutoCloseable {
     }
 
     /**
-     * Switches to sending {@code writes} one at a time on the given connection, while the existing connections receive
-     * watch events.
+     * Switches this generator to measuring watch events. From now on, it sends {@code writes} one at a time on
+     * {@code writer}. The existing connections only receive the resulting events.
      *
      * @param eventsPerWrite the total number of events that each write produces on the existing connections
      */
@@ -151,7 +151,7 @@ public final class Generator implements AutoCloseable {
         return finished;
     }
 
-    /** Sends the next request and returns 1, or returns 0 if none is left. */
+    /** Sends the next request, if there is one. Returns the number of requests sent, which is 0 or 1. */
     private static int sendNext(Sender sender, Supplier<Optional<byte[]>> source) throws IOException {
         Optional<byte[]> request = source.get();
         if (request.isEmpty()) {

@@ -16,7 +16,9 @@ public enum Load {
     QUORUM_GET,
     /** The same reads as {@link #QUORUM_GET}, sent to a follower. */
     QUORUM_GET_FOLLOWER,
-    /** Transactions with one comparison and one write. This and the following workloads require the v3 API. */
+    /**
+     * Transactions with one comparison and one write. This workload and all those declared after it require the v3 API.
+     */
     TXN,
     /** Writes to a key that has 1,000 watchers. Each delivered event counts as one operation. */
     WATCH,

@@ -108,8 +108,8 @@ final class MeasuredV3 extends MeasuredCluster {
     }
 
     /**
-     * Returns a generator that reads one key. The reads are serializable for {@code Load.GET}. For other loads they are
-     * linearizable, so they wait until the member has caught up.
+     * Returns a generator that repeatedly reads one key. If {@code load} is {@code Load.GET}, the reads are
+     * serializable. Otherwise they are linearizable, so they wait until the member has caught up.
      */
     static Generator reads(Load load, Endpoint member, BenchLogin login, int connections) throws IOException {
         RangeRequest read = RangeRequest.newBuilder()
@@ -153,8 +153,9 @@ final class MeasuredV3 extends MeasuredCluster {
     }
 
     /**
-     * Makes etcd commit a few batches without keys, which shrinks its read buffer. Otherwise etcd 3.4 copies a buffer
-     * as large as its largest write batch on every read, and serves only a few hundred reads per second.
+     * Shrinks etcd's read buffer by making etcd commit a few backend batches that contain no keys. In etcd 3.4, that
+     * buffer grows to the size of the largest write batch, and every read copies it. A large buffer limits etcd to a
+     * few hundred reads per second.
      */
     private void shrinkReadBuffer() throws IOException, InterruptedException {
         for (int i = 0; i < 3; i++) {
@@ -205,7 +206,8 @@ final class MeasuredV3 extends MeasuredCluster {
     }
 
     /**
-     * Returns a Kubernetes-style update: compare the mod revision, then put, else read. The comparison always succeeds.
+     * Returns a transaction like a Kubernetes update: it puts the key if a mod revision comparison succeeds, and
+     * otherwise reads the key. In this benchmark, the comparison always succeeds.
      */
     private static TxnRequest transaction(int number) {
         return TxnRequest.newBuilder()
@@ -229,7 +231,7 @@ final class MeasuredV3 extends MeasuredCluster {
         return all.build();
     }
 
-    /** Returns a key of the range workload. */
+    /** Returns the key with the given number, among the keys that the range benchmark reads. */
     private static ByteString rangeKey(int number) {
         return text(PREFIX + "range/" + (KEYS_PER_RANGE + number));
     }

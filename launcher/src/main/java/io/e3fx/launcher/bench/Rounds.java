@@ -19,7 +19,9 @@ public record Rounds(int count, Duration duration) {
         }
     }
 
-    /** Measures the clusters in turn in each round, and returns the median result for each cluster. */
+    /**
+     * Runs the rounds, and returns each cluster's median result. Each round measures all clusters, one after another.
+     */
     public List<BenchResult> measure(List<MeasuredCluster> clusters, Load load, int connections)
             throws IOException, InterruptedException {
         List<Generator> generators = new ArrayList<>();

@@ -10,7 +10,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLParameters;
 
-/** A TLS client on a non-blocking socket channel, because {@code SSLSocket} always blocks. Confined to one thread. */
+/**
+ * A TLS client on a non-blocking socket channel. {@code SSLSocket} cannot be used, because it always blocks. Confined
+ * to one thread.
+ */
 final class TlsChannel implements ByteChannel {
     private static final int HANDSHAKE_MILLIS = 10_000;
 

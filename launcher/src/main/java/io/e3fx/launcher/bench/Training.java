@@ -15,9 +15,9 @@ public record Training(Duration timePerLoad) {
     private static final int CONNECTIONS = 16;
 
     /**
-     * Runs the workloads that exercise {@code member}, which is {@code leader} or one of its followers.
+     * Runs the training workloads against {@code member}, which may be the leader or a follower.
      *
-     * @throws IOException if a request fails or times out, because the JVM would then profile error paths
+     * @throws IOException if a request fails or times out; continuing would make the JVM profile error paths
      */
     public void run(Endpoint member, Endpoint leader) throws IOException, InterruptedException {
         var v3 = new MeasuredV3(leader, Optional.of(member), ClientOptions.defaults());

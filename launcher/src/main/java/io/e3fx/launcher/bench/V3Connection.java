@@ -12,8 +12,8 @@ import org.eclipse.jetty.http2.hpack.HpackDecoder;
 import org.eclipse.jetty.http2.hpack.HpackException;
 
 /**
- * A gRPC connection that sends pre-encoded messages to one method, as unary calls or on a single open-ended
- * stream. The HPACK dynamic table is disabled, so equal headers always have the same encoding.
+ * A gRPC connection that sends pre-encoded messages to one method, as unary calls or on a single open-ended stream. The
+ * HPACK dynamic table is disabled, so that response trailers can be compared as bytes, without decoding.
  */
 final class V3Connection extends BenchConnection {
 
@@ -111,7 +111,9 @@ final class V3Connection extends BenchConnection {
     }
 
     /**
-     * Skips a DATA frame. Returns the number of messages that it completes on a streaming call, or 0 on a unary call.
+     * Consumes a DATA frame without decoding its messages.
+     *
+     * @return for a streaming call, the number of gRPC messages that end in this frame; for a unary call, 0
      */
     private int consumeData(ByteBuffer received, int end) throws IOException {
         usedWindowBytes += end - received.position();

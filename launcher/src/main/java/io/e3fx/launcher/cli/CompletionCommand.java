@@ -49,7 +49,8 @@ final class CompletionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Path userHome = Path.of(System.getProperty("user.home"));
-        // Ignore E3FX_HOME here: the script reads that variable itself, and needs only the default directory.
+        // Compute the default home directory, ignoring E3FX_HOME. The completion script checks E3FX_HOME itself when it
+        // runs.
         Map<String, String> others = new HashMap<>(context.environment());
         others.remove("E3FX_HOME");
         Path home = ClusterHome.of(others, OperatingSystem.current(), userHome).root();

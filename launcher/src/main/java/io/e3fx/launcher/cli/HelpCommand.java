@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** {@code help [COMMAND…]}: prints the help of a sibling command. */
+/** {@code help [COMMAND…]}: prints the help of the named command. */
 @Command(name = "help", aliases = "h", description = "Show help for a command.")
 final class HelpCommand implements Callable<Integer> {
 

@@ -108,8 +108,8 @@ public final class Main {
     }
 
     /**
-     * Builds the parser with only the called subcommand, to start faster. Help, completion and an unknown command need
-     * all subcommands.
+     * Builds the parser. To start faster, adds only the subcommand {@code commandName}. For help, completion or an
+     * unknown command, adds all subcommands.
      */
     private static CommandLine commandLine(Console console, Map<String, String> environment, String commandName) {
         CommandLine line = new CommandLine(new E3fxCommand(console));
@@ -123,8 +123,8 @@ public final class Main {
         });
         addHelp(line);
         if (needsAll || commandName.equals(CTL)) {
-            // Add the etcdctl subcommand, which is needed for help, for completion, and when ctl falls back to v3. Add
-            // it after addHelp, because its commands already have help options.
+            // Help and completion list the etcdctl subcommand, and ctl inspects it to recognize v3-only commands. It
+            // already has its own help options, so it must be added after addHelp.
             line.addSubcommand(CtlV3.subcommand(ETCDCTL, console, environment));
         }
         line.getCommandSpec()

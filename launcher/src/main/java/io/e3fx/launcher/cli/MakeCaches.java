@@ -52,8 +52,8 @@ public final class MakeCaches {
     }
 
     /**
-     * Creates the caches, passing the arguments on to {@link MakeNodeCache}. Exits with status 1 unless all caches were
-     * created.
+     * Creates the caches, and exits with status 1 unless all were created. The arguments are passed on to
+     * {@link MakeNodeCache}, but only if the caches are stored beside the jars.
      */
     public static void main(String[] args) throws IOException, InterruptedException, ClusterException {
         Runtime.getRuntime().addShutdownHook(new Thread(MakeCaches::killDescendants));
@@ -86,8 +86,8 @@ public final class MakeCaches {
         try {
             List<String> node = java(COMMAND);
             node.add("-Djava.io.tmpdir=" + scratch);
-            // The child JVM is the client that sends the training load. Enable its C2 compiler only for the --long
-            // training, because the short training ends before C2 pays off.
+            // The child JVM sends the training requests to the members. Enable its C2 compiler only if --long was
+            // given, because the default training ends before C2 pays off.
             node.addAll(List.of(
                     "-XX:TieredStopAtLevel=" + (nodeArguments.isEmpty() ? 1 : 4), MakeNodeCache.class.getName()));
             node.addAll(nodeArguments);

@@ -24,8 +24,8 @@ public final class MakeNodeCache {
     private MakeNodeCache() {}
 
     /**
-     * Creates the cache, unless it is up to date. Exits with status 1 on failure. Release
-     * packages pass {@code --long}, which makes the training run four times as long.
+     * Creates the cache, unless it is up to date. Exits with status 1 on failure. The option {@code --long}, which is
+     * used to build release packages, quadruples the duration of the AOT training run.
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         Training training = List.of(args).contains("--long") ? LONG : SHORT;

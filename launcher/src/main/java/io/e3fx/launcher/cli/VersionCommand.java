@@ -13,7 +13,7 @@ final class VersionCommand implements Callable<Integer>, IVersionProvider {
 
     private final Console console;
 
-    /** Called by picocli, which needs only the version text. */
+    /** Used by picocli when it creates this class as a version provider. The console is then not used. */
     VersionCommand() {
         this(Console.ofProcess());
     }

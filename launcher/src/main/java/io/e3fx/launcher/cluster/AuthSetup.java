@@ -20,7 +20,8 @@ import java.util.List;
  */
 public final class AuthSetup {
     /**
-     * How long the setup is retried. This allows for an election, and for the upgrade of a new cluster's data format.
+     * How long to keep trying to enable auth. A new cluster may first have to elect a leader and upgrade its data
+     * format.
      */
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 

@@ -218,7 +218,8 @@ record ClusterOpening(
     }
 
     /**
-     * Checks that no member is running, and waits for orphaned members to exit.
+     * Ensures that no member is running. Members that have lost their owner exit automatically unless the cluster is
+     * detached, so this method waits for them.
      *
      * @throws ClusterException if detached members are running
      */
@@ -265,7 +266,9 @@ record ClusterOpening(
         }
     }
 
-    /** Waits for the members of a recently killed owner to release their ports. */
+    /**
+     * Waits until the members' ports are free. If the previous owner was just killed, its members may still be exiting.
+     */
     private static void awaitPorts(ClusterRecord cluster, Set<String> members) throws InterruptedException {
         PortProbe probe = PortProbe.ofLoopback();
         long end = System.nanoTime() + ORPHANS_DEADLINE.toNanos();
@@ -290,8 +293,8 @@ record ClusterOpening(
         if (OwnerLink.isOwned(files)) {
             throw files.inUse();
         }
-        // Keep other processes from deleting the directory until its lock file is locked, because locking a deleted
-        // file has no effect.
+        // Lock the parent directory first, so that no other process deletes the cluster's directory before its lock
+        // file is locked. A lock on a deleted file would exclude nobody.
         try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
             Files.createDirectories(files.folder());
             return lockFile(files);

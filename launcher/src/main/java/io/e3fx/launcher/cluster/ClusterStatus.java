@@ -19,11 +19,14 @@ public record ClusterStatus(
 
     /** Whether a cluster has an owner process, which determines the lifetime of its members. */
     public enum Ownership {
-        /** A process owns the cluster and, unless the cluster is also detached, stops the members when it exits. */
+        /** A process owns the cluster. The members stop when that process exits, unless the cluster is detached. */
         OWNED,
         /** There is no owner, and the members keep running without one. */
         DETACHED,
-        /** There is no owner. Any members that are still running have just been orphaned. */
+        /**
+         * There is no owner, and the cluster is not detached. Any members that are still running have only just lost
+         * their owner.
+         */
         NONE
     }
 

@@ -56,7 +56,10 @@ final class CommandHandler implements ClusterCommand.Receiver {
         return Optional.ofNullable(lastFaults.get(member));
     }
 
-    /** Returns the member's process. If it is running, also records the fault command with the current time. */
+    /**
+     * Returns the process that a fault command, such as kill or pause, acts on. If the process is running, records the
+     * command and the time as the member's last fault.
+     */
     private NodeProcess target(String member, ClusterCommand fault) {
         NodeProcess process = cluster.member(member);
         if (process.isRunning()) {
@@ -198,7 +201,8 @@ final class CommandHandler implements ClusterCommand.Receiver {
                     var _ = start(List.of(name));
                 }
             } catch (ClusterException e) {
-                // Report only an incomplete membership change. A process that failed to start emits its own event.
+                // Report the exception only if it left a membership change incomplete. If the process failed to start,
+                // the process reports that itself.
                 cluster.changes().reportIfUnfinished(name, e);
             } catch (NoSuchElementException | InterruptedException _) {
                 // The member was removed, or the cluster was closed.
@@ -209,8 +213,9 @@ final class CommandHandler implements ClusterCommand.Receiver {
     }
 
     /**
-     * Starts members and completes their pending membership changes. A change needs a quorum, so a member with a
-     * pending change starts last, unless the quorum depends on it.
+     * Starts members and completes their pending membership changes. Completing a change needs a quorum, so the members
+     * without a pending change start first. If they are too few for a quorum, members with a pending change start along
+     * with them.
      */
     private String start(List<String> names) throws ClusterException, InterruptedException {
         List<String> unfinished = new ArrayList<>();
@@ -245,7 +250,10 @@ final class CommandHandler implements ClusterCommand.Receiver {
                 + (cluster.quorum().hasMajority() ? "" : "; " + cluster.quorum().message());
     }
 
-    /** Describes the result of a start. A member that is only waiting for a quorum does not count as failed. */
+    /**
+     * Describes a member's state after it was started, or throws if the member is not ready. A member that is only
+     * waiting for a quorum is reported as running.
+     */
     private String outcome(String name) throws ClusterException {
         if (!cluster.record().has(name)) {
             return name + " is no longer a member";

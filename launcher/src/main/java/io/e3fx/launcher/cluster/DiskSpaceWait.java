@@ -10,8 +10,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * Tracks the members that are waiting for disk space, and schedules their restarts. Any member that crashed while the
- * disk was full counts as waiting, because it may have been unable to log the cause. Thread-safe.
+ * Tracks the members that are waiting for disk space, and schedules their restarts. If a member crashes while the disk
+ * is full, the full disk is assumed to be the cause, because the member may have been unable to log an error.
+ * Thread-safe.
  */
 final class DiskSpaceWait {
 

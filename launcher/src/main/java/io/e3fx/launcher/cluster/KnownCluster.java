@@ -119,8 +119,8 @@ public final class KnownCluster {
                     : new ProcessState.Failed(
                             end.exitCode(), end.failureMessage().stream().toList());
         }
-        // The process is gone, but no exit was recorded. If the cluster is owned or detached, the process crashed.
-        // Otherwise it exited with its owner.
+        // The process is gone, but no exit was recorded. If the cluster has an owner or is detached, the process should
+        // still be running, so it must have crashed. Otherwise it stopped when its owner exited.
         return switch (ownership) {
             case OWNED, DETACHED ->
                 new ProcessState.Failed(OptionalInt.empty(), new NodeLog(member.logFile()).lastLines());
@@ -171,7 +171,8 @@ public final class KnownCluster {
         }
         try (LocalCluster cluster = LocalCluster.takeOver(folder, starting, runtime)) {
             if (!cluster.isDetached()) {
-                // Taking ownership cleared the detached marker because no member was running. Set it again.
+                // Keep the members running after this process exits. Taking ownership cleared the detached marker,
+                // because no member was running at that time.
                 cluster.keepRunning();
             }
             return cluster.commandReceiver().executeCommand(command);

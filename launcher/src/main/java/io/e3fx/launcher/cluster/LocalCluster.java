@@ -44,11 +44,13 @@ import java.util.concurrent.atomic.AtomicReference;
  * A cluster on this machine, with one process per member and persistent data. Thread-safe.
  *
  * <p>The process that opens a cluster is its exclusive owner until {@link #close()}. If the owner exits for any reason,
- * the members exit within seconds. The members of a detached cluster ({@link #keepRunning}) keep running instead, and
- * the next owner adopts them; if the next owner finds no running member, the cluster is no longer detached.
+ * the members exit within seconds.
  *
- * <p>Peer ports are fixed when the cluster is created. A member whose client port is in use gets another port, and
- * returns to the original port if it is free when the cluster is next opened.
+ * <p>A detached cluster ({@link #keepRunning}) is the exception: its members keep running, and the next owner adopts
+ * them. If that owner finds no running member, the cluster is no longer detached.
+ *
+ * <p>Peer ports are fixed when the cluster is created. A member whose client port is in use gets another port. The
+ * original port is tried again when the cluster is next opened.
  */
 public final class LocalCluster implements AutoCloseable {
 
@@ -145,7 +147,7 @@ public final class LocalCluster implements AutoCloseable {
     private void begin() throws IOException {
         try {
             if (opening.runningProcesses().isEmpty()) {
-                // No member is running, perhaps after a reboot, so any detached marker is stale.
+                // No member is running, perhaps because of a reboot, so the cluster is no longer detached.
                 opening.files().clearDetached();
             }
             opening.portShifts().forEach(this::emit);
@@ -156,7 +158,8 @@ public final class LocalCluster implements AutoCloseable {
             leaderWatch.start();
             housekeeping.start();
         } catch (IOException | RuntimeException e) {
-            // Closing stops no member: none has been started yet, and adopted members are detached.
+            // It is safe to close the cluster here. No member has been started yet, and members adopted from a previous
+            // owner are detached, so they keep running.
             close();
             throw e;
         }
@@ -181,8 +184,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until every member is ready or has failed. If too few are running for a quorum, waits only until they
-     * respond. {@link #quorum} and {@link #status} report the result.
+     * Waits until every member is ready or has failed. If too few members are running for a quorum, they cannot become
+     * ready, so this method waits only until they respond. {@link #quorum} and {@link #status} report the result.
      *
      * <p>After the wait, this method finishes any pending setup. It enables auth, completes a membership change that a
      * crash interrupted, and imports the seed keys of a new cluster. A failed membership change emits
@@ -296,7 +299,10 @@ public final class LocalCluster implements AutoCloseable {
         return handler;
     }
 
-    /** Returns the member's last Stop, Kill, Pause, Isolate or Slow command since it was started, resumed or healed. */
+    /**
+     * Returns the last fault command (Stop, Kill, Pause, Isolate or Slow) that was issued for the member. The result is
+     * empty if the member has since been started, resumed or healed.
+     */
     public Optional<IssuedCommand> lastFault(String member) {
         return handler.lastFault(member);
     }
@@ -333,7 +339,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Clears the detached marker, so that the members exit with this owner. */
+    /** Reverts detaching the cluster, so that the members exit when this owner does. */
     public void stopWithOwner() throws ClusterException {
         try {
             opening.files().clearDetached();
@@ -352,7 +358,8 @@ public final class LocalCluster implements AutoCloseable {
         try {
             stopWithOwner();
         } catch (ClusterException _) {
-            // A leftover detached marker is harmless: the next owner finds no running member and clears it.
+            // The file that marks the cluster as detached could not be deleted. That is harmless: the next owner
+            // deletes it on finding that no member is running.
         }
         stopsEvenIfDetached = true;
         close();
@@ -404,7 +411,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Adds a member without starting it, or replaces the entry of a member that has no process.
+     * Saves a member in {@code cluster.json} without starting it. An existing member of the same name is replaced, and
+     * must not be running.
      *
      * @throws ClusterException if the entry cannot be saved, or the cluster is closed
      */
@@ -455,7 +463,7 @@ public final class LocalCluster implements AutoCloseable {
         try {
             new MemberPoller(client, Scheduler.SYSTEM).watchLeader(this::servingEndpoints, this::leaderFound);
         } catch (InterruptedException _) {
-            // The cluster was closed.
+            // Closing the cluster interrupts this thread, so stop watching.
         }
     }
 

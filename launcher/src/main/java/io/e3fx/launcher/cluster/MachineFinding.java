@@ -13,7 +13,7 @@ public record MachineFinding(String check, Verdict verdict, String message, Opti
 
     public enum Verdict {
         OK,
-        /** Clusters work, though not as well as they could. */
+        /** Local clusters will work on this machine, but not optimally. */
         WARN,
         /** A cluster cannot start, or will soon fail. */
         FAIL

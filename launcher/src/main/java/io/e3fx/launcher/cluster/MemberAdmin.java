@@ -54,8 +54,8 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /**
-     * If auth is enabled for only one of the v2 and v3 keyspaces, returns the name of the other. Returns empty
-     * otherwise, or if the member does not respond.
+     * Returns the name of the keyspace (v2 or v3) that has auth disabled while the other has it enabled. Returns empty
+     * if both have the same setting, or if the member does not respond.
      */
     public Optional<String> unprotectedKeyspace() throws InterruptedException {
         return poll(AdminClient::unprotectedKeyspace).flatMap(keyspace -> keyspace);
@@ -66,7 +66,10 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
         return poll(AdminClient::quota);
     }
 
-    /** A client that may change the membership while auth is enabled; the caller closes it. */
+    /**
+     * Returns a client that sends the member's admin token, so that it may change the membership even if auth is
+     * enabled. The caller must close it.
+     */
     V2Client membershipClient() throws IOException {
         return V2Client.withAdminToken(
                 member.endpoint(), token(), member.access().guestOptions());

@@ -33,7 +33,8 @@ import java.util.concurrent.locks.ReentrantLock;
 final class MemberChanges {
 
     /**
-     * Long enough for a member to start and fetch a snapshot on a slow, busy machine. Joining usually takes seconds.
+     * How long to wait for a new member to join. Joining usually takes seconds, but this allows for starting and
+     * fetching a snapshot on a slow, busy machine.
      */
     private static final Duration JOIN_DEADLINE = Duration.ofSeconds(90);
 
@@ -57,8 +58,8 @@ final class MemberChanges {
     }
 
     /**
-     * Returns whether the member may be started. A new member must be added first, because it gets its ID from the
-     * cluster.
+     * Returns whether the member's process may be started. A new member cannot start until it has been added to the
+     * cluster, which assigns its ID.
      */
     boolean mayRun(MemberLayout member) {
         boolean isJoining = cluster.record()
@@ -352,7 +353,7 @@ final class MemberChanges {
         return MemberList.serving(othersOf(name), cluster.client());
     }
 
-    /** Returns a member list that sends its requests to the healthy members other than the named one. */
+    /** Returns a client for the cluster's member list. It contacts only healthy members, and never the named member. */
     private MemberList memberListViaPeers(String name) throws ClusterException, InterruptedException {
         List<MemberLayout> serving = servingPeers(name);
         if (serving.isEmpty()) {

@@ -17,8 +17,8 @@ import java.util.Optional;
 /**
  * Reads and changes the cluster's member list, retrying each change until a deadline. Confined to one thread.
  *
- * <p>A change goes to one member with that member's admin token, so it needs no password while auth is enabled. Each
- * retry goes to the next member.
+ * <p>Each attempt goes to the next member in turn. It authenticates with that member's admin token, so it needs no
+ * password even if auth is enabled.
  *
  * @param serving the members to send requests to; not empty
  * @param deadline how long a change is retried
@@ -101,7 +101,7 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
      *
      * @return whether this call added it
      * @throws NotAcceptedException if the cluster rejects the change
-     * @throws ClusterException if the change may have been applied
+     * @throws ClusterException if it is unknown whether the change was applied
      */
     boolean add(URI peerUrl) throws ClusterException, NotAcceptedException, InterruptedException {
         Attempts attempts = new Attempts("start or remove the new member");
@@ -132,7 +132,7 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
      * Removes a member unless it was already removed.
      *
      * @throws NotAcceptedException if the cluster rejects the change
-     * @throws ClusterException if the change may have been applied
+     * @throws ClusterException if it is unknown whether the change was applied
      */
     void remove(String id) throws ClusterException, NotAcceptedException, InterruptedException {
         Attempts attempts = new Attempts("repeat the command");

@@ -41,21 +41,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The AOT cache for member JVMs, which holds linked classes and the list of methods to compile early
- * (docs/decisions.md). Java 25 ignores a cache that another runtime created, but does not detect a changed jar, so the
- * file name includes a fingerprint of the jars.
+ * The AOT cache for member JVMs. It holds linked classes and the list of methods to compile early (docs/decisions.md).
+ *
+ * <p>The file name includes a fingerprint of the jars, so that a stale cache is never used. Java 25 itself detects a
+ * different runtime, but not a changed jar.
  */
 public final class NodeCache {
     private static final String FILE_PREFIX = "node-";
     private static final String FILE_SUFFIX = ".aot";
 
-    /** The base port of the training cluster. Other programs are unlikely to use it. */
+    /**
+     * The base port of the temporary cluster that is run to train the AOT cache. Other programs are unlikely to use
+     * this port.
+     */
     private static final int BASE_PORT = 21379;
 
     private static final int MEMBERS = 3;
 
     /**
-     * The length of the fingerprint in the cache's file name. Two sets of jars collide with a probability of 1 in 2^64.
+     * The length of the jars' fingerprint, which is part of the cache's file name. With 64 bits, a collision is
+     * practically impossible.
      */
     private static final int FINGERPRINT_BYTES = 8;
 
@@ -70,8 +75,9 @@ public final class NodeCache {
     private static final int ROUNDS = 20;
 
     /**
-     * The JVM options for training. Lower compile thresholds put more methods into the cache. The C2 compiler is off,
-     * because every member would repeat the recorded C2 compilations right after startup, when CPU is scarcest.
+     * The JVM options for training. Lower compile thresholds put more methods into the cache. The C2 compiler is
+     * disabled so that the cache records no C2 compilations. Every member would repeat those right after startup, when
+     * CPU time is scarcest.
      */
     private static final List<String> RECORDING =
             List.of("-XX:TieredStopAtLevel=3", "-XX:Tier3InvocationThreshold=60", "-XX:Tier3MinInvocationThreshold=30");
@@ -96,8 +102,8 @@ public final class NodeCache {
      * Returns the path of the cache for exactly these jars, JVM options and Java runtime. The file is next to the jars
      * or in the {@link UserCaches}, and may not exist.
      *
-     * <p>Its name is derived from file sizes and modification times. Times are in whole seconds, as
-     * packages store them and as the JVM compares them.
+     * <p>The file name contains a hash of the sizes and modification times of those inputs. Times are truncated to
+     * seconds, the precision that installation packages store and that the JVM checks.
      *
      * @throws IOException if the jars or the runtime's module image cannot be read
      */
@@ -183,8 +189,8 @@ public final class NodeCache {
     }
 
     /**
-     * Starts the members. The first one records the profile; the others use only the C1 compiler, so that the first
-     * gets more CPU time.
+     * Starts the members. The first one records the AOT cache. The others use only the C1 compiler, which leaves more
+     * CPU time for the first.
      */
     private void start(Path output) throws IOException {
         for (MemberLayout member : layout.members()) {
@@ -239,7 +245,7 @@ public final class NodeCache {
                 write(client, Write.put(Key.of("/training"), Bytes.of("value " + i), Ttl.NONE));
                 client.exists(TreePath.of("/training").range());
             }
-            // Also train the requests that the app and 'e3fx ps' send first.
+            // Also send the requests with which the app and 'e3fx ps' begin, so that the AOT cache covers them.
             client.members();
             client.stats();
             client.keys().findInTree(TreePath.ROOT);

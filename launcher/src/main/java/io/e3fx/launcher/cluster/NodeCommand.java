@@ -16,14 +16,18 @@ import java.util.Set;
 /**
  * The command line that starts one member. Immutable.
  *
- * @param arguments the executable and its arguments for a manual start, in which the member ignores standard input
- * @param detachedMarker while this file exists, the member keeps running after its owner exits
+ * @param arguments the executable and its arguments for a manual start. A member started this way ignores standard
+ *     input.
+ * @param detachedMarker a file whose existence lets the member keep running after its owner exits
  */
 public record NodeCommand(List<String> arguments, Path detachedMarker) {
 
     private static final String EXIT_ON_STDIN_CLOSE = "--exit-on-stdin-close";
 
-    /** Keeps the node running after its standard input closes, as long as the given file exists. */
+    /**
+     * The flag that names a marker file. While that file exists, the member keeps running even if its standard input
+     * closes.
+     */
     private static final String STAY_FILE = "--stay-file";
 
     /** Enables the member's fault injection API. Omitted from the command line for a manual start. */
@@ -38,12 +42,14 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     private static final String ELECTION_MILLIS = "500";
 
     /**
-     * The number of v3 revisions that auto-compaction retains. Without it the history would grow indefinitely, because
-     * nothing else compacts a local cluster.
+     * The number of v3 revisions that auto-compaction retains. Like etcd, a member keeps its whole history by default,
+     * and nobody compacts a local cluster manually.
      */
     private static final String RETAINED_REVISIONS = "10000";
 
-    /** Few snapshots are retained, because each is as large as the data. */
+    /**
+     * The number of Raft snapshots that a member retains. It is small because each snapshot is a full copy of the data.
+     */
     private static final String RETAINED_SNAPSHOTS = "2";
 
     public NodeCommand {
@@ -107,8 +113,8 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     private static List<String> heapOptions(Optional<MemberMemory> memory) {
         // Always limit the heap: by default the JVM may take a quarter of the machine's or container's memory.
         String limit = memory.map(size -> "-Xmx" + size).orElse("-XX:ErgoHeapSizeLimit=2g");
-        // Use larger G1 regions if the heap allows. An object larger than half a region occupies whole regions, so
-        // small regions could waste half of the heap.
+        // Use larger G1 regions if the heap is large enough. G1 rounds any object larger than half a region up to whole
+        // regions. With small regions, this could waste half of the heap.
         boolean isLarge = memory.map(size -> size.mebibytes() >= 512).orElse(true);
         return isLarge ? List.of(limit, "-XX:G1HeapRegionSize=4m") : List.of(limit);
     }
@@ -121,8 +127,8 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     }
 
     /**
-     * Returns the command line for a member that exits with its owner. The terminal's signals (SIGINT, SIGHUP) do not
-     * reach the member, so the owner decides what happens to it.
+     * Returns the command line for a member that exits with its owner. The member does not receive the terminal's
+     * signals (SIGINT, SIGHUP), so that the owner can decide whether to stop it.
      */
     List<String> ownedArguments() {
         List<String> all = new ArrayList<>(DetachedProcess.commandPrefix());

@@ -29,8 +29,8 @@ import java.util.function.Consumer;
 /**
  * Starts or adopts a member's process, polls it until it is ready, and monitors it until it exits. Thread-safe.
  *
- * <p>When this JVM exits, the standard input of a member that it started is closed. The member then exits too, unless
- * the cluster is detached.
+ * <p>Unless the cluster is detached, a member exits together with the JVM that started it. The member notices that exit
+ * because its standard input is closed.
  */
 final class NodeProcess {
 
@@ -218,7 +218,8 @@ final class NodeProcess {
         try {
             guard = Optional.of(PauseGuard.start(pid, command.detachedMarker()));
         } catch (IOException _) {
-            // Continue without a PauseGuard. If this JVM is killed, the next owner kills the paused member.
+            // Continue without a PauseGuard. If this JVM is then killed, nothing resumes the member, but the cluster's
+            // next owner kills it.
         }
         setStatus(new ProcessState.Paused(pid));
         events.accept(new ClusterEvent.Paused(member.name()));

@@ -37,7 +37,8 @@ record StartWait(
     }
 
     /**
-     * Waits until no more members can become ready. Each member's status reports its result.
+     * Waits until all members are ready, or the remaining ones cannot become ready. The caller must then check each
+     * member's status.
      *
      * @param gracePeriod how long to wait for the remaining members once one is ready
      * @param deadline the overall timeout

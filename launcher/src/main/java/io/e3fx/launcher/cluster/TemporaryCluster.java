@@ -52,8 +52,8 @@ public final class TemporaryCluster implements AutoCloseable {
         try {
             opened.awaitReady(START_TIMEOUT);
         } catch (ClusterException e) {
-            // Let requireReady throw its own error if a member has failed. The caught exception refers to logs that are
-            // about to be deleted.
+            // If a member has failed, throw the error of requireReady instead. The caught exception points the user to
+            // log files that are about to be deleted.
             requireReady(opened);
             throw e;
         }

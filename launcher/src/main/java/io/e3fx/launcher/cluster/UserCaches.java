@@ -18,9 +18,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The AOT caches of a package that ships without them: the portable archive, the dmg or the msi.
+ * The AOT caches that are created on the user's machine. The portable archive, the dmg and the msi need them, because
+ * they ship without caches.
  *
- * @param folder a directory in the user's cache folder, which the start script names after the build and the runtime
+ * @param folder where the caches are stored, inside the user's cache folder; the start script derives the name from the
+ *     build and the runtime
  * @param lib the installation's directory that contains {@code app} and {@code node}
  */
 public record UserCaches(Path folder, Path lib, Path javaHome) {
@@ -48,8 +50,8 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
     }
 
     /**
-     * Starts a process that creates the caches, unless they exist or a recent attempt was made. That process may
-     * outlive this one.
+     * Starts a process that creates the caches, and that may outlive this process. Does nothing if the caches exist, or
+     * if creating them was attempted recently.
      */
     public static void fillInBackground() {
         Optional<UserCaches> caches = current();
@@ -66,8 +68,9 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
     }
 
     /**
-     * Tries to claim the training run that creates the caches, and returns whether the caller should start it. The log
-     * file acts as the lock. If the training does not complete, it can be claimed again after a day.
+     * Returns whether the caller should start the training run that creates the caches. If so, creates the run's log
+     * file, which stops other processes from starting a run too. A run that did not complete may be retried after a
+     * day.
      */
     boolean claim(Instant now) throws IOException {
         if (Files.exists(marker(".done"))) {
@@ -139,8 +142,8 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
     }
 
     /**
-     * Returns the path of a marker file. Its name is a fingerprint of the installation and the runtime, so moving or
-     * replacing them invalidates old markers.
+     * Returns the path of a marker file that records the state of the training run. The file name is a fingerprint of
+     * the installation and the Java runtime, so an old marker is ignored once either is moved or replaced.
      */
     private Path marker(String extension) throws IOException {
         Path build = lib.resolve("app", "build-id");

@@ -12,10 +12,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The state of the members before an experiment, which determines whether the experiment is safe to run. Immutable.
+ * The state of the members before an experiment. It is used to decide whether the experiment is safe to run. Immutable.
  *
  * @param names all members, in the cluster's order
- * @param statuses the Raft statuses by member name; a member is missing if a probe write through it failed
+ * @param statuses the Raft statuses by member name, only for the members that accepted a test write
  */
 record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
 

@@ -19,8 +19,8 @@ public enum Experiment {
     public static final Duration MAX_HOLD = Duration.ofMinutes(30);
 
     /**
-     * The delay added to each message of a slow follower. A round trip still stays below the election timeout of local
-     * clusters.
+     * The delay added to each message of a slow follower. It is short enough that a round trip stays below the election
+     * timeout of local clusters.
      */
     public static final Duration DELAY = Duration.ofMillis(200);
 

@@ -8,12 +8,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Allows one experiment per cluster, across processes. The system releases the lock of a killed process. */
+/**
+ * A file lock that allows only one experiment per cluster at a time, across processes. The operating system releases it
+ * if the process is killed.
+ */
 final class ExperimentLock implements AutoCloseable {
 
     /**
-     * The lock files that this process holds. They must not be opened again, because closing the second channel would
-     * release the lock.
+     * The files that this process has locked. They must not be opened again, because closing any channel to a file
+     * releases the process's lock on it.
      */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 

@@ -14,7 +14,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 
-/** One run of an experiment on a local cluster, whichever process owns it. Changes no key or revision. Thread-safe. */
+/**
+ * One run of an experiment on a local cluster, which may be owned by another process. The run changes neither the keys
+ * nor the revision. Thread-safe.
+ */
 public final class ExperimentRun {
 
     private final KnownCluster cluster;

@@ -25,8 +25,8 @@ import java.util.Set;
 final class Injector {
 
     /**
-     * An unhealed fault expires this long after its planned duration (the hold time). The margin lets the measurements
-     * finish before the fault expires.
+     * How long after its planned end a fault expires if nothing heals it. This margin lets the measurements finish
+     * while the fault is still active.
      */
     static final Duration GRACE = Duration.ofSeconds(30);
 
@@ -130,8 +130,8 @@ final class Injector {
     }
 
     /**
-     * Reverts a fault with a start or heal command; both are idempotent. A start also completes a wipe that failed
-     * halfway.
+     * Reverts a fault by sending a Start or Heal command. Both are safe to repeat. If wiping the member's data failed
+     * halfway, Start also finishes the wipe.
      */
     private boolean undo(String member, Fault fault) throws InterruptedException {
         try {
@@ -142,8 +142,8 @@ final class Injector {
                     runtime);
             return true;
         } catch (ClusterException | NoSuchElementException _) {
-            // The owner may be exiting, or the member was removed. Pause, so that the caller's retries do not restart a
-            // crashing member in a tight loop.
+            // The command can fail because the cluster's owner is exiting or the member was removed. Pause before the
+            // caller retries, so that a member that keeps crashing is not restarted in a tight loop.
             Thread.sleep(Duration.ofSeconds(1));
             return false;
         }

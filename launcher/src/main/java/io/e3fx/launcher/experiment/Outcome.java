@@ -49,14 +49,19 @@ public sealed interface Outcome {
         UNHEALTHY,
         ALARM,
         DISK_FULL,
-        /** The voters are not the members that the launcher manages, so the launcher would miscalculate the quorum. */
+        /**
+         * The cluster's voters differ from the members that the launcher manages, so the launcher would miscalculate
+         * the quorum.
+         */
         OTHER_VOTERS,
         /**
-         * The cluster has learners that the launcher does not know. A wiped member could not rejoin, because the
-         * launcher must give it the full member list.
+         * The cluster has learners that the launcher does not know. To rejoin, a wiped member needs the full member
+         * list, which the launcher therefore cannot supply.
          */
         LEARNERS,
-        /** The member to be wiped has committed entries that some other members have not fsynced. */
+        /**
+         * Wiping the member is unsafe, because it holds committed entries that some other members have not fsynced yet.
+         */
         NOT_REPLICATED
     }
 }

@@ -68,13 +68,17 @@ final class Preflight {
                 .map(alarms -> new Rejected(Reason.ALARM, alarms));
     }
 
-    /** Commits a write through each member, and reads their statuses. */
+    /**
+     * Records the cluster's state before the experiment. Commits a write through each member to check that it works,
+     * and then reads its Raft status.
+     */
     static Baseline baseline(Experiment experiment, ClusterLayout layout) throws InterruptedException {
         List<String> names = layout.members().stream().map(MemberLayout::name).toList();
         try (Probes probes = new Probes(layout, Probes.LONG_TIMEOUT)) {
             Baseline baseline = new Baseline(names, statuses(probes, names));
             for (int sample = 1; sample < MAX_SAMPLES && isBehind(baseline, experiment); sample++) {
-                // Read the target member's status first, so that the others have time to receive all of its entries.
+                // Some members seemed to lag behind the experiment's target, so read the statuses again. Read the
+                // target's first, which gives the other members time to reach the index that it reports.
                 List<String> order = new ArrayList<>(baseline.others(baseline.target()));
                 order.addFirst(baseline.target());
                 baseline = new Baseline(names, statuses(probes, order));

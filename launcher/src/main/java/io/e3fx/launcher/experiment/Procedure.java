@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  */
 final class Procedure implements AutoCloseable {
 
-    /** How long to wait for an election. It is less than {@link Injector#GRACE}, so the fault cannot expire first. */
+    /**
+     * How long to wait for an election. This is shorter than {@link Injector#GRACE}, so that the injected fault cannot
+     * expire during the wait.
+     */
     private static final Duration ELECTION_DEADLINE = Duration.ofSeconds(20);
 
     private static final Duration POLL = Duration.ofMillis(50);

@@ -5,10 +5,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The clock, listener and cancellation of one run. Only {@link #cancel} may be called from other threads. */
+/**
+ * Provides one run of an experiment with its clock, its event listener and a way to cancel it. Only {@link #cancel} may
+ * be called from other threads.
+ */
 final class Progress {
 
-    /** Thrown to end a cancelled experiment. Interrupting the thread instead could abort a wipe halfway. */
+    /**
+     * Thrown to end a cancelled experiment. Cancellation does not interrupt the thread, because that could leave a
+     * member half wiped.
+     */
     static final class CancelledException extends Exception {
         private static final long serialVersionUID = 1L;
     }

@@ -20,7 +20,10 @@ import java.util.OptionalLong;
 /** Compares the voters' {@code HashKV} at one revision, one member at a time. Blocks. */
 public record ConsistencyCheck(Maintenance maintenance, ObservedCluster cluster) {
 
-    /** Runs the comparison, and repeats it once if it does not pass, because a concurrent compaction can disturb it. */
+    /**
+     * Compares the members' hashes. If the comparison finds a problem, runs it once more, because a concurrent
+     * compaction can cause a false alarm.
+     */
     public Finding run() throws EtcdException, InterruptedException {
         Finding first = compare();
         return first.severity() == Finding.Severity.INFO ? first : compare();

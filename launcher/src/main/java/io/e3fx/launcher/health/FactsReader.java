@@ -29,13 +29,14 @@ public final class FactsReader {
     private final ClientOptions options;
     private final Optional<Endpoint> metricsUrl;
 
-    /** Where the metrics were last found, by client URL. */
+    /** Maps each member's client URL to the URL that last served its metrics. */
     private final Map<Endpoint, Endpoint> sources = new ConcurrentHashMap<>();
 
     /**
      * Creates a reader.
      *
-     * @param metricsUrl one member's metrics listener; the same port is tried on the hosts of the other members
+     * @param metricsUrl the URL of one member's metrics listener. For each other member, the reader tries the same port
+     *     on that member's host.
      */
     public FactsReader(ClientOptions client, Optional<Endpoint> metricsUrl) {
         ClientOptions plain = ClientOptions.defaults()
@@ -47,8 +48,8 @@ public final class FactsReader {
     }
 
     /**
-     * Returns the known facts, updated with the member's current metrics. For a member that is down, the metrics are
-     * skipped. Its certificate is still read if requested, because an expired certificate may be why it appears down.
+     * Returns {@code previous} updated with the member's current metrics and, if requested, its certificate. If the
+     * member is down, only the certificate is read, because an expired certificate can make a member appear down.
      */
     public MemberFacts read(ObservedMember member, MemberFacts previous, Duration window, boolean readsCertificate)
             throws InterruptedException {
@@ -76,8 +77,8 @@ public final class FactsReader {
     }
 
     /**
-     * Returns metrics that carry the member's ID. If there are none, returns the metrics at its client URL, which may
-     * come from another member if that URL is a proxy.
+     * Tries each possible metrics URL, and returns the first scrape that has the member's ID. If no scrape has that ID,
+     * returns the scrape of the member's client URL. Behind a proxy, that scrape may come from another member.
      */
     private Optional<Scrape> scrape(ObservedMember member) throws InterruptedException {
         Endpoint client = new Endpoint(member.clientUrl().orElseThrow());

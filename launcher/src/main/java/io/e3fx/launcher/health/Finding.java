@@ -152,13 +152,16 @@ public sealed interface Finding {
         MEMBERS,
         /** The leader could not be determined, because an election is in progress. */
         LEADER,
-        /** The check of alarms and database sizes. */
+        /** Alarms and database sizes could not be checked. */
         STATUS,
         QUOTA,
         LAG,
         CERTIFICATE,
         METRICS,
-        /** Consistency could not be checked, because fewer than two members returned a hash. */
+        /**
+         * Consistency could not be checked, because fewer than two members are ready or the current revision is
+         * unknown.
+         */
         CONSISTENCY,
         /** The members' hashes cannot be compared, because they cover different revisions. */
         COMPACTION,

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /**
  * The display text of a finding.
  *
- * @param cause an identifier that is stable while the details of the finding change
+ * @param cause identifies the problem; it stays the same even if the details of the finding change
  */
 public record FindingText(String cause, Finding finding, String title, String remedy) {
 
@@ -93,8 +93,8 @@ public record FindingText(String cause, Finding finding, String title, String re
     }
 
     /**
-     * Whether this finding only reports that a nonessential check was skipped. The checks of the members and of the
-     * leader are the essential ones.
+     * Whether this finding only reports a skipped check of minor importance. All checks are minor except those of the
+     * members and the leader.
      */
     public boolean isMinorGap() {
         return severity() == Finding.Severity.UNCHECKED

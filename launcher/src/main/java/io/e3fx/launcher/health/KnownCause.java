@@ -7,7 +7,7 @@ public enum KnownCause {
     FAILED,
     PAUSED,
     ISOLATED,
-    /** Only some links, or one direction, are cut. */
+    /** The member is partly cut off: from only some of its peers, or in only one direction. */
     PARTITIONED,
     DELAYED,
     STARTING,

@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The recent {@code /metrics} scrapes of one member process, oldest first. Empty if the last attempt failed. etcd's
- * counters cover its whole uptime, so only their increase says anything about the present.
+ * The recent {@code /metrics} scrapes of one member process, oldest first. Several scrapes are kept because etcd's
+ * counters are cumulative, so only their increase shows current activity. The window is empty if the last scrape
+ * failed.
  */
 public record MetricsWindow(List<Scrape> scrapes) {
 
@@ -20,7 +21,10 @@ public record MetricsWindow(List<Scrape> scrapes) {
     /** The time between scrapes. */
     public static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** Adds a scrape, and drops those that are older than {@code length} or precede a restart. */
+    /**
+     * Adds a scrape. Drops the scrapes that are older than {@code length}, and those from before the member's last
+     * restart.
+     */
     public MetricsWindow with(Scrape next, Duration length) {
         Stream<Scrape> kept = scrapes.stream()
                 .filter(old ->
@@ -71,8 +75,8 @@ public record MetricsWindow(List<Scrape> scrapes) {
     }
 
     /**
-     * Returns the mean round-trip time to the peer. etcd records only one smoothed sample every 30 s, too few for a
-     * percentile.
+     * Returns the mean round-trip time to the peer. A percentile would be meaningless, because etcd records only one
+     * smoothed sample every 30 s.
      */
     OptionalDouble roundTripMillis(String peerId) {
         String name = Signal.ROUND_TRIP.metric();
@@ -88,8 +92,8 @@ public record MetricsWindow(List<Scrape> scrapes) {
     }
 
     /**
-     * Counts the operations that took longer than {@code millis}. Excludes the histogram bucket that contains that
-     * limit, because its operations may have been faster.
+     * Counts the operations that took longer than {@code millis}. The histogram bucket that contains {@code millis} is
+     * not counted, because its operations may have been faster.
      */
     double countAbove(Signal signal, double millis) {
         Map.Entry<Double, Double> bucket = buckets(signal).ceilingEntry(millis);

@@ -40,7 +40,10 @@ public record Observations(
         boolean isQuorumDenied,
         Instant now) {
 
-    /** A normal election finishes within this time. */
+    /**
+     * The longest that a normal election takes. A cluster that has no leader for longer is reported as having lost its
+     * quorum.
+     */
     private static final Duration MAX_ELECTION = Duration.ofSeconds(4);
 
     private static final int FREQUENT_ELECTIONS = 3;
@@ -67,8 +70,8 @@ public record Observations(
     }
 
     /**
-     * Checks for a lost quorum. Members that this client cannot reach may still reach each other, so they do not prove
-     * a lost quorum.
+     * Checks for a lost quorum. Unreachable members are not taken as evidence, because members that this client cannot
+     * reach may still reach each other.
      */
     private Stream<Finding> quorum() {
         Optional<Instant> since = history.leaderlessSince();

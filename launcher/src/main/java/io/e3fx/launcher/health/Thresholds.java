@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Applies etcd's thresholds to one member's metrics. The limits from etcd's alert rules (contrib/mixin) apply to the
- * p99. The stricter limits from etcd's FAQ are applied to the median instead of the p99, because many healthy clusters
- * exceed them at the p99.
+ * Checks one member's metrics against two sets of limits from etcd. The p99 is compared with the limits of etcd's alert
+ * rules (contrib/mixin). The median is compared with the stricter limits of etcd's FAQ. The FAQ means those for the
+ * p99, but many healthy clusters would fail that check.
  */
 record Thresholds(String member, MetricsWindow window) {
 
@@ -29,7 +29,10 @@ record Thresholds(String member, MetricsWindow window) {
      */
     private static final double MAX_SLOW_APPLIES_PER_SECOND = 0.2;
 
-    /** The minimum number of slow samples for a finding. On a quiet cluster, a single outlier can be the p99. */
+    /**
+     * The minimum number of slow samples for a finding. Without a minimum, a single outlier on a quiet cluster would
+     * determine the p99 and cause a finding.
+     */
     private static final int MIN_OCCURRENCES = 3;
 
     Optional<Finding.Slow> check(Signal signal) {
@@ -41,8 +44,8 @@ record Thresholds(String member, MetricsWindow window) {
             case FAILED -> value > FAILED_ALERT_PER_SECOND;
             case SLOW_APPLIES ->
                 value > MAX_SLOW_APPLIES_PER_SECOND && window.increase(signal.metric(), "") >= MIN_OCCURRENCES;
-            // Require several consecutive scrapes, because any watcher that starts at a past revision is briefly
-            // counted as slow.
+            // Report slow watchers only if several consecutive scrapes show them. If a watcher starts at a past
+            // revision, etcd briefly counts it as slow.
             case SLOW_WATCHERS ->
                 window.scrapes().reversed().stream()
                                 .takeWhile(scrape ->

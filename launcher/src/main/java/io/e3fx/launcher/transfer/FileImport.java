@@ -29,9 +29,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Imports a file into a v3 cluster, with one plan per batch. A key is skipped if another client has written it since
- * this object was created, so {@link #apply} overwrites only values that {@link #preview} has shown. Blocks; confined
- * to one thread.
+ * Imports a file into a v3 cluster, with one plan per batch. Blocks; confined to one thread.
+ *
+ * <p>{@link #apply} overwrites only values that {@link #preview} has shown. To ensure this, it skips any key that
+ * another client has written since this object was created.
  */
 public final class FileImport {
 

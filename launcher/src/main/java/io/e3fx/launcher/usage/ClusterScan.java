@@ -39,8 +39,11 @@ public final class ClusterScan {
     /** Is notified after each page, on the scanning thread. */
     public interface Progress {
         /**
-         * Reports the number of keys scanned. {@code knownKeys} grows during the scan if the user's permissions cover
-         * several separate ranges.
+         * Reports the scan's progress.
+         *
+         * @param keys the number of keys scanned so far
+         * @param knownKeys the total number of keys, as far as it is known; it grows during the scan if the user's
+         *     permissions cover several separate ranges
          */
         void scanned(long keys, long knownKeys);
     }
@@ -52,9 +55,9 @@ public final class ClusterScan {
     }
 
     /**
-     * Scans the readable keys of a prefix at the current revision. Interrupt the thread to cancel.
+     * Scans all keys with the prefix that the user may read, at the current revision. Interrupt the thread to cancel.
      *
-     * @throws RejectedException with {@code COMPACTED} if that revision is compacted meanwhile
+     * @throws RejectedException with {@code COMPACTED} if that revision is compacted during the scan
      */
     public Usage run(Bytes prefix, char separator, Progress progress) throws EtcdException, InterruptedException {
         Reply<Boolean> start = client.confirm();
@@ -101,8 +104,8 @@ public final class ClusterScan {
     }
 
     /**
-     * Reads the member's status, if available. Some etcd releases report it only to root, and releases before 3.4 omit
-     * the size in use.
+     * Reads the member's status. Returns empty if the request is rejected, because some etcd releases allow it only for
+     * root. Also returns empty if the status lacks {@code dbSizeInUse}, as it does before etcd 3.4.
      */
     private Optional<Maintenance.Status> status(Endpoint member) throws EtcdException, InterruptedException {
         try {

@@ -15,7 +15,10 @@ public final class SnapshotUsage {
 
     private SnapshotUsage() {}
 
-    /** Returns the usage of a prefix. The result's {@link Space} always describes the whole file. */
+    /**
+     * Returns the space that the keys with the prefix use. The {@link Space} in the result covers the whole file,
+     * regardless of the prefix.
+     */
     public static Usage of(SnapshotIndex index, Bytes prefix, char separator) throws InterruptedException {
         long revision = index.file().info().revision();
         // Order the rows so that each key's newest row comes last: list the deletions before the live rows, then sort

@@ -23,13 +23,17 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
         LIVE,
         /** Earlier versions and deleted keys in a snapshot. */
         HISTORY,
-        /** The space that a member uses in addition to the live data. */
+        /**
+         * The space that a member uses for old revisions and storage overhead: its size in use, minus the live data.
+         */
         HISTORY_AND_OVERHEAD,
-        /** After a partial scan: history, overhead and the keys that were not read. */
+        /**
+         * The used space that a partial scan did not account for: history, overhead and the keys that were not read.
+         */
         UNSCANNED,
         /** The space that defragmentation would release. */
         FREE,
-        /** The part of a snapshot that is neither live data nor history. */
+        /** The free pages and storage overhead of a snapshot: all space that is neither live data nor history. */
         FREE_AND_OVERHEAD;
 
         /** Returns whether the size is an estimate: the member's reported size in use, minus the scanned bytes. */
@@ -55,8 +59,8 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
     }
 
     /**
-     * Builds the breakdown from a member's reported sizes. These sizes can be smaller than {@code liveBytes}, because
-     * etcd updates them only when it commits a batch to its database.
+     * Builds the breakdown from the sizes that a member reports. etcd updates these sizes only when it commits a
+     * backend batch, so they can be smaller than {@code liveBytes}. A negative difference counts as zero.
      */
     static Space ofMember(long databaseBytes, long inUseBytes, long liveBytes, boolean isFullScan, OptionalLong quota) {
         return new Space(

@@ -8,12 +8,12 @@ import java.util.Optional;
 /**
  * The space usage of a database at one revision.
  *
- * @param root the prefix that was read
- * @param largest existing keys, ranked by the size of their current version
- * @param mostRewritten existing keys that were written more than once, ranked by version
- * @param member the member whose database {@code space} describes; absent for a snapshot
+ * @param root the usage of the prefix that was read
+ * @param largest the existing keys, ranked by their current size
+ * @param mostRewritten the existing keys that were written more than once, ranked by their number of writes
+ * @param member the member that reported {@code space}; absent for a snapshot
  * @param isRestricted whether the user may read only part of the prefix; only that part is counted
- * @param space absent if the member does not report it to this user
+ * @param space the database size and quota; absent if the member does not report them to this user
  */
 public record Usage(
         long revision,

@@ -7,12 +7,13 @@ import java.util.List;
 /**
  * The size of a prefix or a key. Sizes count the bytes of keys and values, without the database's overhead.
  *
- * @param name the whole prefix or key; for {@link Kind#OTHER} the prefix of its parent
+ * @param name the whole prefix or key; a {@link Kind#OTHER} node has its parent's prefix
  * @param keys how many keys exist
  * @param bytes the size of the current versions of those keys
  * @param historyBytes the size of their earlier versions and of deleted keys; known only for a snapshot, otherwise 0
- * @param version how often a key was written since it was created; 0 for a deleted key and for the other kinds
- * @param children largest first, and {@link Kind#OTHER} last; if there are any, they add up to this node
+ * @param version how often a key was written since it was created; 0 unless this node is an existing key
+ * @param children the child nodes, largest first, but with {@link Kind#OTHER} last. Unless the list is empty, their
+ *     sizes add up to this node's size.
  */
 public record UsageNode(
         Kind kind, Bytes name, long keys, long bytes, long historyBytes, long version, List<UsageNode> children) {
@@ -20,7 +21,7 @@ public record UsageNode(
     public enum Kind {
         PREFIX,
         KEY,
-        /** The total of a prefix's keys that are not listed separately. */
+        /** The remainder of a prefix: all of its keys that are not covered by another child node. */
         OTHER
     }
 
@@ -28,7 +29,7 @@ public record UsageNode(
         children = List.copyOf(children);
     }
 
-    /** The current versions and the history together. */
+    /** Returns the size of the current versions plus the size of the history. */
     public long totalBytes() {
         return bytes + historyBytes;
     }

@@ -33,7 +33,10 @@ final class UsageTally {
     private final char separator;
     private final Node root;
 
-    /** The prefixes of the most recently added key, longest first. Later keys may still add to them. */
+    /**
+     * The nodes for the prefixes of the most recently added key, longest first. Their totals are not final, because
+     * later keys may have the same prefixes.
+     */
     private final Deque<Node> open = new ArrayDeque<>();
 
     private final NavigableSet<Node> completed = new TreeSet<>(SMALLEST_FIRST);
@@ -129,8 +132,8 @@ final class UsageTally {
     }
 
     /**
-     * Adds a completed node to its parent prefix. Drops the smallest nodes if that exceeds {@code MAX_CHILDREN} or
-     * {@code MAX_NODES}.
+     * Adds a node whose totals are final to its parent. If there are now more than {@code MAX_CHILDREN} siblings or
+     * {@code MAX_NODES} nodes, drops the smallest.
      */
     private void complete(Node node) {
         node.sequence = sequence++;

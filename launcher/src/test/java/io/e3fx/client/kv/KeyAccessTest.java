@@ -38,7 +38,7 @@ class KeyAccessTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyFailedGuardIsAConflictWithTheCurrentEntry(ApiVersion api) throws Exception {
+    void anyFailedGuardReturnsConflictContainingCurrentEntry(ApiVersion api) throws Exception {
         KeyAccess keys = connect(api, kit.options());
         Guard stale = Guard.modRevision(1000);
         assertThat(List.of(
@@ -63,7 +63,7 @@ class KeyAccessTest {
     }
 
     @Test
-    void reportsV2ConflictAsRejectionIfEntryIsUnreadable() throws Exception {
+    void failedV2GuardIsReportedAsRejectionIfCurrentEntryCannotBeRead() throws Exception {
         KeyAccess keys = connect(ApiVersion.V2, kit.options());
         Writes.applied(client, CREATE);
         cluster.traffic().refuseNext(SentRequest::isRead);
@@ -88,7 +88,7 @@ class KeyAccessTest {
     }
 
     @Test
-    void lostV2WriteStaysUnknownDespiteEarlierIdenticalWrite() throws Exception {
+    void earlierIdenticalV2WriteIsNotMistakenForLostWrite() throws Exception {
         KeyAccess keys = connect(ApiVersion.V2, kit.options());
         Writes.applied(client, CREATE);
         Writes.applied(client, Write.delete(KEY.key()));

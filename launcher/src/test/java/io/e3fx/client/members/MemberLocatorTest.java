@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Simulates the network as a map from each address to the member ID that responds there. A second address with the same
- * ID simulates a twin, which is a separate cluster with equal IDs.
+ * Tests the locator on a fake network, which maps each address to the ID of the member that responds there. In these
+ * tests, a "twin" is a member of a different cluster that has the same ID.
  */
 class MemberLocatorTest {
 
@@ -58,8 +58,9 @@ class MemberLocatorTest {
 
     @ParameterizedTest
     @CsvSource({
-        // Columns: entered address, a's advertised URL, b's advertised URL, a's peer host, b's peer host, the address
-        // at which b responds, and whether the locator uses that address.
+        // The cluster has members a and b, and the user entered an address of a. Columns: that address, a's advertised
+        // URL, b's advertised URL, a's peer host, b's peer host, b's actual address, and whether the locator uses b's
+        // actual address.
         "127.0.0.1:1, 127.0.0.1:1, 127.0.0.1:2, 127.0.0.1, 127.0.0.1, 127.0.0.1:2, true",
         "localhost:1, 127.0.0.1:1, 127.0.0.1:2, localhost, 127.0.0.1, 127.0.0.1:2, true",
         "127.0.0.1:1, 0.0.0.0:1, localhost:2, 127.0.0.1, 127.0.0.1, localhost:2, true",
@@ -153,7 +154,7 @@ class MemberLocatorTest {
     }
 
     @Test
-    void ignoresAllAdvertisedUrlsIfOneReachesOtherClusterWithSameIds() throws Exception {
+    void ignoresAllAdvertisedUrlsIfOneLeadsToAnotherCluster() throws Exception {
         servers.putAll(Map.of("tunnel:1", "a", "b:1", "b", "c:1", "c"));
         twins.add("b:1");
         List<Member> members = List.of(member("a", "a", "a:1"), member("b", "b", "b:1"), member("c", "c", "c:1"));

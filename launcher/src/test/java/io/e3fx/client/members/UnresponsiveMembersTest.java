@@ -51,7 +51,7 @@ class UnresponsiveMembersTest {
     }
 
     @Test
-    void withoutMetricsMarksMemberDownOnlyIfPreviouslyReachable() throws Exception {
+    void withoutMetricsMemberIsMarkedDownOnlyIfPreviouslyReachable() throws Exception {
         assertThat(poll(LEADER, "a").observedState()).isEqualTo(UNREACHABLE);
 
         lastAddress = Optional.of(Endpoint.parse("b:1"));
@@ -59,7 +59,7 @@ class UnresponsiveMembersTest {
     }
 
     @Test
-    void identifiesUnreachableLeaderThroughFollower() throws Exception {
+    void learnsFromFollowerThatUnreachableMemberIsLeader() throws Exception {
         ObservedMember leader = poll(FOLLOWER, "b");
         ObservedCluster view = new ObservedCluster(List.of(witness(FOLLOWER), leader), Optional.empty());
 
@@ -69,7 +69,7 @@ class UnresponsiveMembersTest {
     }
 
     @Test
-    void unprobedMemberIsNotMarkedDownByLeaderlessPeer() throws Exception {
+    void reportFromPeerWithoutLeaderDoesNotMarkUnprobedMemberDown() throws Exception {
         metrics = DISCONNECTED;
         assertThat(poll(LEADERLESS, "").observedState()).isEqualTo(DOWN);
 
@@ -78,7 +78,7 @@ class UnresponsiveMembersTest {
     }
 
     @Test
-    void infersThatMemberIsConnectedFromLeaderHeartbeatMetrics() throws Exception {
+    void infersThatMemberIsConnectedFromHeartbeatMetricsOfE3fxLeader() throws Exception {
         metrics = ROUND_TRIPS + "5\n";
         assertThat(poll(LEADER, "a").route().report()).isEqualTo(MemberRoute.Report.NONE);
 

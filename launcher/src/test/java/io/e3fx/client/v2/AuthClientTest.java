@@ -11,7 +11,7 @@ import io.e3fx.client.v2.AuthClient.Put;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The request and response bodies were recorded from etcd 3.4. */
+/** Tests the v2 auth client against request and response bodies that were recorded from etcd 3.4. */
 class AuthClientTest {
 
     private static final String READERS =

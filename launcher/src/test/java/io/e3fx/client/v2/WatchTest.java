@@ -47,7 +47,7 @@ class WatchTest {
     }
 
     @Test
-    void timedOutPollReportsItsStartIndex() throws Exception {
+    void timedOutPollReturnsIndexAtWhichWatchStarted() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         try (FakeMember member = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
@@ -226,8 +226,8 @@ class WatchTest {
 
     @Test
     void distinguishesEndOfStreamFromBrokenConnection() throws Exception {
-        // The member must not disconnect until the client has opened both streams. Otherwise the JDK's HTTP client may
-        // report the disconnect before it delivers the headers.
+        // Keep the member from disconnecting until the client has opened both streams. After an earlier disconnect, the
+        // JDK's HTTP client might fail without delivering the headers.
         CountDownLatch bothOpen = new CountDownLatch(1);
         try (FakeMember member = new FakeMember((request, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
@@ -283,7 +283,10 @@ class WatchTest {
                 + "}}\n";
     }
 
-    /** Blocks until the client reads the body, by writing more blank lines than the socket buffers hold. */
+    /**
+     * Blocks until the client reads the response body. It does so by writing more blank lines than the socket buffers
+     * can hold.
+     */
     private static void untilTheClientReads(OutputStream out) throws IOException {
         String blank = (" ".repeat(1023) + "\n").repeat(1024);
         for (int written = 0; written < 32; written++) {

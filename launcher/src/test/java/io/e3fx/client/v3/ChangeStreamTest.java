@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests resumed watches against a scripted member that responds to every progress request at once, as etcd did before
- * 3.5.13.
+ * Tests resumed watches against a fake member. Like etcd before 3.5.13, the member responds to a progress request
+ * immediately, without waiting for the watch to catch up.
  */
 @Timeout(60)
 class ChangeStreamTest {
@@ -86,7 +86,7 @@ class ChangeStreamTest {
     }
 
     @Test
-    void catchUpWithoutEventsThrowsCompactedErrorOnOlderEtcd() {
+    void catchUpOnOlderEtcdFailsAsCompactedIfNoEventsArrive() {
         assertThatThrownBy(this::catchUp)
                 .isInstanceOfSatisfying(
                         RejectedException.class,
@@ -171,7 +171,10 @@ class ChangeStreamTest {
         }
     }
 
-    /** Responds to the client's check for empty directories. The client holds back events during that check. */
+    /**
+     * A KV service without keys. The client queries it to check whether a directory is empty, and buffers watch events
+     * until it has the response.
+     */
     private final class EmptyStore extends KVGrpc.KVImplBase {
         @Override
         public void range(RangeRequest request, StreamObserver<RangeResponse> response) {

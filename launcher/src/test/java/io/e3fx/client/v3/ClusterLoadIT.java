@@ -293,7 +293,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void watchDoesNotRecountDirectoryUntilItMayBeEmpty(Kind kind) throws Exception {
+    void watchDoesNotRecountDirectoryAfterEveryDelete(Kind kind) throws Exception {
         connect(kind);
         List<String> keys = names(20, "/queue/jobs/%02d"::formatted);
         put(keys);

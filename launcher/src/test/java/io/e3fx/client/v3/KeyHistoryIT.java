@@ -154,7 +154,8 @@ class KeyHistoryIT {
         Past past = past(client, "/batch", Scope.SUBTREE);
         assertThat(past.changes).hasSize(1_001);
         assertThat(past.coverage.isExhaustive()).isTrue();
-        // Now read exactly one full batch: 999 wanted changes, plus one because the watch starts one revision early.
+        // Now make the watch deliver exactly 1,000 events, which is one full batch. It delivers the 999 requested
+        // changes and one more, because it starts one revision early.
         past = past(client, "/batch", Scope.SUBTREE, 1_000);
         assertThat(past.changes).hasSize(999);
         assertThat(past.coverage.isConfirmed()).isTrue();
@@ -223,7 +224,7 @@ class KeyHistoryIT {
             client.maintenance().compact(newest);
             return null;
         };
-        // Listing the root takes several requests, so the compaction falls between two of them.
+        // List the root, because that takes several requests and the compaction can run between two of them.
         assertThatThrownBy(() -> children(pinned, "/", compact)).hasMessageContaining("compacted");
         assertThatThrownBy(() -> pinned.keys().readAll(List.of(Key.of("/pin/b"))))
                 .hasMessageContaining("compacted");

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 interface KeysContract extends ContractPart {
 
     @Test
-    default void listsKeysOfAnyNameAsATree() throws Exception {
+    default void listsKeysAsTreeEvenWithEmptySegmentsOrNoLeadingSlash() throws Exception {
         V3Client client = connect();
         for (String key : List.of("/t/a", "/t/a-b", "/t/a/b", "/t/a/c/d", "/t//x", "/t/", "plain", "p/q")) {
             put(client, key, "v " + key);
@@ -65,7 +65,7 @@ interface KeysContract extends ContractPart {
     }
 
     @Test
-    default void listsE3wMarkersAsDirectories() throws Exception {
+    default void listsKeysWithE3wDirectoryMarkerValueAsDirectories() throws Exception {
         V3Client client = connect();
         String mark = "etcdv3_dir_$2H#%gRe3*t";
         put(client, "/e3w/empty", mark);
@@ -302,8 +302,8 @@ interface KeysContract extends ContractPart {
                 assertThat(watch.next().orElseThrow().prevNode()).contains(child);
             }
         }
-        // Add a key, so that the current key count differs from the count at the start of the history. If the counts
-        // were equal, readChanges could stop before slow events arrive from etcd older than 3.5.13.
+        // Before etcd 3.5.13, readChanges relies on the key count to tell whether events are still missing. The count
+        // is now the same as at the start of the history, so add a key to keep readChanges from stopping early.
         put(writer, "/large/last", "v");
         List<WriteEvent> history = new ArrayList<>();
         client.readChanges(

@@ -23,7 +23,10 @@ class KitContractTest extends ClientContract {
 
     private final TestKit kit = new TestKit();
 
-    /** Advances the virtual clock whenever a test blocks, even in a wait without a timeout. */
+    /**
+     * Runs each test in virtual time. The clock advances whenever the test blocks, even if the test waits without a
+     * timeout.
+     */
     @RegisterExtension
     final InvocationInterceptor inVirtualTime = new InvocationInterceptor() {
         @Override
@@ -76,8 +79,8 @@ class KitContractTest extends ClientContract {
         fill(connect(), "/paged", 3000, "v");
         List<String> requests = new ArrayList<>();
         assertThat(withValues(recording(requests), "/paged")).hasSize(3000);
-        // The test needs more than ten pages to detect an overflow. If the page limit kept growing tenfold, it would
-        // overflow on the eleventh page.
+        // Require more than ten pages. A page limit that wrongly grew tenfold with each page would overflow only on the
+        // eleventh.
         assertThat(requests)
                 .filteredOn(body -> body.contains("range_end"))
                 .hasSizeGreaterThan(10)

@@ -32,7 +32,7 @@ abstract class Servers implements AutoCloseable {
 
     static final Credentials ROOT = new Credentials("root", "r");
 
-    /** A user with the role {@code mine}, which may read and write the prefix {@code /app/mine/}. */
+    /** A user who may read and write the prefix {@code /app/mine/}, through a role named {@code mine}. */
     static final Credentials ANNA = new Credentials("anna", "pass");
 
     private final ClientOptions options;

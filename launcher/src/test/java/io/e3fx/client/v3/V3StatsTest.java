@@ -45,7 +45,7 @@ class V3StatsTest {
     }
 
     @Test
-    void reportsLearnerAsUpIfStatusRequiresRoot() throws Exception {
+    void learnerStatsHaveUnknownRoleIfStatusRequiresRoot() throws Exception {
         ClusterGrpc.ClusterImplBase learner = new ClusterGrpc.ClusterImplBase() {
             @Override
             public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> response) {
@@ -93,7 +93,7 @@ class V3StatsTest {
         }
     }
 
-    /** Without a quorum, serves only serializable requests. */
+    /** A fake Cluster service. If it has no quorum, it serves only serializable requests. */
     private static final class Members extends ClusterGrpc.ClusterImplBase {
 
         /**

@@ -42,7 +42,7 @@ class CommandsBenchmark {
     private final Map<String, Map<String, List<Double>>> seconds = new LinkedHashMap<>();
 
     @Test
-    void timesCommandsAgainstEtcdAndBaselineRelease() throws Exception {
+    void comparesCommandDurationsWithEtcdAndBaselineRelease() throws Exception {
         String ours = System.getProperty("e3fx.command");
         String baseline = System.getProperty("e3fx.baseline", "");
         for (int round = 0; round < ROUNDS; round++) {

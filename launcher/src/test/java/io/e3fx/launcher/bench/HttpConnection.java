@@ -9,7 +9,10 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A persistent connection for sequential requests. Does minimal work, because it shares the CPUs with the members. */
+/**
+ * A persistent HTTP connection for sequential requests. It does as little work as possible, because it competes with
+ * the members for CPU time.
+ */
 final class HttpConnection implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 8192;
 
@@ -41,7 +44,7 @@ final class HttpConnection implements AutoCloseable {
         });
     }
 
-    /** Sends a form and reads the whole response, which must have a Content-Length. */
+    /** Sends a form, reads the whole response and returns its status code. The response must have a Content-Length. */
     int exchange(String method, String path, String form) throws IOException {
         String request = method
                 + " "

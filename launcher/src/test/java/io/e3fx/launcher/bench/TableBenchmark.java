@@ -67,7 +67,7 @@ class TableBenchmark {
         }
     }
 
-    /** One measurement per round for each of e3fx and etcd. */
+    /** The measurements of e3fx and of etcd. Each list has one value per round. */
     private record Both(List<Double> ours, List<Double> etcd) {
         Both() {
             this(new ArrayList<>(), new ArrayList<>());

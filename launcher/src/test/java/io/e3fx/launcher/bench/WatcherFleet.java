@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Many long polls on one directory, each on a connection of its own, read by one thread. Confined to that thread. */
+/**
+ * Simulates many v2 watchers of one directory. Each is a long poll on its own connection. Confined to one thread, which
+ * reads all connections.
+ */
 final class WatcherFleet implements AutoCloseable {
     private static final String END_OF_HEADERS = "\r\n\r\n";
 

@@ -31,7 +31,10 @@ class WatchersBenchmark {
     @TempDir
     private Path folder;
 
-    /** The results of all rounds for one program. */
+    /**
+     * The results of all rounds for e3fx or for etcd: the PUT rates without and with watchers, and the times to notify
+     * all watchers.
+     */
     private record Rates(List<Double> without, List<Double> with, List<Double> fanOutMillis) {
         Rates() {
             this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());

@@ -36,8 +36,8 @@ class CommandHelpTest {
     }
 
     /**
-     * Command lists and shell completion show only the first string of a description array, so a sentence must not
-     * continue in the next string.
+     * A picocli description is an array of strings. Command lists and shell completion show only the first string, so a
+     * sentence must not continue in the next one.
      */
     @Test
     void descriptionsConsistOfWholeSentences() {

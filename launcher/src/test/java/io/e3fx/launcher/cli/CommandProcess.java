@@ -14,7 +14,10 @@ public final class CommandProcess {
 
     private CommandProcess() {}
 
-    /** Returns a builder with the JVM options of {@code command.options} and the given cluster home. */
+    /**
+     * Returns a builder that runs e3fx with {@code home} as {@code E3FX_HOME}. The JVM options mirror those in
+     * {@code app/src/main/jvm/command.options}.
+     */
     public static ProcessBuilder builder(Path home, String... arguments) {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -59,7 +59,7 @@ class DetachedIT {
     }
 
     @Test
-    void commandsInspectModifyAndStopDetachedCluster() throws Exception {
+    void cliCanInspectModifyAndStopDetachedCluster() throws Exception {
         assertThat(run("status").status()).isZero();
         assertThat(run("ls").out()).contains("detached", "3 of 3");
 
@@ -84,7 +84,7 @@ class DetachedIT {
     }
 
     @Test
-    void detachedMembersOutliveUpCommandUntilStayFileIsDeleted() throws Exception {
+    void detachedMembersKeepRunningUntilStayFileIsDeleted() throws Exception {
         Path output = home.resolve("joined.out");
         Process up = e3fx(output, "up");
         try {

@@ -83,7 +83,7 @@ class DuIT {
 
     @Test
     @Order(1)
-    void snapshotUsageMatchesClusterAndIncludesHistory() throws Exception {
+    void snapshotReportsSameUsageAsLiveClusterPlusHistory() throws Exception {
         String file = folder.resolve("backup.db").toString();
         try (OutputStream out = Files.newOutputStream(Path.of(file))) {
             client.maintenance().snapshot(etcd.endpoints().getFirst(), (part, _) -> {
@@ -126,7 +126,7 @@ class DuIT {
 
     @Test
     @Order(2)
-    void scanPausesBetweenPagesAndStaysAtItsRevision() throws Exception {
+    void scanPausesBetweenPagesAndIgnoresLaterWrites() throws Exception {
         List<Duration> pauses = new ArrayList<>();
         List<Long> known = new ArrayList<>();
 

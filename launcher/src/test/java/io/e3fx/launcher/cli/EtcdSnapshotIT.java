@@ -104,8 +104,8 @@ class EtcdSnapshotIT {
         try (RealEtcdCluster etcd = RealEtcdCluster.start(home.resolve("second"), 1);
                 V3Client client = new V3Client(etcd.endpoints(), ROOT)) {
             assertThat(contents(client)).isEqualTo(expected);
-            // Write to the restored database: bbolt can restore and read a malformed tree, and panics only when the
-            // tree is modified.
+            // Also write to the restored database, to check that its B+ tree is well-formed. bbolt can read a malformed
+            // tree, and panics only when the tree is modified.
             writeAndCompact(client);
             etcdctl(etcd.endpoints().getFirst(), "--user=root:secret defrag");
             assertThat(range(client, revision)).isNotEmpty();

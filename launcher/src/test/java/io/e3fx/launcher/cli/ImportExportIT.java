@@ -108,7 +108,7 @@ class ImportExportIT {
     }
 
     @Test
-    void doesNotReopenAClusterWhoseSeedIsIncomplete() throws Exception {
+    void upFailsIfEarlierSeedImportDidNotFinish() throws Exception {
         Path cluster = new ClusterHome(folder).folder("default");
         LocalCluster.open(cluster, seeded(file("seed.env", "a=1")), NodeRuntime.find(), _ -> {})
                 .close();

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Across all cluster states, {@code --json} prints exactly the fields and types listed in docs/commands.md. */
+/**
+ * Checks that {@code --json} prints exactly the fields and types listed in docs/commands.md. Combines the output from
+ * several cluster states, so that every field is seen.
+ */
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP to pause a process")
 class JsonFieldsIT {
@@ -68,7 +71,7 @@ class JsonFieldsIT {
         }
     }
 
-    /** Makes the member fail, so that the field {@code lastWords} is set. */
+    /** Makes the member fail to start, so that the JSON output has a value for {@code lastWords}. */
     private static void failToStart(LocalCluster cluster, String member) throws Exception {
         int port = cluster.layout().member(member).ports().peerPort();
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
@@ -93,8 +96,8 @@ class JsonFieldsIT {
     }
 
     /**
-     * Injects three faults into the first member: for all peers, for one peer, and for clients. Uses the admin API,
-     * because no command targets a single peer.
+     * Injects three faults into the first member: one affects all peers, one a single peer, and one the clients. Uses
+     * the admin API, because the command line cannot target a single peer.
      */
     private static void injectFaults(List<MemberLayout> members) throws Exception {
         MemberLayout first = members.getFirst();

@@ -32,8 +32,8 @@ class JsonFieldsTest {
     }
 
     /**
-     * Returns the commands with {@code --json}, except those that need a running cluster; see {@link BenchIT}, {@link
-     * DuIT} and {@code ExperimentIT}.
+     * Returns the commands that support {@code --json} and work on a stopped cluster. The other {@code --json} commands
+     * are tested by {@link BenchIT}, {@link DuIT} and {@code ExperimentIT}.
      */
     static List<String> listings() {
         return CommandHelpTest.commands().stream()

@@ -135,7 +135,7 @@ class MemberCommandsIT {
     }
 
     @Test
-    void delaysSlowedMemberUntilHealed() throws Exception {
+    void slowCommandDelaysMemberUntilHealCommand() throws Exception {
         String follower = followers().getFirst();
         assertThat(run("slow", follower, "--by", "10ms").status()).isZero();
         assertThat(run("slow", follower, "--by", "100ms", "--for", "90s").out())

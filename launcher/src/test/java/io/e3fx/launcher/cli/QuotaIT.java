@@ -42,7 +42,7 @@ class QuotaIT {
     }
 
     @Test
-    void commandsReportNospaceAlarmAndLargerHeapAllowsWritesAgain() throws Exception {
+    void commandsReportNospaceAlarmAndWritesResumeWithLargerHeap() throws Exception {
         int written = 0;
         while (put("key" + written, 1_000_000) == 200) {
             written++;

@@ -145,7 +145,10 @@ class RunIT {
         return process;
     }
 
-    /** Returns the variables that {@link #SCRIPT} prints, plus longer timeouts for a busy machine. */
+    /**
+     * Returns the environment variables that {@link #SCRIPT} prints. Adds variables that lengthen etcdctl's timeouts,
+     * because the machine may be busy.
+     */
     private static Map<String, String> variables(Process run) throws IOException {
         Map<String, String> variables =
                 new HashMap<>(Map.of("ETCDCTL_COMMAND_TIMEOUT", "30s", "ETCDCTL_DIAL_TIMEOUT", "30s"));
@@ -171,7 +174,8 @@ class RunIT {
     private void assertNothingIsLeft(List<ProcessHandle> children) throws Exception {
         assertThat(temporary).isEmptyDirectory();
         assertThat(folder.resolve("home")).doesNotExist();
-        // Java reports a zombie process as alive, so check its command instead: a zombie has none.
+        // isAlive() is true even for a zombie process. A zombie has no command, so treat a process without one as
+        // exited.
         ClusterFixture.await(
                 "all processes have exited",
                 ClusterFixture.TIMEOUT,

@@ -127,7 +127,10 @@ class StartScriptTest {
                 .contains("\n--name\na\n");
     }
 
-    /** The JVM accepts the AOT cache only with the class path that it was created with. */
+    /**
+     * The order of the class path matters, because the JVM accepts an AOT cache only with the exact class path for
+     * which the cache was created.
+     */
     @Test
     @EnabledOnOs(OS.LINUX)
     void startsAppWithAotCacheAndOrderedClassPath() throws Exception {
@@ -147,7 +150,10 @@ class StartScriptTest {
                 .endsWith("\n-XX:AOTCache=" + cache + "\nio.e3fx.app.Main\n");
     }
 
-    /** Java encodes file names according to the locale, and the C locale supports only ASCII. */
+    /**
+     * The script must replace the C locale. Java encodes file names according to the locale, so it could otherwise
+     * handle only ASCII names.
+     */
     @Test
     void replacesAsciiLocaleWithUtf8() throws Exception {
         environment.put("LC_ALL", "C");

@@ -50,7 +50,7 @@ class UnwritableFolderIT {
     }
 
     @Test
-    void statusReportsFullDiskAndDownStillWorks() throws Exception {
+    void fullDiskIsReportedByStatusCommandAndDoesNotBreakDownCommand() throws Exception {
         String script = """
                 mount -t tmpfs -o size=16m none "$E3FX_HOME" && "$@" up -d -m 1 -p %d > /dev/null || exit
                 cat /dev/zero > "$E3FX_HOME/filler" 2> /dev/null

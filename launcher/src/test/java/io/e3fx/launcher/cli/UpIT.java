@@ -86,7 +86,7 @@ class UpIT {
     }
 
     @Test
-    void secondUpIsRejectedAndDownStopsFirstUp() throws Exception {
+    void rejectsSecondUpCommandAndExitsOnDownCommand() throws Exception {
         awaitLine(SERVING);
         assertSecondUpIsRejectedInOneLine();
 

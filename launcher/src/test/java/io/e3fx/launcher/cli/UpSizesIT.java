@@ -71,7 +71,7 @@ class UpSizesIT {
     }
 
     @Test
-    void membersKeepHostWhitelistAndIgnoreInheritedJvmOptions() throws Exception {
+    void hostWhitelistSurvivesRestartAndMembersIgnoreInheritedJvmOptions() throws Exception {
         List<String> others = List.of(
                 "env", "JAVA_TOOL_OPTIONS=-Dfor=others", "_JAVA_OPTIONS=-Dfor=others", "JDK_JAVA_OPTIONS=-Dfor=others");
         CommandRun first = CommandProcess.runWithin(

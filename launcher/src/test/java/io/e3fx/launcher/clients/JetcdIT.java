@@ -55,7 +55,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("long")
 class JetcdIT {
-    /** jetcd renews leases on a half-second timer, so a shorter lease could expire if the machine stalls briefly. */
+    /**
+     * The TTL of the test leases. jetcd sends renewals only every half second, so with a shorter TTL a brief stall
+     * could let a lease expire.
+     */
     private static final long TTL_SECONDS = 4;
 
     @TempDir
@@ -137,7 +140,10 @@ class JetcdIT {
                 .commit());
     }
 
-    /** One watcher is pinned to each member, including the killed leader, and another uses all endpoints. */
+    /**
+     * Uses one watcher with all endpoints, plus one watcher per member that connects only to that member. The watcher
+     * of the killed leader must catch up once that member restarts.
+     */
     @Test
     void watchesSurviveLeaderFailure() throws Exception {
         MemberLayout leader = leader();

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs Patroni (Debian: patroni, postgresql) with a PostgreSQL primary and a replica, which elect their leader through
- * a key with a TTL on three e3fx members.
+ * Runs Patroni against three e3fx members. Patroni manages a PostgreSQL primary and a replica, and elects the primary
+ * through a key with a TTL. Needs the Debian packages patroni and postgresql.
  */
 @Tag("clients")
 @Timeout(600)
@@ -79,8 +79,8 @@ class PatroniIT {
     }
 
     /**
-     * When the primary's lease expires, the member must send the watch event at once. If the event stayed buffered, the
-     * replica would not receive it, because an idle Patroni causes no later event to flush it.
+     * When the primary's lease expires, the e3fx member must flush the watch event to the replica at once. An idle
+     * Patroni causes no further events, so an event left in a buffer would never be sent.
      */
     @Test
     void idlePairFailsOverWithV3Api() throws Exception {
@@ -92,8 +92,8 @@ class PatroniIT {
     }
 
     /**
-     * Waits until no value has changed for several of Patroni's loops. Compares values rather than revisions, because
-     * the primary rewrites its status in each loop.
+     * Waits until no value in etcd has changed for several iterations of Patroni's main loop. Revisions cannot be used
+     * for this, because the primary rewrites its status in every iteration.
      */
     private void awaitIdle(Deployment deployment) throws Exception {
         Map<List<ByteString>, Long> firstSeenNanos = new HashMap<>();

@@ -258,7 +258,10 @@ final class PatroniNode implements AutoCloseable {
         return folder.resolveSibling(name + ".yml");
     }
 
-    /** Uses Patroni's defaults except for shorter timeouts. 20 s is the minimum TTL that Patroni accepts. */
+    /**
+     * Returns Patroni's configuration, which has the default settings except for shorter timeouts. The TTL is 20 s, the
+     * minimum that Patroni accepts.
+     */
     private String configured(String section, List<Endpoint> etcd) throws IOException {
         String hosts = etcd.stream()
                 .map(endpoint -> '"' + endpoint.uri().getAuthority() + '"')

@@ -22,9 +22,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests python-etcd (v2) and python-etcd3 (v3) (Debian: python3-etcd, python3-etcd3). Each script must print the same
- * on three e3fx members as on three etcd members. Uses Debian's interpreter, because others do not find Debian's
- * libraries.
+ * Tests the clients python-etcd (v2) and python-etcd3 (v3). Each script must print the same output on three e3fx
+ * members as on three etcd members.
+ *
+ * <p>Requires the Debian packages python3-etcd and python3-etcd3. Runs Debian's Python interpreter, because other
+ * interpreters do not find these packages.
  */
 @Tag("long")
 @Timeout(300)

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The user for programs that will not run as root, such as PostgreSQL: {@code postgres} if the tests run as root, and
- * otherwise the current user.
+ * The operating system user that runs programs that refuse to run as root, such as PostgreSQL. It is {@code postgres}
+ * if the tests run as root, and otherwise the current user.
  *
  * @param user empty for the current user
  */

@@ -126,7 +126,7 @@ public final class ChangingCluster implements AutoCloseable {
         ClusterFixture.await(added.name + " is added", ClusterFixture.TIMEOUT, () -> {
             Response response = send(through, "POST", "/v2/members", "{\"peerURLs\":[\"" + added.peerUrl() + "\"]}");
             if (response.status() == 409) {
-                // An earlier attempt timed out and was applied anyway.
+                // The member already exists, because an earlier attempt was applied although it timed out.
                 return findId(through, added);
             }
             Matcher id = ID.matcher(response.body());

@@ -27,7 +27,7 @@ class ClusterHomeTest {
     }
 
     @Test
-    void linuxFollowsXdgIfItIsAnAbsolutePath() {
+    void linuxUsesXdgDataHomeOnlyIfItIsAbsolute() {
         assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "/data"), OperatingSystem.LINUX, USER)
                         .root())
                 .isEqualTo(Path.of("/data/e3fx"));
@@ -53,7 +53,7 @@ class ClusterHomeTest {
     }
 
     @Test
-    void windowsUsesRoamingAppDataUntilItsClustersAreMoved(@TempDir Path user) throws IOException {
+    void windowsUsesRoamingAppDataIfClustersExistOnlyThere(@TempDir Path user) throws IOException {
         Path roaming = Files.createDirectories(user.resolve("AppData/Roaming/e3fx"));
         Path local = Files.createDirectories(user.resolve("AppData/Local/e3fx"));
         assertThat(ClusterHome.of(Map.of(), OperatingSystem.WINDOWS, user).root())

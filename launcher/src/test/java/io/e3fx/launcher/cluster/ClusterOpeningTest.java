@@ -43,7 +43,7 @@ class ClusterOpeningTest {
     private final List<ClusterEvent> events = new CopyOnWriteArrayList<>();
 
     @Test
-    void replacesBusyClientPortAndReturnsToItOnceFree() throws Exception {
+    void usesAnotherClientPortOnlyWhileAssignedOneIsBusy() throws Exception {
         Path folder = withData(ClusterFixture.prepare(clusters.resolve("a")));
         ClusterLayout before = new KnownCluster(folder).readStatus().layout();
         int busyPort = before.member("etcd2").ports().clientPort();
@@ -121,7 +121,7 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void timesOutWaitingForClustersLock() throws Exception {
+    void timesOutIfParentDirectoryOfClustersStaysLocked() throws Exception {
         try (ClustersLock _ = ClustersLock.acquire(clusters);
                 ExecutorService other = Executors.newSingleThreadExecutor()) {
             Future<?> second = other.submit(() -> ClustersLock.acquire(clusters, Duration.ofMillis(50)));
@@ -135,7 +135,7 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void takingOverClusterDoesNotReassignPortsWhenPeerPortIsBusy() throws Exception {
+    void newOwnerKeepsPortsEvenIfPeerPortIsBusy() throws Exception {
         Path folder = withData(ClusterFixture.prepare(clusters.resolve("a")));
         ClusterLayout layout = new KnownCluster(folder).readStatus().layout();
         MemberPorts ports = layout.member("etcd2").ports();
@@ -153,7 +153,7 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void startFailsAndNamesClusterThatHoldsPeerPort() throws Exception {
+    void peerPortConflictFailsStartAndErrorNamesOtherCluster() throws Exception {
         Path folder = withData(ClusterFixture.prepare(clusters.resolve("a")));
         Path twin = Files.createDirectories(clusters.resolve("twin"));
         Files.copy(folder.resolve("cluster.json"), twin.resolve("cluster.json"));

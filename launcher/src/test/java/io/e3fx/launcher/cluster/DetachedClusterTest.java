@@ -72,7 +72,7 @@ class DetachedClusterTest {
     }
 
     @Test
-    void downClearsDetachedMarkerIfAllMembersAreDead() throws Exception {
+    void downCommandMarksClusterAsStoppedIfAllMembersAreDead() throws Exception {
         assertThat(cluster.execute(new ClusterCommand.Down(), runtime))
                 .isEqualTo("no members were running; the cluster is now marked as stopped, and its data is kept");
 

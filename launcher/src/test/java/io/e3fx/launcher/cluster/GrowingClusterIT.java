@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "expects POSIX exit statuses")
 class GrowingClusterIT {
-    /** Allows membership changes at once. By default, all members must first have been connected for five seconds. */
+    /**
+     * Lets the test change the membership immediately. Without this flag, all members must first have been connected
+     * for five seconds.
+     */
     private static final String NO_RECONFIG_CHECK = "--strict-reconfig-check=false";
 
     @TempDir

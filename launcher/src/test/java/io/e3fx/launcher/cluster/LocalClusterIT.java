@@ -84,7 +84,8 @@ class LocalClusterIT {
                 "a leader",
                 TIMEOUT,
                 () -> !events(ClusterEvent.LeaderKnown.class).isEmpty());
-        // A busy machine may cause another election, but the same leader is never reported twice in a row.
+        // Allow several leader events, because a busy machine may cause another election. Only consecutive duplicates
+        // are an error.
         assertThat(events(ClusterEvent.LeaderKnown.class).stream().gather(Gatherers.windowSliding(2)))
                 .allSatisfy(successive -> assertThat(successive).doesNotHaveDuplicates());
         assertThat(events)
@@ -184,7 +185,7 @@ class LocalClusterIT {
     }
 
     @Test
-    void reportsFailedMemberAndRecoversItByWipe() throws Exception {
+    void reportsFailedMemberAndRecoversItByWipingItsData() throws Exception {
         startAll();
         ClusterFixture.fillLog(cluster.layout().endpoints());
         cluster.commandReceiver().executeCommand(new ClusterCommand.Stop("etcd3"));
@@ -279,7 +280,10 @@ class LocalClusterIT {
         });
     }
 
-    /** Polls, because a member that just restarted or did not handle the write may lag briefly. */
+    /**
+     * Waits until the key has the value. A member may lag briefly if it has just restarted, or if another member
+     * handled the write.
+     */
     private static void awaitValue(V2Client client, String key, String value) throws Exception {
         ClusterFixture.await(key, Duration.ofSeconds(20), () -> {
             try {

@@ -69,8 +69,8 @@ public final class MakeTestRuntime {
     }
 
     /**
-     * Writes the JVM options file only if its content has changed. The AOT cache's name depends on the file's
-     * modification time, so every write forces a new cache.
+     * Writes the JVM options file only if its content has changed. The AOT cache's name depends on this file's
+     * modification time, so a needless write would cause the cache to be rebuilt.
      */
     private static void writeOptions(Path from, Path to) throws IOException {
         String options = Files.readString(from) + SHORT_LIFE;

@@ -27,8 +27,8 @@ class MemberListTest {
 
     @ParameterizedTest
     @CsvSource({"500, 500, 0, true", "500, 401, 30, true", "401, 401, 30, false"})
-    void reportsChangeAsNotAcceptedOnlyIfEveryAttemptWasRejected(
-            int first, int later, int deadlineSeconds, boolean isUnknown) throws IOException {
+    void throwsNotAcceptedOnlyIfEveryAttemptWasRejected(int first, int later, int deadlineSeconds, boolean isUnknown)
+            throws IOException {
         Class<?> expected = isUnknown ? ClusterException.class : MemberList.NotAcceptedException.class;
         try (FakeMember adding = failing(first, later);
                 FakeMember removing = failing(first, later)) {

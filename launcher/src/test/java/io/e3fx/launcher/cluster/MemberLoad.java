@@ -20,7 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Writes and watches through many members concurrently, and records the acknowledged writes and received events. */
 final class MemberLoad implements AutoCloseable {
-    /** The pause between writes, which lets a watcher keep up although it fetches one event at a time. */
+    /**
+     * The pause between writes. A long-polling watcher fetches one event per request, and needs this pause to keep up.
+     */
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(30);
 
     static final String DIRECTORY = "/load";
@@ -62,7 +64,7 @@ final class MemberLoad implements AutoCloseable {
         }
     }
 
-    /** Writes each key once, and records it only if the write was acknowledged. */
+    /** Starts a thread that keeps writing new keys through the member. Only acknowledged writes are recorded. */
     void writeThrough(ChangingCluster.ClusterNode member) {
         writers.add(Thread.startVirtualThread(() -> write(member)));
     }

@@ -30,8 +30,8 @@ public final class MemberProcesses implements AutoCloseable {
     }
 
     /**
-     * Bootstraps a cluster, and waits until all members are healthy and the last bootstrap write is applied, so that
-     * the indexes are stable.
+     * Bootstraps a cluster, and waits until all members are healthy. Also waits until the cluster's own startup writes
+     * are applied, so that they do not change the indexes during a test.
      */
     public static MemberProcesses start(Path folder, int count, String... moreFlags) throws Exception {
         List<Integer> free = ClusterFixture.freePorts(2 * count);

@@ -50,7 +50,7 @@ class MemberStartIT {
     }
 
     @Test
-    void completesInterruptedAddition() throws Exception {
+    void completesInterruptedAdditionOfMember() throws Exception {
         cluster.start();
         cluster.awaitReady(TIMEOUT);
 
@@ -58,8 +58,8 @@ class MemberStartIT {
         cluster.putEntry(joining);
         assertStartCompletesChange();
 
-        // Simulate an addition that was interrupted after the member joined. The cluster has no quorum without that
-        // member.
+        // Simulate an addition that was interrupted after etcd2 had joined. This time, the cluster has no quorum until
+        // etcd2 starts.
         cluster.member("etcd2").stop(TIMEOUT);
         cluster.updateEntry(joining);
         assertStartCompletesChange();

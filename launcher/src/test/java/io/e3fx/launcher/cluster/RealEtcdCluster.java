@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A reference cluster of real etcd members (Debian: etcd-server), with the v2 API and the same names as e3fx members.
+ * A cluster of real etcd members (Debian package etcd-server), against which tests compare e3fx. Its members serve the
+ * v2 API and are named like those of a local e3fx cluster.
  */
 public final class RealEtcdCluster implements AutoCloseable {
     private static final int MEMBERS = 3;

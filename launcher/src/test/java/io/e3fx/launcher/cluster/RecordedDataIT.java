@@ -50,7 +50,7 @@ class RecordedDataIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"one", "three"})
-    void opensFormatOneDataIntactAndServesV3(String recorded) throws Exception {
+    void upgradesFormat1DataWithoutLossAndServesV3(String recorded) throws Exception {
         unpack(recorded + ".zip");
         String tree = resource(recorded + ".json");
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {

@@ -16,7 +16,7 @@ class UserCachesTest {
     private Path folder;
 
     @Test
-    void retriesFailedTrainingOnlyAfterDelay() throws IOException {
+    void retriesFailedAotTrainingOnlyAfterDelay() throws IOException {
         UserCaches caches = install("a");
 
         assertThat(caches.claim(Instant.EPOCH)).isTrue();
@@ -26,7 +26,7 @@ class UserCachesTest {
     }
 
     @Test
-    void repeatsFinishedTrainingOnlyIfBuildChanges() throws IOException {
+    void repeatsFinishedAotTrainingOnlyIfBuildChanges() throws IOException {
         UserCaches caches = install("a");
         assertThat(caches.claim(Instant.EPOCH)).isTrue();
         caches.markComplete();

@@ -105,8 +105,8 @@ class UsersIT {
     }
 
     /**
-     * Polls until the URL responds to the user with the given status, because a member may apply a change shortly after
-     * another member has acknowledged it.
+     * Polls the URL as the given user until the response has the given status. A member may apply a change shortly
+     * after another member has acknowledged it.
      */
     private void awaitStatus(URI url, String who, int status) throws Exception {
         ClusterFixture.await(

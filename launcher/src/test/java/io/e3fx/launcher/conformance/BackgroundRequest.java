@@ -65,8 +65,8 @@ final class BackgroundRequest implements AutoCloseable {
     /**
      * Returns the lines received since the last call.
      *
-     * @param count the number of lines to wait for. Once they have arrived, the method waits briefly for extra lines.
-     *     If 0, it waits for the whole timeout. If empty, it waits for the end of the response.
+     * @param count the number of lines to wait for; 0 to wait for the whole timeout; empty to wait for the end of the
+     *     response. After the expected lines have arrived, the method waits briefly for unexpected ones
      */
     ReplayedResponse collect(OptionalInt count, Duration timeout) throws InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();

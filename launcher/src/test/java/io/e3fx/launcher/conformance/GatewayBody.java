@@ -23,7 +23,7 @@ final class GatewayBody {
 
     private final UnaryOperator<String> others;
 
-    /** Whether {@code name} fields are base64-encoded too, as they are in the lock and election services. */
+    /** Whether fields called {@code name} hold base64-encoded bytes. They do only in the Lock and Election services. */
     private final boolean hasNames;
 
     private GatewayBody(UnaryOperator<String> bytes, UnaryOperator<String> others, String call) {
@@ -32,7 +32,10 @@ final class GatewayBody {
         this.hasNames = call.matches("(lock|election)/.*");
     }
 
-    /** Encodes a recorded request body. A list stands for several consecutive messages. */
+    /**
+     * Converts a recorded request body to gateway JSON. If the recorded body is a JSON array, each element becomes a
+     * separate message.
+     */
     static String written(JsonValue recorded, String call, Placeholders names) {
         GatewayBody body = new GatewayBody(text -> base64(names.expand(text)), names::expand, call);
         List<JsonValue> messages =
@@ -44,7 +47,9 @@ final class GatewayBody {
                         .toList());
     }
 
-    /** Decodes a response into the recordings' form. Empty if the response is not a JSON object. */
+    /**
+     * Converts a gateway response to the format of the recordings. Returns empty if the response is not a JSON object.
+     */
     static Optional<JsonValue> read(String text, String call) {
         GatewayBody body = new GatewayBody(GatewayBody::decoded, other -> other, call);
         return JsonValue.parse(text)

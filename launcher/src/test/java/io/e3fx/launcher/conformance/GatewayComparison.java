@@ -197,8 +197,8 @@ final class GatewayComparison {
     }
 
     /**
-     * Checks a v3 response header. The recording has only the revision, but the cluster ID, member ID and term are
-     * checked too.
+     * Checks a v3 response header. The revision must match the recording. The cluster ID and member ID must be those of
+     * the member that was called, and the term must be positive.
      */
     private void header(String where, String revision, JsonValue got) {
         String expected = "cluster_id=%s member_id=%s revision=%s raft_term=1 or more"

@@ -226,7 +226,7 @@ final class GatewayPlayer {
         query("kv/deleterange", GatewayBody.written(keys, "kv/deleterange", names));
     }
 
-    /** Sends a request, with root's token if the recording has saved one. */
+    /** Sends a request. If the replay has already obtained an auth token for root, the request carries that token. */
     private JsonValue query(String call, String body) {
         Map<String, JsonValue> step = new LinkedHashMap<>();
         step.put("call", new JsonValue.Text(call));

@@ -51,8 +51,8 @@ class GatewayRecordingsIT {
     }
 
     private Stream<DynamicTest> play(int size, Predicate<JsonValue> selected) throws Exception {
-        // Two recordings need these flags. lease-grant-short needs etcd's default election timeout, which determines
-        // the minimum TTL, and http-cors sends the origin http://example.org.
+        // The recording lease-grant-short needs etcd's default election timeout, because that determines the minimum
+        // TTL. The recording http-cors needs the origin http://example.org to be allowed.
         MemberProcesses members =
                 MemberProcesses.start(folder, size, "--election-timeout=1000", "--cors=*,http://example.org");
         GatewayPlayer player = new GatewayPlayer(members.clientUrls(), SLOW);

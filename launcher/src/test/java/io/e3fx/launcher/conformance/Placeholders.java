@@ -89,7 +89,8 @@ final class Placeholders {
             at = token.end();
         }
         pattern.append(Pattern.quote(text.substring(at)));
-        // Use a regex only if there are wildcards, because values may have ten million characters.
+        // Skip the regex if there are no wildcards. Compiling it can be slow, because a value may have ten million
+        // characters.
         return open > 0
                 && Pattern.compile(pattern.toString(), Pattern.DOTALL)
                         .matcher(got)

@@ -44,7 +44,8 @@ record Recording(String name, Set<String> tags, List<Step> before, List<Step> st
     /**
      * A request and its expected response.
      *
-     * @param background the name under which a later step awaits the response; empty if this step waits for it
+     * @param background if present, the request runs in the background, and a later step uses this name to await the
+     *     response
      */
     record Exchange(Call call, Optional<String> background, JsonValue expect, Checks checks) implements Step {}
 
@@ -67,22 +68,22 @@ record Recording(String name, Set<String> tags, List<Step> before, List<Step> st
      *
      * @param repeat how many times the request is sent; only the last response is compared
      * @param retry how long to retry until the response matches
-     * @param save the paths of body values to save for later steps, by name
+     * @param save the values to save for later steps; maps a name to a path in the response body
      * @param tracked additional headers to compare
      */
     record Checks(int repeat, Duration retry, Map<String, String> save, List<String> tracked) {}
 
     /**
-     * Collects the response of a background request.
+     * A step that collects the response of a background request.
      *
-     * @param count the number of lines to wait for; 0 waits for the whole timeout, and empty waits for the end of the
-     *     response
+     * @param count the number of lines to wait for. If it is 0, the step waits for the whole timeout. If it is empty,
+     *     the step waits for the end of the response.
      */
     record Await(String background, OptionalInt count, Duration timeout, JsonValue expect) implements Step {}
 
     record Sleep(Duration time) implements Step {}
 
-    /** Resets the placeholder {@code <i>} to the current etcd index. */
+    /** A step that sets the recording's {@code <i>} placeholder to the current etcd index. */
     record Rebase(Map<String, String> headers) implements Step {}
 
     static List<Recording> all() {

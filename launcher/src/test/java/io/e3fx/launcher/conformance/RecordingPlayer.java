@@ -58,8 +58,8 @@ final class RecordingPlayer {
     }
 
     private void discoverMembers() {
-        // Make the member catch up first, so that its member list includes the client URLs that the other members have
-        // just published.
+        // Send a quorum read first, so that the member catches up. Otherwise its member list may lack client URLs that
+        // the other members have just published.
         exchange(bases.getFirst(), get("/v2/keys/?quorum=true"));
         ReplayedResponse response = exchange(bases.getFirst(), get("/v2/members"));
         if (!(response instanceof ReplayedResponse.Whole members)) {

@@ -232,13 +232,13 @@ final class RecordingPlayerTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void detectsEveryDifference(String what, String line, UnaryOperator<Reply> mutation, String found)
+    void detectsEveryDeviationFromRecording(String what, String line, UnaryOperator<Reply> mutation, String found)
             throws Exception {
         assertThat(play(line, mutation)).anyMatch(problem -> problem.contains(found));
     }
 
     @Test
-    void detectsHeadersDelayedUntilFirstEvent() throws Exception {
+    void detectsServerThatDelaysWatchHeadersUntilFirstEvent() throws Exception {
         Recording late = Recording.of(JsonValue.parse("""
                                         {"name": "case", "steps": [
                                          {"method": "GET", "path": "/silent", "id": "w", "expect": {"early_headers": true}}]}

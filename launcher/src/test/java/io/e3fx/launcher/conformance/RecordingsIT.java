@@ -24,9 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Checks that real members reproduce the recorded responses of etcd 3.4.23 byte for byte.
  *
- * <p>Each recording is replayed through a follower and through a leader. The follower belongs to a three-member
- * cluster. The leader is that of a one-member cluster, unless the recording needs three members. The two clusters run
- * concurrently, but each replays one recording at a time, because the indexes in the responses must match exactly.
+ * <p>Each recording is replayed twice: through a follower of a three-member cluster, and through a leader. The second
+ * replay uses a one-member cluster, unless the recording needs three members.
+ *
+ * <p>The two clusters run concurrently. Each replays only one recording at a time, because the indexes in the responses
+ * must match exactly.
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -41,7 +43,12 @@ class RecordingsIT {
     @TempDir
     private static Path folder;
 
-    /** The endpoints through which recordings are replayed, and the differences found for each recording. */
+    /**
+     * One way to replay recordings, such as through a follower.
+     *
+     * @param bases the members' client URLs
+     * @param problems the differences from the recorded responses, by recording name
+     */
     private record Route(String name, List<URI> bases, Map<String, CompletableFuture<List<String>>> problems) {}
 
     @BeforeAll

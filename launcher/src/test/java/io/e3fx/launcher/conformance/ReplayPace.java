@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Measures how far a replay falls behind its recording. TTLs run in real time, so after a stall even etcd would respond
- * differently. Confined to one thread.
+ * Measures how far a replay falls behind the timing of its recording. TTLs run in real time, so a slow replay gets
+ * different responses even from a correct server. Confined to one thread.
  */
 final class ReplayPace {
 
@@ -45,13 +45,15 @@ final class ReplayPace {
         }
     }
 
-    /** Sleeps for the given time. Only the time slept beyond it counts as lag. */
+    /** Sleeps for the given time. Only oversleeping counts as falling behind the recording. */
     void sleep(Duration time) throws InterruptedException {
         waitedNanos += time.toNanos();
         Thread.sleep(time);
     }
 
-    /** Runs a step that waits for events. Its duration does not count as lag. */
+    /**
+     * Runs a step that waits for events. The wait is expected, so it does not count as falling behind the recording.
+     */
     List<String> await(Steps step) throws InterruptedException {
         long startNanos = nanoTime.getAsLong();
         List<String> differences = step.play();

@@ -14,7 +14,7 @@ class ReplayPaceTest {
 
     @ParameterizedTest
     @CsvSource({"500, 0, 1", "0, 9000, 1", "501, 0, 3"})
-    void retriesReplayOnlyIfItLagsAndStillReportsDifferences(long lagMillis, long awaitMillis, int expected)
+    void repeatsFailedReplayOnlyIfItFellBehindSchedule(long lagMillis, long awaitMillis, int expected)
             throws Exception {
         ReplayPace pace = new ReplayPace(() -> nanos);
 

@@ -137,7 +137,10 @@ final class ResponseComparison {
         }
     }
 
-    /** Unescapes U+FFFD, which Go writes in escaped form in place of invalid UTF-8. */
+    /**
+     * Replaces the JSON escape sequence for U+FFFD with the character itself. Go writes that sequence in place of
+     * invalid UTF-8.
+     */
     private static String asWritten(String text) {
         return text.replace("\\ufffd", "\ufffd");
     }

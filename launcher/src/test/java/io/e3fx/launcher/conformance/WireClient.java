@@ -33,7 +33,7 @@ final class WireClient implements AutoCloseable {
     private long left;
     private boolean insideChunks;
 
-    /** A header in its original case. */
+    /** An HTTP header whose name is capitalized exactly as it was received. */
     record Header(String name, String value) {}
 
     record Head(int status, List<Header> headers) {
@@ -190,8 +190,8 @@ final class WireClient implements AutoCloseable {
     }
 
     /**
-     * Reads the next chunk's size. First skips the CRLF that ends the previous chunk, because the server may delay that
-     * CRLF until the next chunk.
+     * Reads the next chunk's size. The CRLF that ends the previous chunk is consumed only now, because the server may
+     * not send it until the next chunk.
      */
     private void nextChunk() throws IOException {
         if (insideChunks) {

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With {@code ETCDCTL_API=3}, etcdctl and {@code e3fx ctl} must behave the same on etcd and e3fx members. */
+/**
+ * Checks that {@code e3fx ctl} behaves like etcdctl with {@code ETCDCTL_API=3}. Each program is run against both an
+ * etcd server and an e3fx server.
+ */
 @Tag("long")
 @Timeout(300)
 class EtcdctlV3ComparisonIT {
@@ -32,7 +35,7 @@ class EtcdctlV3ComparisonIT {
     private Path folder;
 
     @Test
-    void matchesEtcdctlOnEveryStep() throws Exception {
+    void everyScriptStepMatchesRealEtcdctlOnRealEtcd() throws Exception {
         assumeThat(Programs.isEtcdctlInstalled())
                 .as("etcdctl is not installed; Debian has it in etcd-client")
                 .isTrue();

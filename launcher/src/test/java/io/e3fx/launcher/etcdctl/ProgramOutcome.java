@@ -10,7 +10,10 @@ record ProgramOutcome(int status, String out, String err) {
     /** The placeholder for a command that is still running in the background. */
     static final ProgramOutcome STARTED = new ProgramOutcome(0, "", "");
 
-    /** Returns a copy in which server-specific values are replaced by their variable names. */
+    /**
+     * Replaces each value in {@code names} with {@code $NAME} in a copy of the output, so that the outputs of different
+     * servers can be compared.
+     */
     ProgramOutcome named(Map<String, String> names) {
         String namedOut = out;
         String namedErr = err;

@@ -48,7 +48,8 @@ final class Programs {
         return (words, environment, input) -> {
             Map<String, String> more = new HashMap<>(environment);
             more.put("ETCDCTL_API", "3");
-            // Use a long timeout, so that a busy machine does not cause a difference between etcdctl and e3fx ctl.
+            // Use a long timeout. On a busy machine, etcdctl or e3fx ctl could otherwise time out, and their outputs
+            // would differ.
             more.putIfAbsent("ETCDCTL_COMMAND_TIMEOUT", "30s");
             more.put("ETCDCTL_DIAL_TIMEOUT", more.get("ETCDCTL_COMMAND_TIMEOUT"));
             return program.start(words, more, input);

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A TCP proxy that detects when a watch has started, that is, when the server responds to a request with {@code
- * wait=true}. No other signal works for every server.
+ * A TCP proxy that detects when a watch has started. It looks for the server's response to a request with
+ * {@code wait=true}, because that is the only sign that every server gives.
  */
 public final class Relay implements AutoCloseable {
 
@@ -44,8 +44,8 @@ public final class Relay implements AutoCloseable {
     }
 
     /**
-     * Resets {@link #hasWatch} and makes it ignore all existing connections. Otherwise a late response to a program
-     * that has already exited could count as a new watch.
+     * Resets {@link #hasWatch}. From now on, only new connections can set it, so that a late response to an earlier
+     * command is not mistaken for a new watch.
      */
     void forgetWatches() throws Exception {
         if (front.isClosed()) {

@@ -9,10 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A shell-like script. A command has the form {@code [VARIABLE=value …] etcdctl WORD… [&] [# strictness]}, optionally
- * preceded by {@code printf 'text' |}. {@code wait} and {@code interrupt LINES} finish a command started with {@code
- * &}. Words may be single-quoted, lines that start with {@code #} are comments, and the player substitutes {@code
- * $NAME}.
+ * A shell-like script of etcdctl commands.
+ *
+ * <p>A command has the form {@code [VARIABLE=value …] etcdctl WORD… [&] [# strictness]}. To give it input, put
+ * {@code printf 'text' |} before it. Words may be single-quoted, and {@code $NAME} is replaced when the script runs.
+ * Lines that start with {@code #} are comments.
+ *
+ * <p>A command with {@code &} runs in the background. The line {@code wait} waits for it to exit. The line
+ * {@code interrupt N} simulates Ctrl+C once it has printed N lines.
  *
  * @param name the resource name
  */

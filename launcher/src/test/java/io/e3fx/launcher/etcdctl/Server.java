@@ -214,7 +214,10 @@ final class Server implements AutoCloseable {
         return up;
     }
 
-    /** Waits until each member accepts membership changes, which it does 5 s after connecting to its peers. */
+    /**
+     * Waits until each member accepts membership changes. A member rejects them until it has been connected to its
+     * peers for 5 s.
+     */
     void awaitChangesAccepted() throws Exception {
         for (V2Client member : membersUp()) {
             List<URI> spare = List.of(URI.create("http://127.0.0.1:" + FreePorts.next()));

@@ -46,7 +46,7 @@ class BaselineTest {
     }
 
     @Test
-    void learnerBlocksOnlyWipeExperiment() {
+    void clusterWithLearnerRejectsOnlyWipeExperiment() {
         Baseline baseline = with(status("a", "a", 10, NAMES, List.of("d")));
 
         assertThat(baseline.blocker(Experiment.LOSE_QUORUM)).isEmpty();
@@ -61,7 +61,7 @@ class BaselineTest {
 
     @ParameterizedTest
     @CsvSource({"3, 2", "4, 2", "5, 3", "9, 5"})
-    void partitionsFewestFollowersNeededToBreakQuorum(int members, int partitioned) {
+    void partitionsJustEnoughFollowersToBreakQuorum(int members, int partitioned) {
         Baseline baseline =
                 healthy(IntStream.range(0, members).mapToObj(i -> "m" + i).toList());
 

@@ -134,7 +134,7 @@ class CrossSiteRequestsIT {
                 EVIL + "|Referer: http://localhost/",
                 EVIL + "|Access-Control-Request-Method: PUT",
             })
-    void rejectsCrossSiteWritesBasedOnOriginHeader(String headers) throws Exception {
+    void originHeaderAloneSufficesToRejectCrossSiteWrites(String headers) throws Exception {
         assertAllAreRejected(defaultMember, WRITES, headers.replace("|", "\r\n"), 403);
         assertAllAreRejected(permissiveMember, WRITES, headers.replace("|", "\r\n"), 403);
     }
@@ -223,7 +223,7 @@ class CrossSiteRequestsIT {
     }
 
     @Test
-    void servesPlainOptionsRequestAndGetWithForeignOriginAsEtcdDoes() throws Exception {
+    void servesPlainOptionsAndGetWithOnlyOriginHeaderLikeEtcd() throws Exception {
         Response options = response(defaultMember, new Sent("OPTIONS", "/v2/keys", "", ""), own(defaultMember));
         assertThat(options.status()).isEqualTo(200);
         assertThat(options.headers()).containsEntry("access-control-allow-origin", "*");

@@ -47,7 +47,10 @@ class FuzzIT {
      */
     private static final long WARM_UP = 1_000;
 
-    /** The allowed heap growth. It covers the keys and the event history, at up to about 50 kB per entry. */
+    /**
+     * How much the member's heap may grow during fuzzing. The margin is for the written keys and the event history,
+     * where each entry takes up to about 50 kB.
+     */
     private static final long MORE_HEAP_KILOBYTES = 96 << 10;
 
     /** The limit on resident memory: the heap in use, the JVM itself, threads and buffers. */

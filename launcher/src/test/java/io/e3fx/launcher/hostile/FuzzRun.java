@@ -74,7 +74,7 @@ final class FuzzRun {
         return List.copyOf(findings);
     }
 
-    /** How many changes of keys were acknowledged. */
+    /** Returns the number of key changes that the member acknowledged. */
     long changes() {
         return changes.get();
     }

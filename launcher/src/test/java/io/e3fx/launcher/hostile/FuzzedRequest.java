@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The data sent on one connection. Immutable.
+ * The data that the fuzzer sends on one connection. Immutable.
  *
  * @param kind a label for failure reports
  * @param pieces the bytes, sent with a short pause between pieces
- * @param methods the HTTP method of each request, in order; also limits the number of responses
+ * @param methods the HTTP method of each request, in order; at most one response is expected for each
  * @param contained text that the response must contain; empty to accept any response
  * @param ending how the client closes the connection
  */

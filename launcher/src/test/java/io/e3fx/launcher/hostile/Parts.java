@@ -111,7 +111,7 @@ final class Parts {
                 "ttl",
                 "Value");
         String value = switch (name) {
-            // Avoid short TTLs: an expiry would change the etcd index, whose changes the test counts.
+            // Avoid short TTLs. The test counts increments of the etcd index, and an expiry would add one.
             case "ttl" -> oneOf("", "1000000", "-1", "x", "99999999999999999999");
             case "prevIndex", "waitIndex" -> oneOf("", "0", "1", "7", "100000000", "x", "-1", "18446744073709551616");
             case "value", "prevValue" -> escaped(anyBytes(20));

@@ -21,7 +21,7 @@ final class RawConnection {
 
     /** How the client closes the connection. */
     enum CloseMode {
-        /** Shuts down its output and reads until EOF. */
+        /** The client shuts down its output, then reads until EOF. */
         HALF_CLOSED,
         /** Resets the connection without reading. */
         RESET

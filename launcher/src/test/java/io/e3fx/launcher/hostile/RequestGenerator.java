@@ -62,8 +62,8 @@ final class RequestGenerator {
     }
 
     /**
-     * Builds a request. Only the last request on a connection may ask to close it, because data sent after such a
-     * request could truncate the response.
+     * Builds a request. Only the last request on a connection may ask the server to close the connection. If the client
+     * sent more data after such a request, the response could be truncated.
      */
     private String request(String method, boolean isLast) {
         StringBuilder request = new StringBuilder();
@@ -295,7 +295,10 @@ final class RequestGenerator {
         };
     }
 
-    /** Returns a request that exceeds a size limit. Most only declare a large body, because sending one is slow. */
+    /**
+     * Returns a request that exceeds a size limit. Sending a large body is slow, so most of these requests only declare
+     * a huge {@code Content-Length}.
+     */
     private FuzzedRequest oversized() {
         if (random.nextInt(200) > 0) {
             return raw(

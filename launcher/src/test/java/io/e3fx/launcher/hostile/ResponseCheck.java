@@ -20,7 +20,9 @@ record ResponseCheck(List<Response> responses, List<String> findings) {
     /** The server may reject an unsupported HTTP version (505) or transfer encoding (501). */
     private static final List<Integer> ALLOWED_SERVER_ERRORS = List.of(501, 505);
 
-    /** The body of etcd's 500 response to a user or role listing with a malformed query. */
+    /**
+     * The body of the 500 response that etcd sends if a request to list users or roles has a malformed query string.
+     */
     private static final String ADMINISTRATION_ERROR = "{\"message\":\"Internal Server Error\"}";
 
     private static final Pattern KEYS_ERROR =

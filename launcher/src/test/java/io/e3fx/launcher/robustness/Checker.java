@@ -150,7 +150,10 @@ final class Checker {
         }
     }
 
-    /** Whether the response implies a new revision. In this workload, every transaction that writes contains a put. */
+    /**
+     * Whether the request created a new revision. For a transaction it is enough to look for a put, because in this
+     * workload every transaction that writes contains one.
+     */
     private static boolean wrote(Request request, Response response) {
         return switch (request) {
             case Request.Put _ -> true;
@@ -166,9 +169,9 @@ final class Checker {
     }
 
     /**
-     * Attributes each unacknowledged revision to a request with an unknown outcome, or to a lease expiry. Several
-     * requests can match one revision only if they all delete the same key. Such requests are interchangeable, so it is
-     * safe to take the first match.
+     * Checks that each revision that no client saw acknowledged is explained by a request with an unknown outcome, or
+     * by a lease expiry. The first matching request is taken. This is safe, because several requests can match only if
+     * they all delete the same key, which makes them interchangeable.
      */
     private void checkUnacknowledgedRevisions() {
         List<Operation> unknown = new ArrayList<>(history.operations());

@@ -101,7 +101,7 @@ class CheckerTest {
     }
 
     @Test
-    void detectsDuplicateDelete() {
+    void detectsTwoDeletesAcknowledgedAtSameRevision() {
         log.add(deleted(7, "a"));
         call(50, new Request.Delete("a"), response(7, A3));
         assertViolations();
@@ -139,7 +139,7 @@ class CheckerTest {
     }
 
     @Test
-    void detectsStaleReadUnlessConcurrentOrSerializable() {
+    void allowsStaleReadOnlyIfSerializableOrConcurrentWithWrite() {
         call(10, READ, response(2, A2));
         call(12, new Request.Range("", LATEST, true), response(2, A2));
         assertViolations();
@@ -296,7 +296,7 @@ class CheckerTest {
     }
 
     @Test
-    void detectsHashMismatchOnlyAtSameRevisionAndCompaction() {
+    void comparesHashesOnlyAtSameRevisionAndCompactRevision() {
         hashes.addAll(List.of(new Hash("m1", 6, 0, 1), new Hash("m2", 6, 0, 1), new Hash("m2", 6, 4, 2)));
         assertViolations();
         hashes.add(new Hash("m3", 6, 0, 3));

@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the clients sent and received. All times are from one monotonic clock.
+ * A record of what the clients sent and received. All times are from one monotonic clock.
  *
- * @param log all events from the first revision on, as one watcher received them; the checker verifies it, too
+ * @param log all events since the first revision, as one watcher received them; the checker verifies this log rather
+ *     than trusting it
  * @param compactions the revisions of all compactions that were requested
  * @param remainingLeases the leases that still existed long after the last renewal
  */
@@ -57,14 +58,14 @@ record History(
     record Cancelled(long compactRevision) implements Notification {}
 
     /**
-     * A lease request that matters to the checker: it shows whether the lease existed, or it may have revoked the
-     * lease.
+     * A recorded lease request. A request is recorded if it shows whether the lease existed, or if it may have revoked
+     * the lease.
      */
     record LeaseCall(long lease, long startNanos, long endNanos, Kind kind, long ttlSeconds) {
         enum Kind {
             /** A grant or a renewal succeeded. */
             RENEWED,
-            /** A revocation was sent, whatever its outcome. */
+            /** A revoke request was sent. It may or may not have succeeded. */
             REVOKING,
             /** A revocation succeeded, or a member reported that the lease does not exist. */
             GONE

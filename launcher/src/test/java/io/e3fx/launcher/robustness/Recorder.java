@@ -38,7 +38,10 @@ import java.util.function.IntFunction;
  * retries a request. Thread-safe.
  */
 final class Recorder implements AutoCloseable {
-    /** The request timeout. It is short, so that a paused or partitioned member keeps getting new requests. */
+    /**
+     * The request timeout. It is short, so that a client soon gives up on a request to a paused or partitioned member
+     * and sends its next one.
+     */
     private static final long DEADLINE_SECONDS = 2;
 
     private final long originNanos = System.nanoTime();

@@ -55,12 +55,12 @@ class RobustnessIT {
         LONG_PARTITION,
         WIPE,
         REPLACE,
-        /** Compacts while a member is down, so that its watchers fall behind the compaction. */
+        /** Compacts while a member is down, so that the revisions that its watchers still need are gone. */
         COMPACT
     }
 
     @Test
-    void guaranteesHoldUnderFaults() throws Exception {
+    void consistencyGuaranteesHoldUnderInjectedFaults() throws Exception {
         String run = "-De3fx.robustness.seed=" + seed + " -De3fx.robustness.seconds=" + seconds + " in " + folder;
         System.out.println(run);
         History history;

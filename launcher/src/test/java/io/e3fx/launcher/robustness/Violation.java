@@ -7,11 +7,16 @@ record Violation(Kind kind, String evidence) {
         BROKEN_LOG,
         /** An acknowledged write is missing from the event log at its revision. */
         LOST_WRITE,
-        /** No request explains a revision: a write was invented, applied twice, applied in part or applied after a rejection. */
+        /**
+         * No client request explains a revision. A write was never requested, or it was applied twice, applied in part,
+         * or applied despite being rejected.
+         */
         UNEXPLAINED_REVISION,
         /** A response differs from the model's response at the same revision. */
         WRONG_RESPONSE,
-        /** An operation ran at an older revision than one that a client had already seen before it started. */
+        /**
+         * A linearizable operation ran on a stale state: a client had seen a newer state before the operation started.
+         */
         STALE,
         /** A watch skipped, repeated, reordered, split or changed events. */
         WRONG_EVENTS,

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
- * Watches a prefix from the first revision on, and records what each watch stream delivers. A new stream resumes after
- * the last revision received or, if that was compacted, at the compact revision. Thread-safe.
+ * Watches a prefix from the first revision on, and records what each watch stream delivers. When a stream ends, the
+ * next one resumes after the last revision received. If a compaction cancelled the stream, the next one starts at the
+ * compact revision. Thread-safe.
  */
 final class Watcher {
     private final Recorder recorder;
@@ -57,7 +58,10 @@ final class Watcher {
         current = Optional.empty();
     }
 
-    /** The revision up to which this watcher has received all events that were not compacted. */
+    /**
+     * Returns the revision up to which this watcher is caught up. It may have missed earlier events only through
+     * compaction.
+     */
     synchronized long revision() {
         return next - 1;
     }

@@ -22,7 +22,10 @@ import io.etcd.jetcd.api.TxnResponse;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts between the history's values and jetcd's messages, which share no code with the members. */
+/**
+ * Converts the test's requests and responses to and from jetcd's gRPC messages. The test uses jetcd because it shares
+ * no code with the server.
+ */
 final class Wire {
     private Wire() {}
 

@@ -39,8 +39,8 @@ final class Workload implements AutoCloseable {
     private static final long TTL_SECONDS = 2;
 
     /**
-     * Enough entries to trigger a log purge. Members retain 1,000 entries before their snapshot, and delete only whole
-     * 256 KiB segments.
+     * The number of entries to append so that all earlier ones are purged. Members retain the 1,000 entries before
+     * their snapshot. The extra 200 are needed because only whole 256 KiB segments are deleted.
      */
     private static final int ENTRIES_UNTIL_PURGE = 1_200;
 
@@ -55,8 +55,8 @@ final class Workload implements AutoCloseable {
     private volatile boolean stopped;
 
     /**
-     * The watcher that supplies the event log of the {@link History}. A compaction waits for this watcher to catch up,
-     * so that it misses no event.
+     * The watcher that records the event log of the {@link History}. The workload lets it catch up before each
+     * compaction, so that no event is compacted before it is recorded.
      */
     private final Watcher logWatcher;
 
@@ -82,7 +82,10 @@ final class Workload implements AutoCloseable {
         await(count + " more puts succeed", TIMEOUT, () -> acknowledgedPuts.get() >= target);
     }
 
-    /** Appends to the Raft log until the members have purged all entries that it currently contains. */
+    /**
+     * Appends Raft log entries until the connected members have purged every entry that exists now. The partitioned
+     * member can then catch up only from a snapshot.
+     */
     void outgrowLog(int partitionedSlot) throws Exception {
         // Use only one client per member, so that each request adds a log entry. A member would batch concurrent
         // requests into one entry.
@@ -109,8 +112,8 @@ final class Workload implements AutoCloseable {
     }
 
     /**
-     * Waits until every member has served a linearizable read, and records each member's keyspace hash at the same
-     * revision.
+     * Waits until every member has served a linearizable read. Then records the members' keyspace hashes, all taken at
+     * one revision.
      */
     void sampleMembers() throws Exception {
         await("all members return a hash of the same revisions", TIMEOUT, () -> {
@@ -140,8 +143,8 @@ final class Workload implements AutoCloseable {
             pause(100);
         }
         sampleMembers();
-        // Add a new watcher for each member, to replay the history that the member has stored since the last
-        // compaction.
+        // Start a new watcher on each member. It receives all events that the member has stored since the last
+        // compaction, so that these are checked too.
         IntStream.range(0, SIZE).forEach(slot -> watchers.add(new Watcher(recorder, ALL, () -> slot)));
         long revision = recorder.highestRevision();
         for (Watcher watcher : watchers) {
@@ -223,7 +226,10 @@ final class Workload implements AutoCloseable {
         }
     }
 
-    /** Attaches keys to a new lease and renews it, sometimes too late; then revokes or abandons it. */
+    /**
+     * Grants a lease, attaches keys to it and renews it. Some renewals come after the lease has expired. Finally
+     * revokes the lease or lets it expire.
+     */
     private void holdLease(SplittableRandom random) {
         long lease = lastId.incrementAndGet();
         if (!recorder.grant(random.nextInt(SIZE), lease, TTL_SECONDS)) {
@@ -248,7 +254,10 @@ final class Workload implements AutoCloseable {
         return new Request.Put(key, "v" + lastId.incrementAndGet(), lease);
     }
 
-    /** Repeats the step on its own thread, with random pauses that leave the members CPU time on a small machine. */
+    /**
+     * Runs the step repeatedly on a new thread. Random pauses between the runs keep it from starving the members of CPU
+     * time on a small machine.
+     */
     private void repeat(SplittableRandom random, int maxPauseMillis, Consumer<SplittableRandom> step) {
         SplittableRandom own = random.split();
         clients.add(threads.submit(() -> {

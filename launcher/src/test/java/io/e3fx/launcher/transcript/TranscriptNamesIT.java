@@ -26,8 +26,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * With the transcript's member names and URLs, the responses must match the transcript byte for byte. The names resolve
- * to three loopback addresses, so that each member can use port 2380.
+ * Starts members with the names and URLs of a transcript recorded from etcd, and checks that their responses match it
+ * byte for byte. Each name resolves to its own loopback address, so that all three members can use port 2380.
  */
 @Timeout(300)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")

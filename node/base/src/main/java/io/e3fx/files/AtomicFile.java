@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Replaces a file by writing a temporary file, syncing it and renaming it, so that readers and crashes see the whole old or
- * the whole new content. The static {@code write} methods also sync the directory. Not thread-safe.
+ * Replaces a file by writing a temporary file, syncing it and renaming it. Readers see either the whole old content or
+ * the whole new content, even after a crash. The static {@code write} methods also sync the directory. Not thread-safe.
  */
 public final class AtomicFile implements Closeable {
     private static final boolean IS_WINDOWS = OperatingSystem.current().isWindows();
@@ -126,7 +126,10 @@ public final class AtomicFile implements Closeable {
         };
     }
 
-    /** Syncs the content and replaces the target. Does not sync the directory, which some network file systems reject. */
+    /**
+     * Syncs the content and replaces the target. Does not sync the directory, because some network file systems reject
+     * that.
+     */
     public void commit() throws IOException {
         channel.force(true);
         channel.close();
@@ -145,8 +148,8 @@ public final class AtomicFile implements Closeable {
 
     /** Syncs a file's content or a directory's entries to disk. */
     public static void sync(Path path) throws IOException {
-        // Skip directories on Windows, which cannot open them and whose file system journals renames anyway. Windows
-        // syncs a file only if the file is open for writing.
+        // Windows cannot open a directory, so skip it there; the file system journals renames anyway. To sync a file on
+        // Windows, it must be opened for writing.
         if (!IS_WINDOWS || !Files.isDirectory(path)) {
             try (var file = FileChannel.open(path, IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
                 file.force(true);

@@ -21,11 +21,11 @@ import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * A small JSON document: a stored file, the output of a command, or a message of an API. Immutable.
+ * A small JSON document, such as a stored file, a command's output or an API message. Immutable.
  *
- * <p>{@link #get}, {@link #require} and {@link #list} throw {@link IllegalArgumentException} for a value of another
- * type. The other accessors treat such a value as missing, and follow etcd's JSON gateway: 64-bit numbers may be
- * strings, bytes are base64.
+ * <p>If a value does not have the requested type, {@link #get}, {@link #require} and {@link #list} throw
+ * {@link IllegalArgumentException}. The other accessors treat such a value as missing. They also follow the conventions
+ * of etcd's JSON gateway: 64-bit numbers may be strings, and bytes are base64.
  *
  * @param fields strings, numbers, booleans, objects and lists of those, in document order
  */
@@ -49,8 +49,8 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     }
 
     /**
-     * Returns a copy with the given field set. An empty optional is written as null, an enum constant in lower case
-     * with dashes, and any other type that JSON lacks as its {@code toString}.
+     * Returns a copy with the given field set. An empty optional becomes null. An enum constant becomes its name in
+     * lower case, with dashes for underscores. Any other value that has no JSON type is written with {@code toString}.
      */
     public JsonObject with(String name, Object value) {
         SequencedMap<String, Object> more = new LinkedHashMap<>(fields);
@@ -123,7 +123,8 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     }
 
     /**
-     * Returns a numeric field, or 0 if the field is missing. Large unsigned values are returned as negative numbers.
+     * Returns a numeric field, or 0 if the field is missing. An unsigned value above {@code Long.MAX_VALUE} wraps
+     * around to a negative number.
      *
      * @throws NumberFormatException if the value is a non-numeric string
      */

@@ -24,8 +24,8 @@ public final class ProcessArguments {
         if (!OperatingSystem.current().isWindows()) {
             return recoverUndecoded(List.of(arguments)).toArray(new String[0]);
         }
-        // Use the command line only if it started this main class. Another program, such as an AOT training run, may
-        // call the main method with different arguments.
+        // Read the process's command line only if the JVM was started with this main class. If other code has called
+        // the main method, as an AOT training run does, the command line has the wrong arguments.
         String command = System.getProperty("sun.java.command", "");
         boolean isJar = command.startsWith(System.getProperty("java.class.path") + " ");
         if (!isJar && !command.startsWith(main.getName() + " ")) {

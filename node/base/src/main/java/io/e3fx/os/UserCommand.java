@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 public final class UserCommand {
 
     /**
-     * An environment variable that holds a literal percent sign for the arguments of batch files. cmd.exe cannot escape
-     * a percent sign inside quotes, but leaves it alone if it comes from a variable.
+     * The name of an environment variable whose value is a percent sign. A reference to it replaces each percent sign
+     * in a batch file's arguments, because cmd.exe has no other way to escape one inside quotes.
      */
     private static final String PERCENT_VARIABLE = "E3FX_PERCENT";
 
@@ -54,8 +54,8 @@ public final class UserCommand {
         String program = find(words.removeFirst().replace('/', '\\'), variables, isFile);
         // The batch file pattern allows trailing dots and spaces, because Windows ignores them in a file name.
         if (!program.matches("(?i).*\\.(cmd|bat)[. ]*")) {
-            // Quote only words that contain a quote, because Java itself quotes words with spaces. Needless quotes
-            // would change the meaning of "cmd /c a && b".
+            // Quote only the arguments that contain a quotation mark; Java already quotes those with spaces. Quoting
+            // all of them would change the meaning of a command such as "cmd /c a && b".
             words.replaceAll(word -> word.contains("\"") ? WindowsCommandLine.quote(word) : word);
             words.addFirst(program);
             return words;
@@ -89,8 +89,8 @@ public final class UserCommand {
     }
 
     /**
-     * Quotes an argument for a batch file. Inner quotes are doubled, so that cmd.exe treats all other characters as
-     * quoted, even when the batch file passes the argument on with {@code %*}.
+     * Quotes an argument for a batch file. Quotes inside the argument are doubled, so that cmd.exe never sees any part
+     * of it as unquoted. This also holds when the batch file passes the argument on with {@code %*}.
      */
     private static String quoteForBatch(String word) {
         return word.matches("[\\w@+:./\\\\-]+")

@@ -25,7 +25,8 @@ public final class WindowsCommandLine {
             MemorySegment line = (MemorySegment) Linker.nativeLinker()
                     .downcallHandle(function, FunctionDescriptor.of(ValueLayout.ADDRESS))
                     .invokeExact();
-            // Read by char: MemorySegment.getString may read beyond the terminator.
+            // Read one character at a time, because MemorySegment.getString may access memory beyond the terminating
+            // NUL.
             MemorySegment chars = line.reinterpret(Integer.MAX_VALUE);
             StringBuilder text = new StringBuilder();
             while (chars.getAtIndex(ValueLayout.JAVA_CHAR, text.length()) != 0) {

@@ -59,7 +59,10 @@ public record CertificateIssuer(String name, KeyPair keys) {
 
         record Client() implements Purpose {}
 
-        /** For both server and client authentication. Each host is {@code localhost} or an IP address. */
+        /**
+         * A certificate for both TLS server and TLS client authentication. Each host is {@code localhost} or an IP
+         * address.
+         */
         record Server(List<String> hosts) implements Purpose {}
     }
 

@@ -245,8 +245,8 @@ public final class Pem {
         if (blocks.isEmpty() && begin.find()) {
             throw invalid(path, "tls: PEM block " + begin.group(1) + " has no END line");
         }
-        // Prefer blocks whose BEGIN marker starts its line, because a commented-out certificate must not be trusted. If
-        // there are none, accept the other blocks unless their line starts with a comment marker.
+        // A commented-out certificate must not be trusted, so prefer blocks that have no text before BEGIN on the same
+        // line. If there are no such blocks, accept any preceding text that does not start with a comment marker.
         List<Block> regular = blocks.stream()
                 .filter(found -> found.prefix().matches("\\P{Graph}*"))
                 .toList();

@@ -49,7 +49,7 @@ public final class GoFormat {
                 bytes, text -> text.codePoints().mapToObj(GoFormat::escaped).collect(Collectors.joining()));
     }
 
-    /** Quotes bytes, applying {@code escape} to each run of valid UTF-8. */
+    /** Quotes bytes. Applies {@code escape} to each part that is valid UTF-8. */
     public static String quoted(byte[] bytes, UnaryOperator<String> escape) {
         StringBuilder out = new StringBuilder("\"");
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();

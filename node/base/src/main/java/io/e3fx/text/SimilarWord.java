@@ -15,7 +15,7 @@ public final class SimilarWord {
     /** The largest edit distance that counts as a typo. The limit is lower for short words. */
     private static final int MAX_DISTANCE = 2;
 
-    /** No name is this long, so longer words are not worth comparing. */
+    /** The maximum length of a word for which a name is suggested. All valid names are shorter. */
     private static final int MAX_LENGTH = 100;
 
     private SimilarWord() {}

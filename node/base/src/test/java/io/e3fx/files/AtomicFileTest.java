@@ -55,7 +55,7 @@ class AtomicFileTest {
     }
 
     @Test
-    void discardsLeftoverOfFailedWrite() throws Exception {
+    void nextWriteDiscardsPartialContentOfFailedWrite() throws Exception {
         assertThatThrownBy(this::failHalfWay).hasMessage("full");
         AtomicFile.write(temporary, target, out -> out.write(9));
         assertThat(target).hasBinaryContent(new byte[] {9});

@@ -45,7 +45,11 @@ record BoltMeta(int pageBytes, long rootPage, long pageCount, long transaction) 
         return head.limit() >= PAGE_HEADER_BYTES + Integer.BYTES && head.getInt(PAGE_HEADER_BYTES) == MAGIC;
     }
 
-    /** Returns the valid meta page with the higher transaction ID, given the first bytes of a file. */
+    /**
+     * Returns the newer of a database's two meta pages, ignoring an invalid one.
+     *
+     * @param head the first bytes of the file
+     */
     static Optional<BoltMeta> newest(ByteBuffer head) {
         Optional<BoltMeta> newest = at(head, 0);
         for (int offset = MIN_PAGE_BYTES; offset <= MAX_PAGE_BYTES; offset *= 2) {

@@ -17,13 +17,16 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Produces, one at a time, the pages that follow the meta pages of a bbolt database: each bucket's leaves, then that
- * bucket's branches, and finally the leaf that lists the buckets. Writes no free list and no inline buckets.
+ * Produces the pages of a bbolt database one at a time, except for the two meta pages. For each bucket, the leaves come
+ * first and then the branches. The last page lists the buckets. No free list and no inline buckets are written.
  */
 final class BoltWriter {
     private static final int PAGE_BYTES = 4096;
 
-    /** The maximum number of children of a branch. This many revision keys fit in one page. */
+    /**
+     * The maximum number of children of a branch page. It is low enough that their keys, which are etcd revisions, fit
+     * in one page.
+     */
     private static final int MAX_CHILDREN = 100;
 
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
@@ -74,7 +77,8 @@ final class BoltWriter {
         }
         List<Pair> leaf = new ArrayList<>();
         long bytes = PAGE_HEADER_BYTES;
-        // Keep adding pairs as long as the leaf needs no additional overflow page.
+        // The first pair determines how many pages the leaf occupies. Add further pairs as long as they fit in those
+        // pages.
         while (pending != null && (leaf.isEmpty() || pages(bytes + pending.leafBytes()) == pages(bytes))) {
             bytes += pending.leafBytes();
             leaf.add(pending);

@@ -180,7 +180,8 @@ final class Buckets {
         SortedMap<String, Iterable<Pair>> buckets = new TreeMap<>();
         Stream.of("alarm", "members", "members_removed", CLUSTER).forEach(name -> buckets.put(name, List.of()));
         buckets.put(KEY, () -> rows(changes.iterator()));
-        // No storage version is needed: etcd 3.6 reads a file that has a term but no storage version as a 3.5 file.
+        // Omit the storage version. If it is missing and a term is present, etcd 3.6 treats the file as written by etcd
+        // 3.5.
         List<Pair> meta = new ArrayList<>(List.of(
                 pair("consistent_index", bigEndian(info.raftIndex())), pair("term", bigEndian(info.raftTerm()))));
         if (info.compactedRevision() > 0) {

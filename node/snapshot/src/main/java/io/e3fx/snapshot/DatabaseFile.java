@@ -32,8 +32,8 @@ final class DatabaseFile implements Closeable {
     private static final int HASH_BYTES = 32;
 
     /**
-     * A database's length is a multiple of this size. As in etcd, a remainder of 32 bytes means that a SHA-256 hash is
-     * appended.
+     * The length of a database is a multiple of this size. If a file has 32 bytes more than such a multiple, those
+     * bytes are its SHA-256 hash. etcd uses the same rule.
      */
     private static final int SECTOR_BYTES = 512;
 
@@ -96,13 +96,13 @@ final class DatabaseFile implements Closeable {
     }
 
     /**
-     * Checks the WAL for writes after the given Raft index. Call this method only once, because it deletes the WAL if
-     * that was unpacked from an archive.
+     * Checks the WAL for writes after the given Raft index. Call this method only once: a WAL that was unpacked from an
+     * archive is deleted after the check.
      */
     LaterWrites checkWal(long appliedIndex) throws InterruptedException {
         LaterWrites writes = hasHash() ? new LaterWrites.None() : WalReader.laterWrites(path, appliedIndex);
-        // Delete the unpacked files now, so that no copy remains if the process is killed. The open database stays
-        // readable.
+        // Delete the files unpacked from the archive now, so that they are not left behind if the process is killed.
+        // The database is already open, so it stays readable.
         if (unpacking != null) {
             unpacking.delete();
         }

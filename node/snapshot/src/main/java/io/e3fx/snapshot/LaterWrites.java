@@ -15,9 +15,10 @@ public sealed interface LaterWrites {
     record None() implements LaterWrites {}
 
     /**
-     * The WAL has writes after the last entry that the database records as applied.
+     * The WAL contains writes that the database has not recorded as applied.
      *
-     * @param count positive; includes requests that changed nothing or were never committed
+     * @param count the number of those writes, at least 1; includes requests that changed nothing or were never
+     *     committed
      */
     record InWal(long count) implements LaterWrites {}
 
@@ -28,8 +29,9 @@ public sealed interface LaterWrites {
     record Unknown() implements LaterWrites {}
 
     /**
-     * Checks a file or data directory for missing writes, without reading its keys. Returns {@link None} for an
-     * unusable file, because the caller gets the actual error when it opens the file.
+     * Checks whether the database at {@code path}, a file or a data directory, lacks writes that etcd has accepted.
+     * Does not read the keys. Returns {@link None} if the database cannot be opened, because the caller gets that error
+     * later, when it opens the database itself.
      */
     static LaterWrites of(Path path) throws InterruptedException {
         try (SnapshotFile file = SnapshotFile.openUnverified(path)) {

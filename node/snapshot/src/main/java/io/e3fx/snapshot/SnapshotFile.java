@@ -93,7 +93,7 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /** Reads a newly opened file while its hash is being verified. */
+    /** Reads the contents of a newly opened snapshot file, while another thread verifies the file's hash. */
     interface Reading<T> {
         T read(SnapshotFile file, DoubleConsumer progress) throws IOException, InterruptedException;
     }
@@ -147,8 +147,8 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * Returns whether this database lacked writes that etcd had already accepted when the file was opened. Callers that
-     * show or copy the keys must warn about such missing writes.
+     * Returns whether, at the time it was opened, the database lacked writes that etcd had accepted. Callers that show
+     * or copy the keys must warn about missing writes.
      */
     public LaterWrites laterWrites() {
         return laterWrites;
@@ -160,9 +160,11 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * Visits the retained changes in order. Compaction removes a key's early history, so its first change may have any
-     * version or be a deletion. Together, the changes up to the compacted revision give the state at that revision. If
-     * a compaction is unfinished, they also include superseded changes.
+     * Visits the stored changes in order.
+     *
+     * <p>Compaction removes a key's early history, so the first change visited for a key may have any version, or may
+     * be a deletion. Applying all changes up to the compacted revision gives the state at that revision. If a
+     * compaction is unfinished, some changes that it would have removed are visited too.
      *
      * @throws SnapshotException if the file is corrupt
      */
@@ -181,7 +183,10 @@ public final class SnapshotFile implements Closeable {
         });
     }
 
-    /** Rereads a row. The CRC detects whether a running etcd has reused the page since the first read. */
+    /**
+     * Reads a row again, and checks its CRC. A mismatch means that a running etcd has reused the bbolt page since the
+     * first read.
+     */
     KeyValue read(Location location) throws IOException {
         ByteBuffer value = file.read(location.offset(), location.bytes());
         if (crc(value) != location.crc()) {

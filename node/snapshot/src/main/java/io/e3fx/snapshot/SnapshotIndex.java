@@ -33,7 +33,10 @@ public final class SnapshotIndex {
     /** The last row of each key, in key order. */
     private final List<Row> newest;
 
-    /** For each position in {@link #newest}, the number of preceding keys that exist at the current revision. */
+    /**
+     * Prefix sums for counting the keys in a range. Element {@code i} is the number of keys among the first {@code i}
+     * of {@link #newest} that have not been deleted.
+     */
     private final int[] liveBefore;
 
     /** A put or a deletion, without its value. */
@@ -129,7 +132,8 @@ public final class SnapshotIndex {
     }
 
     /**
-     * Opens and indexes a file as {@link SnapshotFile#open} and {@link #of} do, but in one pass. The caller closes {@link #file}.
+     * Opens and indexes a file. This is equivalent to {@link SnapshotFile#open} followed by {@link #of}, but reads the
+     * file only once. The caller must close {@link #file}.
      */
     public static SnapshotIndex open(Path path, long maxBytes, DoubleConsumer progress)
             throws IOException, InterruptedException {

@@ -24,10 +24,10 @@ public final class SnapshotStream extends InputStream {
      * Creates a stream. Encodes everything once up front to count the pages, because the file header contains the page
      * count.
      *
-     * @param info the snapshot's metadata; if its revision is higher than that of the last change, its compact revision
-     *     must equal its revision
-     * @param changes the retained history, ordered by revision and sub revision; iterated twice, and must not change in
-     *     between
+     * @param info the snapshot's metadata. Its revision may be later than the last change only if the store is
+     *     compacted at that revision.
+     * @param changes the retained history, ordered by revision and sub-revision. It is iterated twice, and must yield
+     *     the same elements both times.
      */
     public SnapshotStream(SnapshotInfo info, Iterable<Change> changes) {
         this(Buckets.encode(info, changes));

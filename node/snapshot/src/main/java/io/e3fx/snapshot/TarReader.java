@@ -41,7 +41,7 @@ final class TarReader {
             if (header.chars().allMatch(c -> c == 0)) {
                 return Optional.empty();
             }
-            // The checksum counts its own field as spaces.
+            // The checksum is the sum of the header bytes, with the checksum field itself taken as eight spaces.
             int checksum =
                     header.chars().sum() - header.substring(148, 156).chars().sum() + 8 * ' ';
             char type = header.charAt(156);

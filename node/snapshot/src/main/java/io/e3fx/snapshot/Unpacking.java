@@ -42,7 +42,10 @@ final class Unpacking {
     private static final String ZIP = "PK\3\4";
     private static final Pattern WAL = Pattern.compile("(.*/|)wal/(" + WalReader.NAME + ")");
 
-    /** Matches the temporary databases that etcd writes while it receives a snapshot or defragments. */
+    /**
+     * Matches the paths of the temporary databases that etcd writes while it receives a snapshot or defragments. Such
+     * files in an archive are skipped.
+     */
     private static final Pattern LEFTOVER =
             Pattern.compile("(.*/)?snap/(\\p{XDigit}{16}\\.snap\\.db|(db\\.)?tmp[.\\d]*)");
 
@@ -51,7 +54,10 @@ final class Unpacking {
     private @Nullable String databaseName;
     private boolean isDeleted;
 
-    /** The name of the database that the unpacked WAL belongs to; empty if there are several WALs. */
+    /**
+     * The path, within the archive, of the database to which the unpacked WAL belongs. It is null until a WAL is found,
+     * and empty if the archive has WALs of several databases.
+     */
     private @Nullable String walOwner;
 
     private long totalBytes;
@@ -210,7 +216,8 @@ final class Unpacking {
      * this method is called again or the process exits.
      */
     synchronized void delete() {
-        // Do not delete the folder twice: once it is gone, another user may create a link with its name.
+        // Never repeat a successful delete. Another user could since have created a symbolic link with the folder's
+        // name, and the delete would follow it.
         isDeleted = isDeleted || delete(folder.toFile());
     }
 

@@ -53,9 +53,10 @@ final class WalReader {
     }
 
     /**
-     * Reads the WAL that belongs to {@code member/snap/db}.
+     * Checks whether a member's WAL has writes that its database lacks.
      *
-     * @param appliedIndex the last entry in that database
+     * @param database the member's {@code member/snap/db} file
+     * @param appliedIndex the Raft index of the last entry that was applied to the database
      */
     static LaterWrites laterWrites(Path database, long appliedIndex) throws InterruptedException {
         WalReader reader = new WalReader(appliedIndex);
@@ -65,8 +66,8 @@ final class WalReader {
             isComplete = real.endsWith(Path.of("snap", "db"))
                     && reader.readFiles(real.resolveSibling("../wal").normalize());
         } catch (IOException _) {
-            // A crash may tear the last record, so writes found before the error are still reported. If none were
-            // found, the result is unknown.
+            // A crash may have left the last record incomplete. Still report the writes that were found before the
+            // error. If there are none, the result is unknown.
             isComplete = false;
         }
         if (Thread.interrupted()) {
@@ -95,8 +96,8 @@ final class WalReader {
             lastIndex = firstIndex(file) - 1;
             readFile(file);
         }
-        // The WAL counts as incomplete if it records a Raft snapshot after the applied index. That snapshot may have
-        // come from the leader, with writes that both this database and the WAL lack.
+        // If the WAL records a Raft snapshot after the applied index, the leader may have sent that snapshot instead of
+        // log entries. Those entries would be missing from the WAL, so treat it as incomplete.
         return first >= 0 && Math.max(lastIndex, snapshotIndex) >= appliedIndex && snapshotIndex <= appliedIndex;
     }
 
@@ -140,7 +141,8 @@ final class WalReader {
         } else if (type == ENTRY_RECORD) {
             UnknownFieldSet entry = UnknownFieldSet.parseFrom(Buckets.bytes(record, 3));
             lastIndex = Buckets.varint(entry, 3);
-            // An entry overwrites any entries at or after its index, which came from a deposed leader.
+            // If an index appears again, a new leader has overwritten the log from that index on. Discard the
+            // overwritten writes.
             while (!writes.isEmpty() && writes.getLast() >= lastIndex) {
                 writes.removeLast();
             }

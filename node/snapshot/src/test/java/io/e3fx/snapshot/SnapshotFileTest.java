@@ -121,8 +121,8 @@ class SnapshotFileTest {
     }
 
     /**
-     * The counts are chosen to test bbolt's page boundaries. Each change in this test fills a leaf page, and 100 leaves
-     * fill a branch page.
+     * Each value in this test fills one bbolt leaf page, and 100 leaf pages fill one branch page. The counts cover the
+     * points at which the tree needs another page or level.
      */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 100, 101, 201})

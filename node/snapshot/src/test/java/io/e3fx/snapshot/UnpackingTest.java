@@ -44,7 +44,7 @@ class UnpackingTest {
     }
 
     @Test
-    void checksOnlyTheWalOfTheSameMember() throws Exception {
+    void checksOnlyWalInSameMemberFolderAsDatabase() throws Exception {
         byte[] db = entry("a/snap/db", '0', database);
         byte[] leftover = entry("a/snap/db.tmp.123", '0', database);
         byte[] gnuName = entry("long", 'L', ("a/" + WAL_NAME + "\0").getBytes(ISO_8859_1));
@@ -56,7 +56,7 @@ class UnpackingTest {
     }
 
     @Test
-    void ignoresPathsInArchiveAndDeletesTemporaryFolder() throws Exception {
+    void neverUnpacksOutsideTemporaryFolderAndDeletesItAfterwards() throws Exception {
         Path outside = folder.resolve("outside");
         Path archive = Files.write(folder.resolve("zip"), zip("../".repeat(9) + outside, snapshot));
         var unpacking = new Unpacking(_ -> {});
@@ -68,7 +68,7 @@ class UnpackingTest {
     }
 
     @Test
-    void rejectsAmbiguousOversizedAndCorruptArchives() throws Exception {
+    void rejectsArchivesThatAreAmbiguousOversizedOrCorrupt() throws Exception {
         byte[] db = entry("db", '0', database);
         assertRejected(tar(db, db), "several databases");
         assertRejected(zip("README", new byte[9]), "without an uncompressed etcd database");

@@ -50,7 +50,7 @@ class WalReaderTest {
     }
 
     @Test
-    void reportsUnknownForCorruptRecordUnlessWritesWereAlreadyFound() throws Exception {
+    void corruptRecordGivesUnknownResultUnlessWritesPrecedeIt() throws Exception {
         write(0, entry(1, PUT), entry(2, PUT), new byte[] {-1, -1, -1}, entry(4, PUT));
 
         assertThat(WalReader.laterWrites(database, 1)).isEqualTo(new LaterWrites.InWal(1));

@@ -10,8 +10,8 @@ import java.util.Collection;
 public record ClusterId(long value) implements Comparable<ClusterId> {
 
     /**
-     * Derives the cluster ID from the initial members: the first eight bytes of the SHA-1 of their eight-byte IDs,
-     * sorted in ascending order.
+     * Derives the cluster ID from the IDs of the initial members. Sorts the eight-byte IDs in ascending order, hashes
+     * them with SHA-1, and takes the first eight bytes.
      */
     public static ClusterId initial(Collection<MemberId> members) {
         var bytes = ByteBuffer.allocate(members.size() * Long.BYTES);

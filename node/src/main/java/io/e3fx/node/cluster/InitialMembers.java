@@ -23,7 +23,6 @@ public record InitialMembers(String token, SortedMap<String, List<MemberUrl>> pe
         var _ = Membership.initial(peerUrlsByName, token);
     }
 
-    /** {@return the initial membership} */
     public Membership membership() {
         return Membership.initial(peerUrlsByName, token);
     }

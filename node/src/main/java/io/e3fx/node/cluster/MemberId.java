@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 public record MemberId(long value) implements Comparable<MemberId> {
 
     /**
-     * Derives the ID of an initial member: the first eight bytes of the SHA-1 of its sorted, concatenated peer URLs
-     * followed by the token.
+     * Derives the ID of an initial member. The sorted peer URLs and the token are concatenated and hashed with SHA-1.
+     * The ID is the first eight bytes of the hash.
      *
      * @param token the initial cluster token, which may be empty
      */
@@ -24,8 +24,8 @@ public record MemberId(long value) implements Comparable<MemberId> {
     }
 
     /**
-     * Derives the ID of a member added to a running cluster, using the time in seconds instead of the cluster token.
-     * Members added with the same URLs in the same second get the same ID.
+     * Derives the ID of a member that is added to a running cluster. The ID is a hash of the peer URLs and the time in
+     * seconds. Members added with the same URLs in the same second therefore get the same ID.
      */
     public static MemberId added(Collection<MemberUrl> peerUrls, Instant at) {
         return ofText(peerUrls, Long.toString(at.getEpochSecond()));

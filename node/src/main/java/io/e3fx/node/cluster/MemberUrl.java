@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's peer or client URL, consisting only of scheme, host and port. The text is preserved, because member IDs
- * are derived from it; as in etcd, it is only trimmed and its scheme lower-cased. Ordered by text.
+ * A member's peer or client URL, consisting only of scheme, host and port. Member IDs are derived from the text, so it
+ * is normalized only as far as etcd does: it is trimmed, and the scheme is converted to lower case. URLs are ordered by
+ * their text.
  */
 public record MemberUrl(String text) implements Comparable<MemberUrl> {
     private static final Pattern WITH_SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]*):(.*)");
@@ -20,7 +21,7 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
     private static final int MAX_PORT = 65535;
 
     /**
-     * Normalizes and validates the URL. It must pass {@link #problem}, unless it names a Unix domain socket.
+     * Normalizes the URL, and validates it with {@link #problem}. The URL of a Unix domain socket is not validated.
      *
      * @throws IllegalArgumentException with the validation error as its message
      */

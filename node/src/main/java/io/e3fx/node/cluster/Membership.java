@@ -162,7 +162,10 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
                                 .withCapacity(capacityBytes)));
     }
 
-    /** Registers a member's data directory; any other directory is rejected from then on. */
+    /**
+     * Registers the ID of a member's data directory. From then on, the member is rejected if it starts with another
+     * directory.
+     */
     public Change admit(MemberId id, DataId dataId) {
         return changeMember(
                 id,

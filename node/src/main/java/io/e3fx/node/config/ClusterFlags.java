@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The flags and feature gates of optional cluster features. An invalid combination does not prevent startup, because
- * earlier releases ignored these settings.
+ * The flags and feature gates of optional cluster features. An invalid combination does not prevent startup: earlier
+ * e3fx releases ignored these settings, and a configuration that worked then must still start.
  */
 final class ClusterFlags {
     private static final Flag<Long> MAX_LEARNERS = supportedFlag(

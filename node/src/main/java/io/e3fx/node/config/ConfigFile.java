@@ -19,9 +19,11 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * Reads a configuration file in etcd's format: flag names are keys, and certificate settings are in two sections.
- * Values are parsed as flag text regardless of their YAML type, and a key without a value is unset. An etcd
- * configuration file either has the same meaning here or is rejected (docs/etcd.md).
+ * Reads a YAML configuration file in etcd's format. Its keys are flag names, and the client and peer TLS settings each
+ * have their own section.
+ *
+ * <p>Each value is parsed like the flag's command-line value, regardless of its YAML type. A key without a value leaves
+ * the flag unset. A file that would not mean the same here as in etcd is rejected (docs/etcd.md).
  */
 final class ConfigFile {
     /**
@@ -95,8 +97,8 @@ final class ConfigFile {
     }
 
     /**
-     * Looks up a key of a TLS section. The flag's full name is accepted as a key too, because etcd 3.0's sample file
-     * uses full names.
+     * Returns the flag for a key in the client or peer TLS section. The key may also be the flag's full name, as in
+     * etcd 3.0's sample file.
      */
     private Flag<?> flagIn(Map<String, Flag<?>> section, String key, Node at) throws ConfigException {
         Flag<?> flag = section.get(key);
@@ -168,8 +170,8 @@ final class ConfigFile {
         if (!settings.isGiven(Flags.LISTEN_CLIENT_URLS) || settings.isGiven(Flags.ADVERTISE_CLIENT_URLS)) {
             return new LoadedSettings(settings, List.of());
         }
-        // Fall back to the default advertise-client-urls, because etcd lets a file set listen-client-urls alone. The
-        // command line and the environment must set both.
+        // The file sets listen-client-urls but not advertise-client-urls, so use the default for the latter. etcd
+        // allows this in a file, although not on the command line or in the environment.
         String advertised = Flags.ADVERTISE_CLIENT_URLS.defaultText();
         try {
             settings = settings.plus(Flags.ADVERTISE_CLIENT_URLS, advertised);
@@ -208,7 +210,10 @@ final class ConfigFile {
         return texts.toString();
     }
 
-    /** Translates the additional boolean spellings of YAML 1.1, which etcd uses. */
+    /**
+     * Converts the YAML 1.1 booleans, such as {@code yes} and {@code off}, to {@code true} or {@code false}. etcd
+     * accepts these spellings too.
+     */
     private static String switchText(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "y", "yes", "on" -> "true";

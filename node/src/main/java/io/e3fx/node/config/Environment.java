@@ -12,8 +12,8 @@ import java.util.TreeMap;
 
 /**
  * Reads the {@code ETCD_*} variables, whose names are the flag names in upper case with {@code _} for each dash. An
- * empty variable is treated as unset. An unknown variable causes a warning that omits the value, which may be another
- * program's secret.
+ * empty variable is treated as unset. An unknown variable causes a warning. The warning omits the value, because it may
+ * be another program's secret.
  */
 final class Environment {
     private static final String PREFIX = "ETCD_";

@@ -34,7 +34,10 @@ record Flag<T>(String name, FlagType<T> type, String defaultText, Treatment trea
         /** The flag configures a feature that e3fx lacks, and is safe to ignore. Accepted with a warning. */
         record WithoutEffect(String reason) implements Treatment {}
 
-        /** The flag belongs to an etcd version other than 3.4. Accepted with a warning and omitted from the help. */
+        /**
+         * The flag exists in some etcd releases, but not in 3.4. It is accepted with a warning, and omitted from the
+         * help.
+         */
         record OtherVersion() implements Treatment {}
 
         /**

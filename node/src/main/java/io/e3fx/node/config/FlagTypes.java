@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The flag types. They are not constants of the {@link FlagType} interface, because the AOT cache cannot hold objects
- * that an interface's static initializer creates; they would be recreated at every startup.
+ * The flag types. They are declared in a class so that the AOT cache can hold them. As constants of the
+ * {@link FlagType} interface, they could not be cached, and would be recreated at every startup.
  */
 final class FlagTypes {
     static final FlagType<String> TEXT = text -> text;
@@ -69,7 +69,7 @@ final class FlagTypes {
     static final FlagType<List<String>> NAMES =
             withForm(Form.LIST, text -> text.isEmpty() ? List.of() : List.of(text.split(",", -1)));
 
-    /** A boolean flag that accepts any value, because it has no effect. */
+    /** The type of a boolean flag that is ignored. It accepts any value. */
     static final FlagType<String> ANY_SWITCH = withForm(Form.SWITCH, text -> text);
 
     /**

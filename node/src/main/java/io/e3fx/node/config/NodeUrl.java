@@ -8,12 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A listen or advertise URL, with only a scheme, host and port. Not a {@link java.net.URI}, which cannot parse host
- * names with underscores, as used in container networks. Ordered by {@link #text()}.
+ * A listen or advertise URL, with only a scheme, host and port. Ordered by {@link #text()}. {@link java.net.URI} is not
+ * used, because it cannot parse host names with underscores, which occur in container networks.
  *
- * @param host a name or an IP literal without brackets, in its original case; may be empty. If there is no port, a
- *     socket path
- * @param port 0 to 65535, or -1 for a socket whose path does not have the form host:port
+ * @param host a name or an IP literal without brackets, in its original case; may be empty. For a Unix socket without a
+ *     port, this is the socket's path.
+ * @param port 0 to 65535, or -1 for a Unix socket whose path does not have the form host:port
  */
 public record NodeUrl(Scheme scheme, String host, int port) implements Comparable<NodeUrl> {
 

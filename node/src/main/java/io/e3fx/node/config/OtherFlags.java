@@ -42,8 +42,8 @@ final class OtherFlags {
     private static final Treatment UNUSED_DISCOVERY = new WithoutEffect("this member does not use discovery");
 
     /**
-     * This flag is ignored if --initial-cluster lists the members. Otherwise the flag is rejected, because without
-     * discovery each member would bootstrap a separate cluster.
+     * Discovery is not implemented. If --initial-cluster lists the members, this flag is ignored. Otherwise it is
+     * rejected, because each member would bootstrap a separate cluster.
      */
     static final Flag<String> DISCOVERY_ENDPOINTS = new Flag<>("discovery-endpoints", FlagTypes.TEXT, "", DISCOVERY);
 

@@ -13,6 +13,6 @@ public sealed interface Retention {
     /** Retains the history of the most recent period. The length must be positive. */
     record Period(Duration length) implements Retention {}
 
-    /** Retains the same history as {@code atMost}, or less if that history would fill the quota. */
+    /** Follows the retention policy {@code atMost}, but compacts earlier if the history would fill the quota. */
     record WithinQuota(Retention atMost) implements Retention {}
 }

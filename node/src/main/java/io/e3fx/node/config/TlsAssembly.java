@@ -163,7 +163,10 @@ final class TlsAssembly {
         return warnings;
     }
 
-    /** The client or peer TLS flags that are ignored for a plain HTTP URL. */
+    /**
+     * The TLS flags of either the client port or the peer port. Used to warn that they are ignored for a plain HTTP
+     * URL.
+     */
     private record Port(String kind, String filesText, List<Flag<Path>> files, Flag<Boolean> certAuth) {}
 
     private static List<String> ignoredFlagWarnings(FlagValues settings, List<NodeUrl> listen, Port port) {

@@ -100,8 +100,8 @@ final class V3Flags {
     }
 
     /**
-     * Returns warnings for unusable compaction settings. They do not prevent startup, because earlier releases accepted
-     * any text.
+     * Returns warnings for invalid auto-compaction settings. Such settings do not prevent startup, because earlier e3fx
+     * releases accepted any value.
      */
     static List<String> warnings(FlagValues settings) {
         if (retention(settings).isPresent()) {
@@ -139,7 +139,10 @@ final class V3Flags {
         }
     }
 
-    /** Parses a number of hours or a duration with units. Saturates at 292 years, the limit of 64-bit nanoseconds. */
+    /**
+     * Parses a duration with units, or a bare number of hours. Longer durations are capped at 292 years, the most that
+     * fits in 64 bits of nanoseconds.
+     */
     static Optional<Duration> period(String text) {
         return Durations.parse(NUMBER.matcher(text).matches() ? text + "h" : text)
                 .filter(period -> !period.isNegative());

@@ -6,7 +6,7 @@ import java.util.Locale;
 /**
  * A fault injected into client traffic.
  *
- * @param prefix limits the fault to keys with this prefix; if empty, requests without keys are affected too
+ * @param prefix the prefix of the affected keys; an empty prefix matches all requests, even those without a key
  * @param delay zero unless the kind is {@link Kind#DELAY}
  */
 public record ClientFault(Kind kind, String prefix, Duration delay) {

@@ -24,7 +24,7 @@ public final class ClientFaults {
 
     public record Active(ClientFault fault, Duration remaining) {}
 
-    /** For each hold, an action that releases it if its fault has ended. */
+    /** One action for each pending hold. The action completes the hold if its fault has ended. */
     private final Set<Runnable> releases = ConcurrentHashMap.newKeySet();
 
     private final AtomicInteger pendingDisconnects = new AtomicInteger();
@@ -70,7 +70,7 @@ public final class ClientFaults {
                 .toList();
     }
 
-    /** The number of holds (futures that affected calls wait for) that have not completed. */
+    /** Returns the number of pending holds. A hold is a future that a call waits for because of a fault. */
     public int holdCount() {
         return releases.size();
     }
@@ -138,7 +138,8 @@ public final class ClientFaults {
         Runnable release = () -> releaseUnless(hold, condition);
         releases.add(release);
         var _ = hold.whenComplete((_, _) -> releases.remove(release));
-        // Check once now, because the fault may have ended before the hold was registered.
+        // Check at once whether the call may continue, because the fault may have ended before this callback was
+        // registered.
         release.run();
         return hold;
     }

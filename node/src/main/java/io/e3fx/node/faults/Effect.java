@@ -5,7 +5,8 @@ import java.time.Duration;
 /** The effect of a fault on a message. */
 public sealed interface Effect {
     /**
-     * The message is lost, along with its connection. When the fault ends, the call fails, as after a network outage.
+     * The message is lost, as in a network outage. The call hangs until the fault ends, and then fails as if the
+     * connection had broken.
      */
     record Drop() implements Effect {}
 

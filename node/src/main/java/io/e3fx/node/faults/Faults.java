@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * Thread-safe and non-blocking.
  */
 public final class Faults {
-    /** The maximum number of active faults; every message is checked against all of them. */
+    /** The maximum number of active faults. It is limited because every peer message is checked against each fault. */
     public static final int MAX_ACTIVE = 64;
 
     public static final Duration MAX_DURATION = Duration.ofHours(1);
@@ -65,8 +65,8 @@ public final class Faults {
     }
 
     /**
-     * Returns the combined effect of the active faults on a message. Refusing takes precedence over dropping, and
-     * dropping over delaying; delays add up.
+     * Returns the combined effect of the active faults on a message. The order of precedence is refuse, drop, delay.
+     * Several delays add up.
      *
      * @param peer the other member; if it is unknown (empty), only the faults that target all peers apply
      */

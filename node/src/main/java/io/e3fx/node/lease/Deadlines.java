@@ -14,11 +14,12 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks lease deadlines. A lease's timer starts when the lease is first seen, and whenever a log entry restarts it.
- * The timer runs for the full TTL, or for the checkpointed remaining TTL. Thread-safe.
+ * Tracks lease deadlines. A lease's timer starts when this class first sees the lease, and again whenever a log entry
+ * restarts it. The timer runs for the full TTL or, if the lease has a checkpoint, for the TTL in that checkpoint.
+ * Thread-safe.
  *
- * <p>A process pause takes at most {@link #MAX_GAP} off a lease. On some systems the clock keeps running while the
- * machine sleeps, although no client can renew its lease during that time.
+ * <p>Clients cannot renew their leases while this process is paused, so at most {@link #MAX_GAP} of a pause counts
+ * against a TTL. This also covers systems whose clock keeps running while the machine sleeps.
  */
 final class Deadlines {
     /**
@@ -34,8 +35,8 @@ final class Deadlines {
     static final int MAX_BATCH_LEASES = 500;
 
     /**
-     * No more expired leases are added to a batch once it has this many keys. This limits how long the batch occupies
-     * the apply thread, where deleting a key takes about 10 µs.
+     * Limits the keys that one batch of expired leases deletes: no further lease is added once this count is reached.
+     * The batch occupies the apply thread for about 10 µs per key.
      */
     static final int MAX_BATCH_KEYS = 2000;
 
@@ -124,10 +125,10 @@ final class Deadlines {
     }
 
     /**
-     * Returns checkpoints for a batch of leases. A lease is included if its remaining TTL has fallen by at least
-     * {@code interval} from its last checkpoint, or from its full TTL if it has no checkpoint.
+     * Returns the checkpoints that are due, up to one batch. A lease is due if its remaining TTL is at least
+     * {@code interval} below the stored TTL. The stored TTL is the last checkpoint, or the full TTL if there is none.
      *
-     * @param selected receives the ID of each included lease; no lease can be renewed during that call
+     * @param selected called with the ID of each returned lease, while renewals are blocked
      */
     synchronized List<V3Leases.Checkpoint> checkpoints(V3Leases leases, Duration interval, LongConsumer selected) {
         long now = now();
@@ -147,8 +148,8 @@ final class Deadlines {
     }
 
     /**
-     * Returns a lease's deadline, starting the timer if the lease is new or was restarted. If {@code leases} predates
-     * the timer's last start, the timer is left unchanged.
+     * Returns a lease's deadline. Starts the timer if the lease is new, or if a log entry has restarted it. An outdated
+     * {@code leases} argument never resets a timer that was started from a newer state.
      */
     private Deadline current(V3Leases leases, V3Lease lease, long now) {
         Deadline known = byLease.get(lease.id());

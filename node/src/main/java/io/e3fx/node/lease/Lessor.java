@@ -21,9 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks lease TTLs on the leader; on other members, requests fail with {@link NotCommittedException}. A new leader
- * restarts all lease timers with a log entry, which invalidates any expirations still in flight from earlier leaders.
- * Thread-safe.
+ * Tracks lease TTLs on the leader. On other members, requests fail with {@link NotCommittedException}. Thread-safe.
+ *
+ * <p>A new leader proposes a log entry that restarts all lease timers. That entry invalidates any expiration that an
+ * earlier leader has proposed and that is still in flight.
  */
 public final class Lessor implements LeaseTimes {
     /** The time between lease checkpoints, which is fixed, as in etcd. */
@@ -43,13 +44,13 @@ public final class Lessor implements LeaseTimes {
      * The leases that this member has checkpointed. Maps each lease ID to the sequence number of its checkpoint
      * proposal, which may still be pending.
      *
-     * <p>Proposals that set or clear a checkpoint are submitted under this map's lock, which determines their order. A
-     * member's proposals are applied in order or not at all, so a checkpoint is never applied after the proposal that
-     * clears it.
+     * <p>A checkpoint must never be applied after the proposal that clears it. So both kinds of proposal are submitted
+     * under this map's lock. That is enough, because a member's proposals are applied in the order of submission or not
+     * at all.
      */
     private final Map<Long, Long> checkpointed = new ConcurrentHashMap<>();
 
-    // Guarded by checkpointed.
+    // The sequence number of the latest checkpoint proposal. Guarded by the lock on the checkpointed map.
     private long checkpointProposals;
 
     /**
@@ -65,8 +66,8 @@ public final class Lessor implements LeaseTimes {
     }
 
     /**
-     * If this member is the leader, proposes to restart the lease timers in a new term, and to revoke expired leases.
-     * Must be called every 500 ms, never concurrently.
+     * Proposes to revoke the expired leases, if this member is the leader. At the start of a term, proposes to restart
+     * all lease timers instead. Must be called every 500 ms, never concurrently.
      */
     public void tick() {
         Leadership leadership = consensus.leadership();
@@ -123,8 +124,9 @@ public final class Lessor implements LeaseTimes {
         proposed = propose(new V3Request.LeaseRestart()).thenAccept(committed -> {
             if (committed.applied().raftTerm() == newTerm) {
                 if (committed.outcome() instanceof V3Outcome.Rejected<?>) {
-                    // A CORRUPT alarm has blocked the restart of the lease timers. Discard the old deadlines anyway,
-                    // because clients may have renewed their leases on another leader.
+                    // A CORRUPT alarm caused the LeaseRestart request to be rejected. Restart the timers locally
+                    // anyway: the old deadlines may be too early, because clients may have renewed their leases on
+                    // another leader.
                     deadlines.clear();
                 }
                 term = newTerm;
@@ -157,8 +159,8 @@ public final class Lessor implements LeaseTimes {
     }
 
     /**
-     * Clears a lease's checkpoint. The caller must then repeat the renewal, because a new leader may have restarted the
-     * lease from the checkpoint in the meantime.
+     * Clears the checkpoint of a lease that is being renewed. Afterwards the caller must renew the lease again, because
+     * a new leader may have reset its TTL to the checkpoint before the checkpoint was cleared.
      */
     private CompletableFuture<?> clearCheckpoint(V3Leases.Run run) {
         synchronized (checkpointed) {
@@ -170,8 +172,8 @@ public final class Lessor implements LeaseTimes {
     }
 
     /**
-     * Waits until an expired lease has been revoked, because a lease must not be reported as gone while its keys are
-     * still visible.
+     * Waits until an expired lease has been revoked. Reporting the lease as gone any earlier would be wrong, because
+     * its keys would still be visible.
      */
     private CompletableFuture<Optional<Duration>> awaitRevocation(long id) {
         return proposed.thenCompose(
@@ -186,7 +188,10 @@ public final class Lessor implements LeaseTimes {
                 Optional.ofNullable(leases.byId().get(id)).map(lease -> deadlines.remaining(leases, lease)));
     }
 
-    /** Returns all leases granted before this call, after confirming that no other member is tracking their TTLs. */
+    /**
+     * Confirms that this member is still the leader that tracks the TTLs, then returns the leases. The result includes
+     * every lease granted before this call.
+     */
     private CompletableFuture<V3Leases> leases() {
         return consensus
                 .readBarrier()

@@ -5,18 +5,18 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Raft status, leadership transfers and snapshots on request. Thread-safe and non-blocking; callbacks on the returned
- * futures must not block either.
+ * Administrative operations on a member: reading its Raft status, transferring leadership and taking a snapshot.
+ * Thread-safe and non-blocking; callbacks on the returned futures must not block either.
  */
 public interface Administration {
     RaftDetails details();
 
     /**
-     * Transfers leadership. No acknowledged write is lost, and writes that arrive during the transfer wait.
+     * Transfers leadership. No acknowledged write is lost. Writes that arrive during the transfer are delayed.
      *
-     * <p>Completes when the target is the leader and this member has contacted it, within the request timeout. Fails
-     * with {@link NotPossibleException} if the transfer failed, and with {@link java.util.concurrent.TimeoutException}
-     * if the outcome is unknown.
+     * <p>The future completes within the request timeout. It succeeds once the target is the leader and this member has
+     * contacted the target. It fails with {@link NotPossibleException} if the transfer failed, and with
+     * {@link java.util.concurrent.TimeoutException} if the outcome is unknown.
      *
      * @param member the target, which must be a voter
      */

@@ -89,7 +89,10 @@ public final class BatchCodec {
         }
     }
 
-    /** Returns the oldest format that can represent the batch, so that older releases can read it where possible. */
+    /**
+     * Returns the oldest data format that can represent the batch. Using it keeps the batch readable by older releases
+     * where possible.
+     */
     private static DataFormat format(Batch batch) {
         if (batch.commands().stream().anyMatch(Command::needsFormatThree)) {
             return DataFormat.THREE;

@@ -22,10 +22,13 @@ import java.util.TreeMap;
 public final class ClusterInfoCodec {
     private static final int VERSION = 3;
 
-    /** The version that is written if there are no learners, for compatibility with older releases. */
+    /** The encoding version that is written if there are no learners, so that older releases can read the data. */
     private static final int WITHOUT_LEARNERS = 2;
 
-    /** The oldest version, which has neither learners nor the data directory IDs from handshakes. */
+    /**
+     * The oldest version of this encoding. It stores neither learners nor the data directory IDs that peers exchange in
+     * handshakes.
+     */
     private static final int WITHOUT_DATA_IDS = 1;
 
     private ClusterInfoCodec() {}

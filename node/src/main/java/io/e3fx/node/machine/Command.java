@@ -137,7 +137,8 @@ public sealed interface Command<R> {
     /**
      * Adds a member that does not vote until it is promoted. Requires {@link DataFormat#TWO}.
      *
-     * @param maxLearners the proposing member's limit; a value other than 1 requires {@link DataFormat#THREE}
+     * @param maxLearners the maximum number of learners, as configured on the proposing member; a value other than 1
+     *     requires {@link DataFormat#THREE}
      */
     record AddLearner(MemberId member, List<MemberUrl> peerUrls, int maxLearners, Instant acceptedAt)
             implements MemberChange {

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the output of {@link Encoder}; invalid input causes a {@link CorruptDataException}. Memory is allocated for the
- * bytes actually read, not for the lengths that the input declares.
+ * Reads the output of {@link Encoder}. Invalid input causes a {@link CorruptDataException}. Memory is allocated only
+ * for bytes that were actually read, so a corrupt length field cannot exhaust the heap.
  */
 final class Decoder {
     private final InputStream in;

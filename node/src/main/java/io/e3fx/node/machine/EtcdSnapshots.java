@@ -32,7 +32,10 @@ import java.util.Set;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
-/** Converts between a state and etcd's snapshot format, which has the v3 keys with their history, leases, users and roles. */
+/**
+ * Converts between a member's {@code State} and etcd's snapshot format. The format holds the v3 keys and their history,
+ * as well as the leases, users and roles.
+ */
 public final class EtcdSnapshots {
     private EtcdSnapshots() {}
 
@@ -59,8 +62,8 @@ public final class EtcdSnapshots {
     }
 
     /**
-     * Returns the history to save: the older versions that were still current at the compacted revision, followed by
-     * all changes from that revision onward.
+     * Returns the key versions to save in a snapshot. First come the versions that were written before the compacted
+     * revision and survived the compaction. All changes from that revision onward follow.
      */
     private static List<KeyValue> history(Keyspace keyspace) {
         long compacted = keyspace.compactedRevision();

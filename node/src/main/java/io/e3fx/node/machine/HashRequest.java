@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
  */
 public record HashRequest(long revision, long compactedRevision) {
     /**
-     * Computes the hash, or returns empty if the state lacks the revision or has a different compacted revision. Takes
-     * time proportional to the size of the store.
+     * Computes the hash. Returns empty if the state has not reached this request's revision, or if its compacted
+     * revision differs from this request's. Takes time proportional to the size of the store.
      */
     public OptionalInt hash(State state) {
         Keyspace keyspace = state.v3().keyspace();
@@ -24,8 +24,8 @@ public record HashRequest(long revision, long compactedRevision) {
     }
 
     /**
-     * Hashes a member's state on a separate thread. First waits for the member to catch up, because followers always
-     * lag under load.
+     * Hashes a member's state on a separate thread. If the member has not reached this request's revisions, first waits
+     * for it to catch up. Such lag is normal for a follower under load.
      */
     public CompletableFuture<OptionalInt> hashAsync(Consensus member) {
         Applied applied = member.applied();

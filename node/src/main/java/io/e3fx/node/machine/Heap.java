@@ -1,20 +1,20 @@
 package io.e3fx.node.machine;
 
 /**
- * Divides a member's heap. One share holds the keys. An equal share is reserved for a second state: either an old one
- * that a snapshot or slow reader still uses, or a new one being loaded. The rest is for in-flight requests, the program
- * and the garbage collector.
+ * Decides how a member's heap is divided. One share holds the keys. An equal share is reserved for a second copy of the
+ * state: an old copy may still be in use by a snapshot or a slow reader, or a new copy may be loading. The rest is for
+ * in-flight requests, the program and the garbage collector.
  *
  * @param bytes the JVM's maximum heap size
  */
 public record Heap(long bytes) {
     /**
-     * The heap size above which a larger share of the heap goes to keys (see {@link #keyCapacityBytes}). The share can
-     * grow because the memory needed for the program and for in-flight requests is almost constant.
+     * Above this heap size, keys get a larger share of the heap (see {@link #keyCapacityBytes}). This is possible
+     * because the memory needed for the program and for in-flight requests is almost constant.
      */
     private static final long SMALL_BYTES = 384L << 20;
 
-    /** The minimum heap that the program itself needs. */
+    /** The heap that a member needs before it holds any keys or requests. */
     private static final long MIN_BYTES = 48L << 20;
 
     /**
@@ -26,8 +26,8 @@ public record Heap(long bytes) {
     private static final int DEFAULT_REQUEST_BYTES = 3 << 19;
 
     /**
-     * The heap needed per byte of the request limit: several maximum-size JSON requests may be in flight, and each is
-     * copied several times.
+     * The heap needed for requests, as a multiple of the maximum request size. Several maximum-size JSON requests may
+     * be in flight, and each is copied several times.
      */
     private static final int HEAP_BYTES_PER_REQUEST_BYTE = 32;
 
@@ -44,14 +44,17 @@ public record Heap(long bytes) {
     }
 
     /**
-     * The largest v3 request that this member supports: the heap must hold the copies made while it
-     * is parsed, replicated and applied. Never below etcd's default.
+     * Returns the size of the largest v3 request that this member supports, which is at least etcd's default. The size
+     * depends on the heap, because a request is copied as it is parsed, replicated and applied.
      */
     public int maxRequestBytes() {
         return Math.clamp((bytes - MIN_BYTES) / HEAP_BYTES_PER_REQUEST_BYTE, DEFAULT_REQUEST_BYTES, MAX_REQUEST_BYTES);
     }
 
-    /** The {@code -Xmx} value, in MiB, that requests of this size need, plus an eighth for the garbage collector. */
+    /**
+     * Returns the {@code -Xmx} value, in MiB, needed to handle requests of this size. It includes an extra eighth for
+     * the garbage collector.
+     */
     public static long xmxMebibytesFor(int requestBytes) {
         return mebibytes((MIN_BYTES + (long) HEAP_BYTES_PER_REQUEST_BYTE * requestBytes) / 8 * 9);
     }
@@ -69,9 +72,9 @@ public record Heap(long bytes) {
     }
 
     /**
-     * Checks that the cluster's existing keys take at most half of the heap. That is more than
-     * {@code keyCapacityBytes()} allows, but it is safe: once this member has published its capacity, the cluster
-     * rejects further growth.
+     * Checks that the cluster's existing keys take at most half of the heap. This check is more lenient than
+     * {@code keyCapacityBytes()}. The excess cannot grow, because the cluster rejects further growth once this member
+     * has published its capacity.
      *
      * @throws InsufficientHeapException with a one-line message if the keys do not fit
      */

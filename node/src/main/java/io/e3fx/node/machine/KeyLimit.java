@@ -13,9 +13,11 @@ import io.e3fx.node.v2.V2Store;
 import java.util.Optional;
 
 /**
- * The combined size limit for the v3 store and the v2 keys, users and roles: the capacity of the member with the
- * smallest heap. Capacities are replicated, so all members reject the same writes, and no member runs out of memory on
- * a write that another accepted (docs/administration.md).
+ * The maximum number of bytes that a cluster may store. It covers the v3 store and the v2 keys, users and roles
+ * together.
+ *
+ * <p>The limit is the capacity of the member with the smallest heap, so no member runs out of memory on a write that
+ * another accepted. The capacities are replicated, so all members reject the same writes (docs/administration.md).
  *
  * @param smallestMember the member that determines the limit; empty until a member has published its capacity
  */
@@ -25,7 +27,7 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallestMember) {
      */
     private static final long DEFAULT_BYTES = 16L << 20;
 
-    /** The v2 event history is limited to an eighth of the key limit. */
+    /** The v2 event history may use up to an eighth of the size limit, {@code bytes}. */
     private static final int HISTORY_DIVISOR = 8;
 
     /** The maximum size of the v2 event history, which is enough for a thousand events of typical size. */
@@ -38,13 +40,16 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallestMember) {
         return new KeyLimit(smallestMember.map(ClusterMember::capacityBytes).orElse(DEFAULT_BYTES), smallestMember);
     }
 
-    /** Returns the size limit of the event history. The newest event is retained regardless of its size. */
+    /**
+     * Returns the size limit of the v2 event history. The history keeps its newest event even if that event exceeds the
+     * limit.
+     */
     long historyBytes() {
         return Math.min(bytes / HISTORY_DIVISOR, MAX_HISTORY_BYTES);
     }
 
     /**
-     * Rejects a change that would grow the keys beyond the limit.
+     * Rejects a change to the v2 keys if it would grow the stored data beyond this limit.
      *
      * @param otherBytes the size of the v3 store and the v2 users and roles
      */
@@ -56,7 +61,7 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallestMember) {
                 : change;
     }
 
-    /** Rejects a change that would grow the users and roles beyond the limit. */
+    /** Rejects a change to the v2 users and roles if it would grow the stored data beyond this limit. */
     Auth.Transition enforce(Auth before, long otherBytes, Auth.Transition transition) {
         long after = transition.next().bytes();
         if (!exceedsLimit(before.bytes(), after, otherBytes)) {

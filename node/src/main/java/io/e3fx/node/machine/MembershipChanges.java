@@ -7,12 +7,12 @@ import java.util.concurrent.CompletableFuture;
 /** Changes the cluster membership, and the Raft voters accordingly. Thread-safe and non-blocking. */
 public interface MembershipChanges {
     /**
-     * Requests a membership change. The future completes when this member has applied the change and, for a removal,
-     * the removed member is neither a voter nor the leader. It completes within the request timeout; callbacks must not
-     * block.
+     * Requests a membership change. The future completes when this member has applied the change. A removal also waits
+     * until the removed member is neither a voter nor the leader. The future completes within the request timeout, and
+     * its callbacks must not block.
      *
-     * <p>It fails like {@link Consensus#propose}, and also with {@link NotCommittedException} if the change would
-     * endanger the quorum.
+     * <p>The future fails in the same cases as {@link Consensus#propose}. It also fails with
+     * {@link NotCommittedException} if the change would endanger the quorum.
      *
      * @return the reason for rejection, or empty on success
      */

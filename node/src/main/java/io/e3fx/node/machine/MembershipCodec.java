@@ -62,7 +62,10 @@ final class MembershipCodec {
         return new Membership(clusterId, members, removed);
     }
 
-    /** Writes the learner IDs, which are separate because {@link DataFormat#ONE} has no learners. */
+    /**
+     * Writes the learner IDs. They are encoded separately from the members, because {@link DataFormat#ONE} has no
+     * learners.
+     */
     static void writeLearners(Encoder out, Membership membership) throws IOException {
         List<ClusterMember> learners =
                 membership.members().stream().filter(ClusterMember::isLearner).toList();

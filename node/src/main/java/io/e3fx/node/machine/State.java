@@ -37,14 +37,17 @@ public record State(
         V2 v2,
         V3Store v3,
         AuthStore v3Auth) {
-    /** The number of compacted changes that each batch frees. Freeing this many takes a few milliseconds. */
+    /**
+     * After a compaction, memory is freed in steps: each applied batch frees up to this many compacted changes. One
+     * step takes a few milliseconds.
+     */
     private static final int SWEEP_STEP_CHANGES = 1000;
 
     /** The v2 keyspace, users and roles, and write counters. */
     public record V2(V2Store store, Auth auth, WriteCounts counts) {
         /**
-         * Advances the v2 index by {@code indexes} without changing any key. This accounts for writes of data that etcd
-         * stores as internal keys, such as members and users.
+         * Advances the v2 index by {@code indexes} without changing any key. This matches etcd, which stores members
+         * and users as internal v2 keys, so that changing them advances its index.
          */
         V2 withIndexesConsumed(int indexes, WriteCounts next) {
             V2Store after = store;
@@ -97,7 +100,7 @@ public record State(
         return new State(format, initialMembers, Optional.empty(), TreePMap.empty(), v2, retained, v3Auth);
     }
 
-    /** Identifies the last applied batch of a member. */
+    /** Identifies the last applied batch that a member proposed. It is used to skip batches that arrive twice. */
     public record Mark(long incarnation, long sequence) {
         boolean covers(Batch batch) {
             long itsIncarnation = batch.origin().incarnation();
@@ -122,8 +125,8 @@ public record State(
     public record BatchTransition(State next, List<?> outcomes, List<KeyChange.Applied> applied) {}
 
     /**
-     * Applies a batch's commands in order. Skips the batch if it or a later batch from the same member was already
-     * applied, or if that member was removed.
+     * Applies a batch's commands in order. Skips the batch if it was already applied, if a later batch from the same
+     * member was already applied, or if that member was removed.
      */
     public BatchTransition apply(Batch batch) {
         MemberId member = batch.origin().member();
@@ -228,8 +231,8 @@ public record State(
     }
 
     /**
-     * Applies a v2 auth change. Advances the v2 index once for each write that etcd would make, because etcd stores
-     * users and roles as v2 keys.
+     * Applies a v2 auth change. etcd stores users and roles as v2 keys, so changing them advances its v2 index. This
+     * method advances the index by the same amount.
      */
     private Transition<AuthOutcome> applyAuthChange(V2AuthChange change) {
         Auth.Transition transition = KeyLimit.of(membership)
@@ -240,13 +243,14 @@ public record State(
     }
 
     /**
-     * Applies a membership change. Advances the v2 index once for each of {@code writes}, because etcd stores its
-     * members as v2 keys.
+     * Applies a membership change. etcd stores its members as v2 keys, and {@code writes} lists the v2 writes that it
+     * would make for this change. The v2 index advances once for each.
      */
     private Transition<Optional<Membership.Problem>> applyMembershipChange(Membership.Change change, Action... writes) {
         return switch (change) {
             case Membership.Change.Done(Membership next) -> {
-                // Forget the last batch of each removed member. Its batches are ignored, so they need no deduplication.
+                // Drop the deduplication marks of removed members. All batches from a removed member are ignored
+                // anyway.
                 TreePMap<MemberId, Mark> left = marks.minusAll(next.removed());
                 WriteCounts counts = v2.counts();
                 for (Action write : writes) {

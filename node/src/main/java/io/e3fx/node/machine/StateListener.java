@@ -45,8 +45,8 @@ public interface StateListener {
     record Login(V3AuthChange.Login command, Instant at) {}
 
     /**
-     * Called with the state at startup, and whenever the leader's snapshot has replaced the state. The intermediate
-     * events are not available.
+     * Called with the initial state at startup, and whenever a snapshot from the leader replaces the state. The
+     * individual changes that led to this state are not reported.
      */
     void replaced(Applied applied);
 }

@@ -15,8 +15,8 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * Encodes v3 users and roles for snapshots, and auth changes and callers for batches. The meaning of a released tag
- * must never change.
+ * Encodes v3 auth data. Snapshots contain users and roles; batches contain auth changes and callers. Once released, a
+ * type tag must never change its meaning.
  */
 final class V3AuthCodec {
     private static final int ANONYMOUS = 0;

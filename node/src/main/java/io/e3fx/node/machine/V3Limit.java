@@ -8,9 +8,10 @@ import io.e3fx.node.v3.V3Store;
 import java.util.Map;
 
 /**
- * The size limit of the v3 store, including history. It is the smallest of three values: the part of the {@link
- * KeyLimit} that v2 does not use, three quarters of the key limit (so that history never blocks v2 writes), and the
- * smallest {@code --quota-backend-bytes}.
+ * The size limit of the v3 store, including history. The v2 and v3 stores share one capacity in bytes
+ * ({@link KeyLimit}), and v3 may use what v2 leaves free. A quarter of that capacity is always reserved for v2, so that
+ * v3 history never blocks v2 writes. If any member has a lower {@code --quota-backend-bytes}, the lowest such quota
+ * applies instead.
  *
  * @param bytes the limit for {@link V3Store#bytes}
  * @param member the ID of the member that determines the limit

@@ -14,7 +14,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Encodes v3 store requests for the log. The meaning of a released tag must never change. */
+/**
+ * Encodes v3 store requests for the Raft log. The numeric tags below are stored on disk, so their meaning must never
+ * change once released.
+ */
 final class V3RequestCodec {
     private static final int RANGE = 1;
     private static final int PUT = 2;

@@ -18,7 +18,7 @@ public final class WriteCounts {
 
     private static final Tally ZERO = new Tally(0, 0);
 
-    /** Never modified; a missing entry means zero. */
+    /** The counts by action. The map is never modified, and a missing entry means zero. */
     private final EnumMap<Action, Tally> tallies;
 
     private record Tally(long succeeded, long failed) {}
@@ -28,8 +28,8 @@ public final class WriteCounts {
     }
 
     /**
-     * Returns the number of successes; for {@link Action#EXPIRE}, the number of expired nodes, excluding their
-     * children.
+     * Returns how often the action has succeeded. For {@link Action#EXPIRE}, an expired directory counts once,
+     * regardless of its contents.
      */
     public long succeeded(Action action) {
         return tallies.getOrDefault(action, ZERO).succeeded();
@@ -57,8 +57,8 @@ public final class WriteCounts {
     }
 
     /**
-     * Counts an auth change as the key writes that etcd would make, since etcd stores auth data as keys. These are one
-     * create for each internal key that must exist first, and one write for the change itself.
+     * Adds an auth change to the counts. etcd stores auth data as v2 keys, so its statistics count such a change as key
+     * writes. The change itself is one write. Each internal key that etcd must create beforehand adds one create.
      */
     WriteCounts plusAuthChange(V2AuthChange change, Auth.Transition transition) {
         int writes = transition.indexesTaken();

@@ -65,8 +65,9 @@ final class FaultyChannel {
     }
 
     /**
-     * Closes the connection once the drop fault is cleared, so that the dropped calls fail. Polls the fault instead of
-     * checking it on the next call, because a caller that awaits a response may never make another call.
+     * Closes the connection once the fault that drops messages is cleared, so that the dropped calls fail. This method
+     * polls for that moment. It cannot rely on the next call, because a caller that awaits a response may never make
+     * one.
      */
     private void closeAfterDrop() {
         CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS).execute(() -> {

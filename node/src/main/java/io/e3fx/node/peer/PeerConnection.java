@@ -122,7 +122,8 @@ final class PeerConnection implements AutoCloseable {
                 }
                 write(next);
             }
-            // Use a platform thread, because a virtual thread would need two system calls for each message.
+            // The next write could block, so continue on a new thread. It is a platform thread, because a virtual
+            // thread would need two system calls for each message.
             Thread.ofPlatform().daemon().name("peer-writer").start(() -> write(true));
         } catch (IOException e) {
             close();

@@ -142,8 +142,8 @@ public final class PeerLink implements AutoCloseable {
                     hasResponded = true;
                 }
             } catch (IOException e) {
-                // Reconnect at once only if the peer has responded on this connection. Otherwise it counts as
-                // unreachable.
+                // If the peer has responded on this connection, reconnect at once. Otherwise treat the peer as
+                // unreachable and retry after a delay.
                 onConnectionLost(e, hasResponded);
             }
         }
@@ -182,7 +182,7 @@ public final class PeerLink implements AutoCloseable {
             response = pendingCalls.remove(message.callId());
         }
         if (response == null) {
-            return; // The call has timed out.
+            return; // Ignore a late response to a call that has timed out.
         }
         if (message.kind() == PeerServer.DONE) {
             response.complete(message.content());
@@ -208,7 +208,7 @@ public final class PeerLink implements AutoCloseable {
 
     /**
      * Drops the connection, and removes and returns all pending calls. The caller must update {@code state} in the same
-     * synchronized block, or a concurrent call would never complete.
+     * synchronized block. Otherwise a call that starts between the two steps would never complete.
      */
     private List<CompletableFuture<byte[]>> takeCalls() {
         connection = null;
@@ -219,8 +219,8 @@ public final class PeerLink implements AutoCloseable {
     }
 
     /**
-     * Returns the exception with which to fail the pending calls. If there is a connection, they count as lost rather
-     * than not sent, because the peer may already have received them.
+     * Returns the exception with which to fail the pending calls. If there is a connection, the peer may already have
+     * received the calls, so the reason is {@code LOST} instead of {@code NOT_SENT}.
      */
     private PeerException pendingCallFailure(String reasonText) {
         return connection == null
@@ -233,8 +233,8 @@ public final class PeerLink implements AutoCloseable {
     }
 
     /**
-     * Retries a failed connection immediately. Use this when a call from the peer shows that it is up again. New calls
-     * wait for the attempt.
+     * Retries a failed connection immediately. Use this when an incoming call shows that the peer is up again. During
+     * the attempt, outgoing calls are queued instead of failing.
      */
     synchronized void retryNow() {
         if (state == State.FAILING) {

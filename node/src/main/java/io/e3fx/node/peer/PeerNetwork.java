@@ -29,7 +29,10 @@ public final class PeerNetwork implements AutoCloseable {
     private final PeerSockets sockets;
     private final Optional<Faults> faults;
 
-    /** The URLs of every member that this process has seen; bounded by the number of members ever added. */
+    /**
+     * The URLs of every member that this process has seen. Entries are never removed, but the map grows only when a
+     * member is added.
+     */
     private final Map<MemberId, List<MemberUrl>> urls = new ConcurrentHashMap<>();
 
     private final Map<MemberId, Set<PeerLink>> links = new ConcurrentHashMap<>();
@@ -105,8 +108,8 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /**
-     * Reconnects to an unreachable member without waiting for the next retry. Used when a request has just arrived from
-     * that member.
+     * Reconnects to an unreachable member without waiting for the next retry. Called when a request arrives from that
+     * member, which suggests that it is reachable again.
      */
     public void retryNow(MemberId member) {
         links.getOrDefault(member, Set.of()).forEach(PeerLink::retryNow);

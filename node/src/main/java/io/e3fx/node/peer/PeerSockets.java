@@ -68,13 +68,13 @@ final class PeerSockets {
     /**
      * Connects to a peer; blocks.
      *
-     * @param url with TLS, its host must match the peer's certificate
-     * @param self empty if this process is not a member yet
+     * @param url the peer's URL; with TLS, its host must match the peer's certificate
+     * @param self this member's ID; empty if this process is not a member yet
      * @throws IOException if the connection fails or times out
      */
     PeerConnection connect(MemberUrl url, InetSocketAddress address, Optional<MemberId> self) throws IOException {
-        // Use a Socket, because interrupting any thread that writes to a SocketChannel would close the channel for all
-        // callers.
+        // Use a Socket rather than a SocketChannel. Several threads share the connection, and a channel would close if
+        // one of them were interrupted while writing.
         Socket plain = new Socket(Proxy.NO_PROXY);
         try {
             prepare(plain);
@@ -157,8 +157,8 @@ final class PeerSockets {
     }
 
     /**
-     * Returns the TLS context, which is rebuilt when one of the TLS files changes. The new context does not resume old
-     * TLS sessions, so it checks each peer's certificate again and detects a new revocation.
+     * Returns the TLS context, and rebuilds it if a TLS file has changed. Rebuilding discards the cached TLS sessions,
+     * so that a peer whose certificate was just revoked cannot resume its session.
      */
     private SSLContext context(PeerTls peerTls) {
         TlsCredentials credentials = peerTls.credentials();

@@ -10,9 +10,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Timeouts for futures that nearly always complete in time. Pending timeouts are checked together every 10 ms. This is
- * cheaper than {@link CompletableFuture#orTimeout}, which wakes a thread to set each timeout and again to cancel it,
- * costing as much as a loopback call. Thread-safe.
+ * Timeouts for futures that nearly always complete in time. Pending timeouts are checked together every 10 ms.
+ * Thread-safe.
+ *
+ * <p>This is cheaper than {@link CompletableFuture#orTimeout}, which wakes a thread to set each timeout and again to
+ * cancel it. Those wake-ups cost as much as a whole call over the loopback interface.
  */
 public final class Timeouts {
     /** Runs a task after 10 ms on the JDK's timer thread, which {@code orTimeout} also uses. */

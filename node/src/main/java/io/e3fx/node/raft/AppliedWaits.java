@@ -15,7 +15,8 @@ final class AppliedWaits {
     private record Wait(long raftIndex, CompletableFuture<Applied> result) {}
 
     /**
-     * Completes, immediately or on the apply thread, with a state that includes the entry at {@code raftIndex}.
+     * Returns a future that completes with the member's state once the entry at {@code raftIndex} has been applied. If
+     * the entry has not been applied yet, the future completes on the apply thread.
      *
      * @param applied supplies the current state
      */

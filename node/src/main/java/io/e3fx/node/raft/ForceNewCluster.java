@@ -44,14 +44,14 @@ public final class ForceNewCluster {
     private final Path ratisFolder;
 
     /**
-     * A marker file that exists during the rewrite, so that the next start finishes an interrupted rewrite even without
-     * the flag.
+     * A marker file that exists while the data is being converted. If the conversion is interrupted, this file makes
+     * the next start finish it, even without {@code --force-new-cluster}.
      */
     private final Path pendingFile;
 
     /**
-     * A marker file that is created by a start with {@code --force-new-cluster} and deleted by the next start without
-     * the flag. It prevents a flag left on the command line from removing members again.
+     * A marker file which records that {@code --force-new-cluster} has been applied. If the flag is left on the command
+     * line, this file stops a restart from removing members again. The next start without the flag deletes the file.
      */
     private final Path doneFile;
 
@@ -116,7 +116,7 @@ public final class ForceNewCluster {
         write(pendingFile, new byte[0]);
         appliedIndex.reset();
         var _ = snapshots.write(singleMember);
-        // Run the recovery again to delete the log, which now ends before the snapshot.
+        // The new snapshot makes the whole log obsolete. Run the recovery again, which deletes such a log.
         LogRecovery.run(storage, snapshots, group, self, log::debug);
         write(
                 ratisFolder.resolve("raft-meta.conf"),

@@ -27,9 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Batches the commands that arrive while a log entry is in flight into the next entry. One batch is in flight at a
- * time, and is resent to the leader until this member applies it or it times out. A duplicate in the log is applied
- * only once, because the state records each member's last sequence number ({@link Mark}).
+ * Combines proposed commands into batches, each of which becomes one log entry. Only one batch is in flight at a time;
+ * commands that arrive during that time go into the next.
+ *
+ * <p>A batch is resent to the leader until this member applies it or it times out, so it may appear in the log twice.
+ * It is still applied only once, because the state records each member's last sequence number ({@link Mark}).
  *
  * <p>Thread-safe; a dedicated thread sends the batches.
  */
@@ -97,7 +99,10 @@ final class GroupCommit implements AutoCloseable {
         return waiting.result;
     }
 
-    /** Completes the proposals in a batch if this member sent it. Must be called on the apply thread. */
+    /**
+     * Called on the apply thread after a batch is applied. If this member sent the batch, completes the futures of its
+     * commands.
+     */
     void applied(Batch batch, List<?> outcomes, Applied applied) {
         InFlightBatch current = inFlight;
         if (current == null || !batch.origin().equals(origin) || batch.sequence() != current.sequence) {
@@ -112,8 +117,8 @@ final class GroupCommit implements AutoCloseable {
     }
 
     /**
-     * Fails the in-flight batch if an installed snapshot includes it: the batch was applied, but its results are
-     * unknown.
+     * Called when a snapshot has replaced the state. If the snapshot already includes the in-flight batch, the batch's
+     * commands fail with an unknown outcome, because the snapshot does not contain their results.
      */
     void replaced(Applied applied) {
         InFlightBatch current = inFlight;
@@ -230,8 +235,8 @@ final class GroupCommit implements AutoCloseable {
     }
 
     /**
-     * Resends the batch until it is applied or its oldest command times out. Returns false if it definitely was not
-     * accepted.
+     * Sends the batch repeatedly, until it is applied or its oldest command times out. Returns false only if it is
+     * certain that no member accepted the batch.
      */
     private boolean sendWithRetries(InFlightBatch next) throws InterruptedException {
         byte[] bytes = BatchCodec.encode(new Batch(
@@ -253,7 +258,8 @@ final class GroupCommit implements AutoCloseable {
     }
 
     /**
-     * Sends the batch once, and returns true if a member may have accepted it. Returns early once the batch is applied.
+     * Sends the batch once, and waits until it is applied or the attempt fails or times out. Returns true if a member
+     * may have accepted the batch.
      */
     private boolean attempt(InFlightBatch current, byte[] bytes, long deadline) throws InterruptedException {
         // Extend the timeout by a second per 4 MiB. A large batch takes longer to commit, and resending it too early
@@ -296,7 +302,8 @@ final class GroupCommit implements AutoCloseable {
     }
 
     private void fail(Waiting<?> one, Exception reason) {
-        // Count first, so that the counter is up to date when the caller sees the failure.
+        // Count the failure before completing the future, so that the counter is up to date when the caller sees the
+        // failure.
         failures.increment();
         if (!one.result.completeExceptionally(reason)) {
             failures.decrement();

@@ -31,11 +31,12 @@ import org.slf4j.LoggerFactory;
 public record InitialSnapshot(Path file) {
     private static final Logger log = LoggerFactory.getLogger(InitialSnapshot.class);
 
-    /** The position before the first log entry of the new cluster. */
+    /** The Raft term and index under which the snapshot is stored. They precede the new cluster's first log entry. */
     private static final TermIndex FIRST = TermIndex.valueOf(0, 0);
 
     /**
-     * Installs the snapshot if this is an initial member with no log and no snapshot; otherwise does nothing.
+     * Installs this snapshot if the member is bootstrapping a new cluster and has no log or snapshot of its own.
+     * Otherwise does nothing.
      *
      * @throws IOException with a one-line message if the file is unreadable or not a snapshot
      */

@@ -12,10 +12,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confirms that this member is still the leader, without clocks or disk writes. Any entry acknowledged in a later term
- * is in the logs of a majority, and voters never forget the terms in their logs. So if a majority reports no later
- * term, no newer leader had acknowledged a write when the check began (Raft dissertation, section 6.4, using terms
- * instead of heartbeats).
+ * Confirms that this member is still the leader, without clocks or disk writes. The check succeeds if a majority of the
+ * voters report no later term than this leader's. This follows section 6.4 of the Raft dissertation, but compares terms
+ * instead of sending heartbeats.
+ *
+ * <p>The check is safe because a write acknowledged by a newer leader would be in the logs of a majority. Voters never
+ * forget the terms in their logs, so every majority would include a voter that reports the later term.
  *
  * <p>The voters that formed the majority in the previous check are queried first. If one of them reports a later term,
  * fails or is slow, the remaining voters are queried too. Thread-safe and non-blocking.
@@ -31,7 +33,9 @@ final class LeadershipCheck {
         /** Asks a voter for its term. */
         CompletableFuture<Term> term(MemberId voter);
 
-        /** Whether the response comes from this voter and its registered data directory. */
+        /**
+         * Whether the response has this voter's member ID and the data directory ID that is registered for the voter.
+         */
         boolean isFrom(MemberId voter, Term response);
 
         /**
@@ -47,7 +51,8 @@ final class LeadershipCheck {
     }
 
     /**
-     * Confirms that this member was the only leader from its election in {@code term} until after this call.
+     * Confirms that this member, which was elected in {@code term}, had not been replaced as leader when this method
+     * was called.
      *
      * @return a future that fails if this cannot be confirmed; the caller must apply a timeout
      */

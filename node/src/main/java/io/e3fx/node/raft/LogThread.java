@@ -15,8 +15,8 @@ final class LogThread implements StateMachine.DataApi {
     private volatile boolean isInterrupted;
 
     /**
-     * Remembers the calling thread, which is Ratis's log writer: that thread calls this method before each fsync. The
-     * state machine itself has nothing to sync.
+     * Records the calling thread as Ratis's log writer, which calls this method before each fsync. Nothing is flushed,
+     * because the state machine has no data to sync.
      */
     @Override
     public CompletableFuture<Void> flush(long logIndex) {
@@ -36,8 +36,8 @@ final class LogThread implements StateMachine.DataApi {
     }
 
     /**
-     * Whether {@link #interruptIfIdle} interrupted the thread. A write that raced with the interrupt fails, but that is
-     * harmless because the member is stopping.
+     * Returns whether {@link #interruptIfIdle} has interrupted the log writer. If so, the interrupt may have aborted a
+     * write that had just begun. That failure is harmless, because the member is stopping.
      */
     boolean isInterrupted() {
         return isInterrupted;

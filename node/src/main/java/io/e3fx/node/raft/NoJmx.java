@@ -12,7 +12,7 @@ import javax.management.MBeanServerDelegate;
 public final class NoJmx extends MBeanServerBuilder {
     private static final String BUILDER = "javax.management.builder.initial";
 
-    /** Disables JMX until the result is closed, which must happen on the same thread right after Ratis has started. */
+    /** Disables JMX until the returned scope is closed. Close it on the same thread, right after Ratis has started. */
     static Start duringStart() {
         boolean isFree = System.getProperties().putIfAbsent(BUILDER, NoJmx.class.getName()) == null;
         return () -> {

@@ -28,7 +28,10 @@ import org.slf4j.LoggerFactory;
 final class QuorumReads implements LeadershipCheck.Peers {
     private static final Logger log = LoggerFactory.getLogger(QuorumReads.class);
 
-    /** If the voters asked first have not confirmed leadership within this time, the leader asks the others. */
+    /**
+     * To confirm its leadership, the leader first asks only some of the voters. If they have not confirmed it within
+     * this time, it also asks the remaining voters.
+     */
     private static final Duration SLOW = Duration.ofMillis(5);
 
     private final RaftSettings.Self self;
@@ -39,8 +42,8 @@ final class QuorumReads implements LeadershipCheck.Peers {
     private final SharedCall<Applied> barriers = new SharedCall<>(this::awaitByReadIndex);
 
     /**
-     * Limits each voter to one request in flight, so that an unresponsive voter is not flooded. The map has at most one
-     * entry per member ever added.
+     * The requests for each voter's current term. Only one per voter is in flight, so that an unresponsive voter is not
+     * flooded. The map stays small, with at most one entry per member ever added.
      */
     private final Map<MemberId, SharedCall<Term>> termRequests = new ConcurrentHashMap<>();
 
@@ -58,9 +61,10 @@ final class QuorumReads implements LeadershipCheck.Peers {
             Supplier<CompletableFuture<Applied>> readThroughLog) {}
 
     /**
-     * Creates the read path.
+     * Creates an instance.
      *
-     * @param readIndexTimeout the time allowed to obtain the read index and apply up to it, before a read falls back to the log
+     * @param readIndexTimeout how long a read may take to obtain the leader's read index and wait until it is applied.
+     *     After this time, the read commits a no-op through the Raft log instead
      */
     QuorumReads(RaftSettings.Self self, Parts parts, Duration readIndexTimeout) {
         this.self = self;
@@ -104,7 +108,8 @@ final class QuorumReads implements LeadershipCheck.Peers {
     }
 
     private CompletableFuture<Long> confirmedReadIndex() {
-        // Read the term before checking leadership. The voters then confirm that no later term exists.
+        // Read the term first, so that the leadership check and the commit index cannot be from an earlier term. If the
+        // voters then confirm that no later term exists, both belong to this term.
         long term = parts.control().term();
         if (!parts.control().isReadyLeader()) {
             return CompletableFuture.failedFuture(new NotCommittedException("this member is not the leader"));

@@ -34,7 +34,10 @@ import org.apache.ratis.statemachine.SnapshotInfo;
  * Thread-safe.
  */
 final class RaftAdministration implements Administration {
-    /** The maximum lag of the target of a leadership transfer. Writes are blocked while the target catches up. */
+    /**
+     * The maximum number of entries by which a member may lag and still receive leadership. The lag is limited because
+     * writes are blocked while that member catches up.
+     */
     private static final long MAX_ENTRIES_BEHIND = 1000;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);

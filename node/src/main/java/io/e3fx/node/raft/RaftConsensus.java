@@ -128,8 +128,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     }
 
     /**
-     * Returns limits that are large enough for new requests and for the existing log, which may have been written with
-     * a higher {@code --max-request-bytes}. Ratis cannot read an entry that exceeds its entry size limit.
+     * Returns size limits that suit both new requests and the existing log. The log may have been written with a higher
+     * {@code --max-request-bytes}, and Ratis cannot read an entry that exceeds the current limit.
      */
     private static RaftLimits limits(RaftSettings settings, int maxRequestBytes) throws IOException {
         int storedBytes = LogFiles.in(settings.storage().log()).maxFileBytes();
@@ -250,9 +250,9 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     }
 
     /**
-     * Returns the configuration to use until the log contains one. A joining member includes itself, so that it can
-     * grant votes even before it learns that it has become a voter; {@link MembershipMonitor} prevents it from
-     * campaigning.
+     * Returns the Raft peers to use until the log contains a configuration. A joining member lists itself as a peer, so
+     * that it can vote even before it learns that it has become a voter. {@link MembershipMonitor} keeps that member
+     * from campaigning too early.
      */
     private static List<RaftPeer> initialPeers(RaftSettings settings, ClusterInfo known) {
         MemberId self = settings.self().member();
@@ -309,8 +309,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     }
 
     /**
-     * Fails if the entry exceeds a peer's size limit, because that peer could receive neither this entry nor any later
-     * one.
+     * Fails if the entry exceeds any peer's size limit. Once in the log, such an entry would block all further
+     * replication to that peer.
      */
     private CompletableFuture<Void> checkPeersAccept(int entryBytes) {
         return CompletableFuture.allOf(applied().state().membership().members().stream()
@@ -405,7 +405,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
         try {
-            // Call the division directly; going through the server would add a thread switch per request.
+            // Submit directly to Ratis' RaftServer.Division. Going through the RaftServer would add a thread switch per
+            // request.
             RaftClientAsynchronousProtocol division = (RaftClientAsynchronousProtocol) division();
             return division.submitClientRequestAsync(request).thenCompose(RaftConsensus::checkReply);
         } catch (IOException | RuntimeException e) {

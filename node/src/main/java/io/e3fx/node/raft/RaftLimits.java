@@ -29,7 +29,7 @@ record RaftLimits(
         Duration attemptTimeout,
         Duration retryPause,
         MembershipLimits members) {
-    /** The entry size that every member supports, whatever its flags and its release. */
+    /** The size of a Raft log entry that every member accepts, regardless of its flags and release. */
     static final int MIN_ENTRY_BYTES = 12 << 20;
 
     /**
@@ -38,7 +38,7 @@ record RaftLimits(
      */
     private static final int SEGMENT_BYTES = 1 << 18;
 
-    /** The entry cache and the command queue each get a sixteenth of the heap, within the bounds in {@link #of}. */
+    /** The entry cache and the command queue each get a sixteenth of the heap. {@link #of} clamps these sizes. */
     private static final int HEAP_DIVISOR = 16;
 
     /** The entry size that a command of {@code commandBytes} needs, with its framing. */
@@ -66,7 +66,7 @@ record RaftLimits(
                 MembershipLimits.DEFAULT);
     }
 
-    /** Returns the log segment size; a larger entry gets its own segment. */
+    /** Returns the size of a log segment. An entry that exceeds this size gets a segment of its own. */
     int segmentBytes() {
         return Math.min(SEGMENT_BYTES, cachedBytes);
     }

@@ -20,9 +20,9 @@ import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Replaces Ratis's metrics implementation. Of the hundreds of metrics that Ratis records, those needed by {@link
- * Measurements} are forwarded and the rest are no-ops. Ratis loads one instance per process as a service, so members
- * are distinguished by ID. Thread-safe.
+ * Replaces Ratis's metrics implementation. It forwards the few metrics that {@link Measurements} needs, and discards
+ * hundreds of others. Ratis loads only one instance per process, so that instance routes each metric by member ID.
+ * Thread-safe.
  */
 public final class RatisMeters extends MetricRegistries {
     private static final Timekeeper NOT_TIMED = () -> () -> 0;
@@ -64,7 +64,7 @@ public final class RatisMeters extends MetricRegistries {
 
     @Override
     public void clear() {
-        // Registries are not stored.
+        // There is nothing to clear, because this class does not store registries.
     }
 
     @Override

@@ -31,8 +31,9 @@ final class RatisProperties {
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, of(timing.appendTimeout()));
         // A leader that was paused for longer than the election timeout must step down.
         RaftServerConfigKeys.setSleepDeviationThreshold(properties, election);
-        // By default, a leader that steps down after losing its followers waits 10 s before it campaigns again. Wait
-        // only the maximum election timeout, because it may be the only member with an up-to-date log.
+        // By default, a leader that steps down after losing its followers waits 10 s before it campaigns again. Shorten
+        // the wait to the maximum election timeout, because that member may be the only one whose log is recent enough
+        // to win.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, of(timing.maxElectionTimeout()));
         // Keep running after a long pause, such as a laptop's sleep. By default, Ratis closes a server that was paused
         // for a minute.
@@ -43,17 +44,18 @@ final class RatisProperties {
 
     private static void log(RaftProperties properties, RaftSettings.Storage storage, RaftLimits limits) {
         RaftServerConfigKeys.setStorageDir(properties, List.of(storage.log().toFile()));
-        // Disable Ratis's metadata entries, which record each commit in the log and cost a third of the throughput.
-        // LogSender sends the commit index instead.
+        // Disable Ratis's metadata entries. They record each new commit index in the log, which costs a third of the
+        // throughput. Followers get the commit index from LogSender instead.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // Do not let Ratis combine appends: a follower would acknowledge entries that it never received
+        // Do not let Ratis combine appends. If it did, a follower could acknowledge entries that it never received
         // (docs/ratis.md).
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-        // An entry must fit in both the appender buffer and the write buffer.
+        // Size the appender buffer and the write buffer for the largest log entry, because an entry must fit in each.
         SizeInBytes entry = SizeInBytes.valueOf(limits.entryBytes());
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, entry);
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(limits.entryBytes() + 4096L));
-        // Set both queue limits, because their default of 64 MB exceeds the smallest supported heap.
+        // Limit the bytes in the log's I/O queue and in pending writes. Both limits default to 64 MB, which exceeds the
+        // smallest supported heap.
         SizeInBytes queued = SizeInBytes.valueOf(limits.queuedBytes());
         RaftServerConfigKeys.Log.setQueueByteLimit(properties, queued);
         RaftServerConfigKeys.Write.setByteLimit(properties, queued);
@@ -68,13 +70,14 @@ final class RatisProperties {
 
     private static void snapshots(RaftProperties properties, RaftSettings.Storage storage, RaftLimits limits) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-        // Past this threshold, Ratis requests a snapshot after every entry, and SnapshotSchedule decides whether to
-        // take one. Keep the threshold low, so that it never delays a snapshot that is due.
+        // Once this many entries have been applied since the last snapshot, Ratis asks for a snapshot after every
+        // entry. SnapshotSchedule then decides whether to take one. The threshold is low, because a snapshot that is
+        // due earlier must wait for it.
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, Math.min(100, storage.snapshotEntries()));
-        // Disable Ratis's snapshot on shutdown, because the state machine decides for itself whether to take one then.
+        // Disable Ratis's automatic snapshot on shutdown. The state machine decides for itself whether one is needed.
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
-        // Purge entries even if a follower lacks them, or the log would grow without bound while a member is down. That
-        // follower gets a snapshot instead.
+        // Purge entries even if a follower still lacks them; that follower gets a snapshot instead. Otherwise the log
+        // would grow without bound while a member is down.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, limits.retainedEntries());
         // Use small snapshot chunks (the default is 16 MB), because one chunk per follower may be in memory at once.

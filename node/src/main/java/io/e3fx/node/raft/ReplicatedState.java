@@ -130,8 +130,8 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     /**
-     * Prepares to install a fully received snapshot. If the installation fails, Ratis leaves the state machine paused
-     * and calls this again for the next snapshot.
+     * Prepares to install a snapshot that has been fully received from the leader. The state machine may already be
+     * paused, because Ratis leaves it paused when an installation fails.
      */
     @Override
     public void pause() {
@@ -264,8 +264,9 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     /**
-     * Starts a background snapshot if one is due. Returns the index of a snapshot that finished since the last call, if
-     * any. Ratis calls this after every entry until it gets a recent snapshot index.
+     * Starts a background snapshot if one is due, and does not wait for it. Returns the index of a snapshot that has
+     * finished since the last call, if any. Ratis keeps calling this after every entry until it gets a recent index, so
+     * a later call reports the new snapshot.
      */
     @Override
     public long takeSnapshot() {
@@ -297,8 +298,8 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     /**
-     * Implements {@link Administration#takeSnapshot}. Ratis learns of the snapshot from its next call to
-     * {@link #takeSnapshot()}.
+     * Implements {@link Administration#takeSnapshot}. Ratis is not notified at once; it learns of the snapshot the next
+     * time it calls {@link #takeSnapshot()}.
      */
     CompletableFuture<Administration.Snapshot> snapshotNow() {
         CompletableFuture<Administration.Snapshot> result = new CompletableFuture<>();

@@ -7,8 +7,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coalesces concurrent calls so that at most one request is in flight. Callers that arrive during a request share the
- * next one, because they need a request that started after they arrived. Thread-safe and non-blocking.
+ * Lets concurrent callers share one request, so that at most one is in flight. A caller never joins the request in
+ * flight, because its response could be stale. Instead, all waiting callers share the next request. Thread-safe and
+ * non-blocking.
  *
  * @param <T> the response type
  */
@@ -28,7 +29,7 @@ final class SharedCall<T> {
         this.request = request;
     }
 
-    /** Returns the response to a request that starts after this call. */
+    /** Returns the response to the next request. A request that is already in flight is never reused. */
     CompletableFuture<T> call() {
         CompletableFuture<T> mine;
         synchronized (this) {
@@ -66,17 +67,17 @@ final class SharedCall<T> {
         try {
             return request.get();
         } catch (Throwable e) {
-            // Turn any throwable into a failure, or the callers that wait for the next request would hang.
+            // Catch everything, because an escaping throwable would leave the waiting callers hanging.
             return CompletableFuture.failedFuture(e);
         }
     }
 
     /**
-     * Passes a response to its round, the future shared by all callers of one request. Returns the next round, or null
-     * if no caller is waiting.
+     * Completes {@code round} with the response. A round is the future that all callers of one request share. Returns
+     * the next round, or null if no caller is waiting.
      */
     private @Nullable CompletableFuture<T> finish(CompletableFuture<T> round, CompletableFuture<T> response) {
-        // Complete this round before taking the next one, so that a caller whose callback calls again can still join
+        // Complete this round before starting the next. A completion callback that invokes call() can then still join
         // the next round.
         if (response.state() == Future.State.SUCCESS) {
             round.complete(response.resultNow());

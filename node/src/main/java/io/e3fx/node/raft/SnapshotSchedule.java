@@ -1,10 +1,13 @@
 package io.e3fx.node.raft;
 
 /**
- * Decides when the next snapshot is due. On startup a member replays the log entries that follow its snapshot. The JIT
- * is still cold then, so replay handles only a few thousand changes per second, and the log tail must stay short. The
- * tail may grow to the size of the last snapshot, so that a few changes do not rewrite a large keyspace. Confined to
- * the apply thread.
+ * Decides when the next snapshot is due. Confined to the apply thread.
+ *
+ * <p>Frequent snapshots keep startup fast. A starting member replays the log entries after its snapshot, and with a
+ * cold JIT it manages only a few thousand changes per second.
+ *
+ * <p>However, a few changes should not cause a large keyspace to be rewritten. So the log after a snapshot may grow as
+ * large as that snapshot.
  */
 final class SnapshotSchedule {
     private static final long MIN_CHANGES = 1_000;

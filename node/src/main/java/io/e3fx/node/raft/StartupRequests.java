@@ -27,9 +27,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The requests that a member makes before it starts Raft. Each is sent to all peers in parallel and blocks for at most
- * its timeout. Each throws an {@link UncheckedIOException} if too many peers use an incompatible protocol to form a
- * quorum.
+ * The requests that a member makes before it starts Raft. Each request is sent to all peers in parallel and blocks for
+ * at most its timeout. It throws an {@link UncheckedIOException} if so many peers use an incompatible protocol that a
+ * quorum is impossible.
  */
 public final class StartupRequests {
     private final PeerNetwork network;

@@ -50,7 +50,10 @@ final class ClientActivity {
         }
     }
 
-    /** Counts a watch, and adds its keys to the list of reported watches. Returns false if the list is full. */
+    /**
+     * Counts a new watch, and adds its key range to the list that the client's report shows. Returns false if that list
+     * is full; the watch is still counted.
+     */
     synchronized boolean addWatch(RecordedKeys keys) {
         watches++;
         return listedWatches.size() < MAX_LISTED_WATCHES && listedWatches.add(keys);
@@ -167,7 +170,7 @@ final class ClientActivity {
         }
     }
 
-    /** The requests of the current and the previous minute that rank highest by one measure: latency or size. */
+    /** Keeps the slowest or the largest requests of the current and the previous minute. */
     private static final class Top {
         private final ToLongFunction<Sample> measure;
         private final Queue<Sample> current;
@@ -196,8 +199,8 @@ final class ClientActivity {
         }
 
         private void advance(long now) {
-            // Do not go back to the previous minute. Times may arrive out of order, because callers read the clock
-            // before they take the lock.
+            // Treat a time in the previous minute as part of the current one. Such a time can arrive late, because
+            // callers read the clock before they take the lock.
             if (now != minute && now != minute - 1) {
                 previous = now == minute + 1 ? List.copyOf(current) : List.of();
                 current.clear();

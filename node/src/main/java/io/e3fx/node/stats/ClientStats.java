@@ -19,7 +19,8 @@ public final class ClientStats {
     private static final Id OTHERS = new Id(new Origin(null, "(other clients)"), "");
 
     /**
-     * Where a request comes from. It has no port, because one program may use many connections.
+     * The address and user agent of a request's sender. The port is omitted, so that all connections of one program
+     * count as one client.
      *
      * @param address null for a Unix socket
      */
@@ -51,7 +52,10 @@ public final class ClientStats {
         this.clock = clock;
     }
 
-    /** Starts to record a request or a stream. {@code method} must come from a fixed set of names. */
+    /**
+     * Starts to record a request or a stream. To keep memory bounded, {@code method} must come from a fixed set of
+     * names.
+     */
     public RecordedCall begin(Origin origin, String method) {
         return new RecordedCall(this, origin, method);
     }

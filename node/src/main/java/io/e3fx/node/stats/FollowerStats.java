@@ -76,7 +76,7 @@ public final class FollowerStats {
         synchronized Reading read() {
             double average = successes == 0 ? 0 : sum / successes;
             double meanSquare = successes == 0 ? 0 : sumOfSquares / successes;
-            // Rounding can make the variance slightly negative if all samples are equal.
+            // Clamp the variance at 0, because rounding can make it slightly negative if all samples are equal.
             double variance = Math.max(0, meanSquare - average * average);
             Latency latency = new Latency(current, average, Math.sqrt(variance), minimum, maximum);
             return new Reading(latency, successes, failures);

@@ -72,7 +72,8 @@ public record MemberStatus(Identity identity, Raft raft, Store store, Mvcc mvcc)
     /**
      * The counts of one v2 operation.
      *
-     * @param kind reads are counted per member, writes cluster-wide
+     * @param kind whether the operation reads or writes. Reads are counted for this member, and writes for the whole
+     *     cluster.
      * @param action etcd's name for the operation
      * @param total the total number of requests
      * @param failed how many of them were rejected or found no key

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Computes the message rate in one direction over the last {@value #CAPACITY} messages, as etcd does. The rate is reset
- * if the latest message is more than a second old. Guarded by its owner's lock.
+ * Computes the rate of either sent or received messages over the last {@value #CAPACITY} messages, as etcd does. The
+ * rate is reset if the latest message is more than a second old. Not thread-safe; the caller must synchronize.
  */
 final class RecentMessages {
     private static final int CAPACITY = 200;

@@ -7,9 +7,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records one request or stream for {@link ClientStats}. Counts are buffered until {@link #flush} or {@link #end},
- * because the user is not yet known when the call starts. Only {@link #authenticated} may be called concurrently with
- * other methods.
+ * Records one request or stream for {@link ClientStats}. The statistics are kept per user, but the user is not yet
+ * known when the call starts. So the counts are buffered until {@link #flush} or {@link #end}.
+ *
+ * <p>Only {@link #authenticated} may be called concurrently with other methods.
  */
 public final class RecordedCall {
     private final ClientStats stats;
@@ -88,7 +89,10 @@ public final class RecordedCall {
         }
     }
 
-    /** Publishes the counts of a stream that stays open. {@code error} is empty unless a request was rejected. */
+    /**
+     * Adds the counts so far to the client's statistics, while the stream stays open. {@code error} is empty unless a
+     * request was rejected.
+     */
     public void flush(String error) {
         client().add(this, stats.second(), error, ClientActivity.UNTIMED);
         requests = 0;
@@ -97,10 +101,11 @@ public final class RecordedCall {
     }
 
     /**
-     * Publishes the counts and closes the watches.
+     * Adds the call's counts to the client's statistics, and removes the call's watches from them.
      *
-     * @param error a status name, never a message, which could quote a value; empty on success
-     * @param isStream excludes the call from the slowest and largest requests
+     * @param error the name of the error status, or empty on success. Do not pass an error message, because it could
+     *     reveal a value.
+     * @param isStream whether the call is a stream; streams are not listed among the slowest and largest requests
      */
     public void end(String error, boolean isStream) {
         client().add(this, stats.second(), error, isStream ? ClientActivity.UNTIMED : System.nanoTime() - startNanos);

@@ -73,8 +73,8 @@ public final class DataFolder implements AutoCloseable {
                     identity(dataDir, log, member.resolve("identity"), source).startedAt(now.toEpochMilli());
             LogOwner owner = new LogOwner(log);
             if (isFirstStart) {
-                // Write the log's owner file before the identity, so that a crash cannot leave an identity without a
-                // log.
+                // Mark the log directory as this member's before writing the identity file. In the reverse order, a
+                // crash between the two writes would make the next start conclude that the log was lost.
                 owner.write(identity.dataId());
             } else {
                 owner.check(identity);
@@ -210,8 +210,8 @@ public final class DataFolder implements AutoCloseable {
             return result.identity();
         }
         Identity identity = known.get();
-        // Skip the ID check for a member that joined after bootstrap. It may reuse an initial member's name, so its
-        // flags may yield that member's ID.
+        // Compare the stored member ID with the ID derived from the flags, but only for an initial member. A member
+        // that joined later may reuse an initial member's name, so its flags may yield that other member's ID.
         boolean belongsToOtherMember = source.memberId()
                 .filter(_ -> identity.joinedMemberId().isEmpty())
                 .filter(claimed -> !claimed.equals(identity.memberId()))

@@ -23,13 +23,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The identity of the member that owns a data directory. It is created on the first start, after which the
- * {@code --initial-*} flags are ignored, as in etcd (see its "Clustering Guide").
+ * The identity of the member that owns a data directory. It is created on the first start. Later starts ignore the
+ * {@code --initial-*} flags, as in etcd (see its "Clustering Guide").
  *
- * @param joinedMemberId the ID of a member that joined later; empty for an initial member
+ * @param joinedMemberId the member's ID if it joined an existing cluster; empty for an initial member
  * @param dataId distinguishes this directory from others of the same member
  * @param incarnation a number that increases with every start, to distinguish this run's batches from earlier ones. It
- *     is the start time in milliseconds, or the previous incarnation plus one if that is greater
+ *     is the start time in milliseconds, but at least the previous incarnation plus one.
  */
 public record Identity(
         String name,

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The file in a log directory that identifies the data directory to which the log belongs. The log may be on a separate
- * disk, and a member that loses it has lost its votes.
+ * The file in a Raft log directory that records which data directory the log belongs to. It detects a lost or swapped
+ * log, which is possible if the log is on a separate disk. A member must not start without its own log, because it
+ * would have forgotten its votes.
  *
  * @param log the log directory
  */
@@ -47,7 +48,10 @@ record LogOwner(Path log) {
         }
     }
 
-    /** Whether a directory has any content other than what a new disk or a failed first start leaves behind. */
+    /**
+     * Whether a directory contains data. Ignores the {@code lost+found} of a new disk, and the owner files that a
+     * failed first start leaves behind.
+     */
     static boolean holdsData(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return false;

@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-/** A secret that the running member shares with programs that may read its data directory. */
+/**
+ * A file with a random secret. The running member thereby shares the secret with any program that has permission to
+ * read its data directory.
+ */
 public final class SecretFile {
     private static final int BYTES = 32;
 

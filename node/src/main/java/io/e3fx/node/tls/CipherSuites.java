@@ -26,7 +26,7 @@ public final class CipherSuites {
         Set<String> supported = Set.of(java.getSupportedSSLParameters().getCipherSuites());
         var suites = new LinkedHashSet<String>();
         for (String name : settings.cipherSuites()) {
-            // etcd omits the _SHA256 suffix of the ChaCha20 suites.
+            // etcd names the ChaCha20 suites without the _SHA256 suffix that the JDK requires.
             String known = name.endsWith("_CHACHA20_POLY1305") ? name + "_SHA256" : name;
             if (!supported.contains(known)) {
                 throw new IOException("unexpected TLS cipher suite \"" + name + "\"");

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** Presents one certificate on the sockets that this member accepts, and another on those that it opens. */
+/** Presents a server certificate on incoming connections, and a separate client certificate on outgoing connections. */
 final class ClientServerKeyManager extends X509ExtendedKeyManager {
     /**
      * A prefix for the aliases of {@link #client}, which could otherwise collide with the aliases of {@link #server}.

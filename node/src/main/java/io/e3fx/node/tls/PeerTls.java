@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Client and server TLS for peer connections. Logs why a certificate was rejected, unless the reason is the same as the
- * previous one. Thread-safe.
+ * Client and server TLS for peer connections. Logs why a certificate was rejected, but never the same reason twice in a
+ * row. Thread-safe.
  */
 public final class PeerTls {
     private static final Logger LOG = LoggerFactory.getLogger(PeerTls.class);
@@ -39,8 +39,8 @@ public final class PeerTls {
             if (settings.outgoing().isEmpty()) {
                 throw e;
             }
-            // Retry without the separate client certificate and key. Earlier releases never read those files, so errors
-            // in them must not prevent startup.
+            // Retry without the separate client certificate and key. Earlier releases ignored those files, so an error
+            // in them must not stop a member from starting after an upgrade.
             PeerTls plain = new PeerTls(new TlsSettings(
                     settings.certificate(),
                     settings.key(),

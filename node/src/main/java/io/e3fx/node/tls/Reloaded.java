@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
 final class Reloaded<T> {
     private static final Logger LOG = LoggerFactory.getLogger(Reloaded.class);
 
-    /** Loads the value. */
     @FunctionalInterface
     interface Source<T> {
         T read() throws IOException;

@@ -35,7 +35,7 @@ public record SelfSignedCertificate(Path folder, List<String> hosts, int years) 
     }
 
     /**
-     * Creates the files unless they are readable and the certificate is unexpired.
+     * Creates the certificate and key files if they are missing or unreadable, or if the certificate has expired.
      *
      * @throws IOException with a one-line message for the user
      */

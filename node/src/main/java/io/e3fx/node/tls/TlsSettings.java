@@ -53,7 +53,10 @@ public record TlsSettings(
         /** One of these host names or IP addresses must be a subject alternative name. */
         record Hostname(List<String> names) implements AllowedName {}
 
-        /** The subject's common name must equal one of these names, or all of them joined with commas. */
+        /**
+         * The subject's common name must equal one of these names. The whole comma-separated list is also accepted as
+         * one name, because a common name may contain commas.
+         */
         record CommonName(List<String> names) implements AllowedName {}
     }
 

@@ -63,7 +63,7 @@ public sealed interface TokenSigner {
         throw new IOException("pub-key is missing");
     }
 
-    /** Signs with a shared secret, whose key spec also names the algorithm. */
+    /** Signs and verifies with a shared secret. The HMAC algorithm is taken from {@code secret}. */
     record Hmac(SecretKeySpec secret) implements TokenSigner {
         @Override
         public Optional<byte[]> sign(byte[] content) throws GeneralSecurityException {

@@ -1,10 +1,10 @@
 package io.e3fx.node.v2;
 
 /**
- * A key access to authorize.
+ * A request's access to a key, which is checked against the user's permissions.
  *
- * @param path the path after {@code /v2/keys} as sent, one character per byte; a trailing slash is significant, and the
- *     root may be empty
+ * @param path the part of the URL path after {@code /v2/keys}, as sent, with one character per byte. A trailing slash
+ *     is significant. The path may be empty, which denotes the root.
  * @param depth whether the key's descendants are included
  */
 public record AccessRequest(String path, Kind kind, Depth depth) {

@@ -36,7 +36,8 @@ public record Auth(Phase phase, PSortedMap<String, V2User> users, PSortedMap<Str
     /**
      * The users and roles after a change, and the change's outcome.
      *
-     * @param indexesTaken the increase of the etcd index: one per write that etcd would make
+     * @param indexesTaken how far the change advances the etcd index. It equals the number of internal writes that etcd
+     *     makes for the same change.
      * @param outcome the response for the caller
      */
     public record Transition(Auth next, int indexesTaken, AuthOutcome outcome) {}
@@ -84,8 +85,8 @@ public record Auth(Phase phase, PSortedMap<String, V2User> users, PSortedMap<Str
     }
 
     /**
-     * Whether the guest role grants this access to an anonymous caller. A recursive request is checked as if it were
-     * not recursive.
+     * Whether the guest role grants this access to an anonymous caller. For guests, only the requested path is checked,
+     * even if the request is recursive.
      */
     public boolean allowsGuest(AccessRequest access) {
         return role(V2Role.GUEST.name())

@@ -3,9 +3,11 @@ package io.e3fx.node.v2;
 import java.util.List;
 
 /**
- * Estimates the memory used by users and roles. The estimate is the size of their text plus a fixed object overhead, so
- * all members get the same result. The constants were measured on a 64-bit JVM with compressed references and rounded
- * up. Changing them changes the replicated state (docs/decisions.md).
+ * Estimates the memory used by users and roles. All members must get the same result, so the estimate is simply the
+ * size of the text plus a fixed overhead per object.
+ *
+ * <p>The constants were measured on a 64-bit JVM with compressed references and rounded up. They determine which writes
+ * exceed the size limit, so changing them changes the replicated state (docs/decisions.md).
  */
 final class AuthFootprint {
     /** Bytes per user, including the map entry and hash but not the name and roles. */

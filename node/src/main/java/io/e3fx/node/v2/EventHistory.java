@@ -6,20 +6,20 @@ import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
 /**
- * The recent events, which let a watch start at a past index. Covers the last {@value #CAPACITY} indexes, or fewer if
- * the events are large.
+ * The recent events, which let a watch start at a past index. The history covers the last {@value #CAPACITY} indexes,
+ * or fewer if the events are large. Immutable.
  *
- * <p>Membership changes consume an index but have no event. Immutable.
+ * <p>Some indexes have no event, because membership changes also increment the index.
  *
- * @param events by etcd index
+ * @param events the events, keyed by etcd index
  * @param oldestIndex the oldest index still available
  * @param etcdIndex the newest index
  * @param bytes the memory used by the events
  */
 public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, long etcdIndex, long bytes) {
     /**
-     * The number of indexes that the history covers, as in etcd. Every write, expiry and refresh counts (recorded cases
-     * watch-cleared, watch-history-refresh).
+     * The number of indexes that the history covers, as in etcd. Every write, expiry and TTL refresh uses one index
+     * (recorded cases watch-cleared, watch-history-refresh).
      */
     public static final int CAPACITY = 1000;
 

@@ -15,8 +15,8 @@ public record Expiry(Instant at) {
     private static final Instant LATEST = Instant.ofEpochSecond(0, Long.MAX_VALUE);
 
     /**
-     * Returns the expiry {@code ttlSeconds} (unsigned) after {@code now}. A time beyond etcd's range (the year 2262)
-     * means no expiry (recorded case ttl-huge).
+     * Returns the expiry for a TTL that starts at {@code now}. {@code ttlSeconds} is unsigned. If the expiry would be
+     * after 2262, the last year that etcd can represent, the key never expires (recorded case ttl-huge).
      */
     public static Expiry after(long ttlSeconds, Instant now) {
         if (ttlSeconds < 0 || ttlSeconds > LATEST.getEpochSecond()) {

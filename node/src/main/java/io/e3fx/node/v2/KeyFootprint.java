@@ -1,9 +1,11 @@
 package io.e3fx.node.v2;
 
 /**
- * Estimates the memory used by the keyspace, as content plus a fixed object overhead, so that all members get the same
- * result. The constants were measured on a 64-bit JVM with compressed references and rounded up. Changing them changes
- * the replicated state (docs/decisions.md).
+ * Estimates the memory used by the keyspace. All members must get the same result, so the estimate is simply the size
+ * of the content plus a fixed overhead per object.
+ *
+ * <p>The constants were measured on a 64-bit JVM with compressed references and rounded up. They determine which writes
+ * exceed the size limit, so changing them changes the replicated state (docs/decisions.md).
  */
 final class KeyFootprint {
     /** Bytes per node, including its map entry but not its name and value. */

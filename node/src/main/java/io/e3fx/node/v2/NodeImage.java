@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A node as shown in an event or response, without its children.
+ * A v2 node as shown in an event or response, without its children.
  *
- * @param isDirectory rendered only if true
- * @param value present for files, except in the {@code node} of a removal
- * @param expiry rendered only if the node expires
- * @param ttlSeconds the remaining TTL when the image was created; rendered unless 0
+ * @param isDirectory omitted from the JSON if false
+ * @param value the file's value; empty for a directory, and in the {@code node} field of a removal event
+ * @param expiry omitted from the JSON if the node does not expire
+ * @param ttlSeconds the remaining TTL when this image was created; omitted from the JSON if 0
  */
 public record NodeImage(
         KeyPath key,
@@ -20,7 +20,7 @@ public record NodeImage(
         long modifiedIndex,
         long createdIndex) {
 
-    /** Returns the image of a node at the time {@code now}. */
+    /** Captures a node for an event or response, with the TTL that remains at {@code now}. */
     public static NodeImage of(KeyPath key, TreeNode node, Instant now) {
         Optional<Bytes> value = node instanceof TreeNode.File file ? Optional.of(file.value()) : Optional.empty();
         boolean isDirectory = node instanceof TreeNode.Directory;
@@ -29,7 +29,7 @@ public record NodeImage(
                 key, isDirectory, value, node.expiry(), ttlSeconds, node.modifiedIndex(), node.createdIndex());
     }
 
-    /** The image of a node that was removed at {@code modifiedIndex}. */
+    /** Captures a removed node for its removal event. {@code modifiedIndex} is the index of the removal. */
     static NodeImage removed(KeyPath key, TreeNode node, long modifiedIndex) {
         boolean isDirectory = node instanceof TreeNode.Directory;
         return new NodeImage(key, isDirectory, Optional.empty(), Expiry.NEVER, 0, modifiedIndex, node.createdIndex());

@@ -3,8 +3,9 @@ package io.e3fx.node.v2;
 import java.util.List;
 
 /**
- * A list of role names or patterns as the client sent it. An absent list differs from an empty one: responses show it
- * as {@code null} until an update turns it into {@code []} (recorded cases auth-roles, auth-users). Immutable.
+ * A list of role names or key patterns, as the client sent it. An absent list differs from an empty one. Responses show
+ * an absent list as {@code null}, until an update turns it into {@code []} (recorded cases auth-roles, auth-users).
+ * Immutable.
  *
  * @param texts in request order; empty if the list is absent
  * @param origin whether a list was sent

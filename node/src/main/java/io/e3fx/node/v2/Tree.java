@@ -16,8 +16,8 @@ final class Tree {
     private Tree() {}
 
     /**
-     * Finds the node at {@code path}. If there is none, the error names the ancestor that is a file (error 104) or the
-     * first missing segment (error 100).
+     * Finds the node at {@code path}. If an ancestor is a file, returns error 104 for that ancestor. If the node does
+     * not exist, returns error 100 for the first missing path segment.
      */
     static Lookup find(Directory root, KeyPath path, long etcdIndex) {
         TreeNode node = root;

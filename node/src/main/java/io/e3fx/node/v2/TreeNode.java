@@ -12,7 +12,7 @@ public sealed interface TreeNode {
 
     Expiry expiry();
 
-    /** Returns the memory used by this subtree, excluding its own name ({@link V2Store#bytes}). */
+    /** Returns the memory used by this subtree, excluding this node's name. See {@link V2Store#bytes}. */
     long bytes();
 
     /** Returns the number of files in this subtree, including hidden ones. */

@@ -23,7 +23,8 @@ public sealed interface V2AuthChange {
     }
 
     /**
-     * Creates a user. For an existing user, a request without roles is an update, and a request with roles is rejected.
+     * Creates a user. If the user already exists, a request without roles updates that user, and a request with roles
+     * is rejected.
      *
      * @param password absent if the request's password is missing or empty; required for a new user
      */

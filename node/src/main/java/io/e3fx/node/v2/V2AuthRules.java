@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Validates and applies auth changes, with the checks in etcd's order (recorded cases auth-roles, auth-users,
- * auth-enable-errors). etcd splits a change into several requests; here it is atomic.
+ * Validates and applies auth changes. The checks run in the same order as in etcd (recorded cases auth-roles,
+ * auth-users, auth-enable-errors). Each change is atomic, whereas etcd splits it into several requests.
  */
 final class V2AuthRules {
     /**
@@ -174,8 +174,9 @@ final class V2AuthRules {
     }
 
     /**
-     * Rejects a change after initializing the auth state, because etcd creates its auth directories before it makes
-     * this check. The first auth change therefore advances the etcd index even if it is rejected.
+     * Rejects a change, but still initializes the auth state. Use this for the errors that etcd detects only after it
+     * has created its auth directories. As in etcd, the first auth change then advances the etcd index although it is
+     * rejected.
      */
     private static Transition rejectedOnWrite(Auth auth, AuthRejection rejection) {
         return new Transition(initialized(auth), initialWrites(auth), new AuthOutcome.Rejected(rejection));

@@ -15,7 +15,10 @@ public record V2Permissions(TextList read, TextList write) {
     /** The value for a role that was created without permissions. */
     public static final V2Permissions ABSENT = new V2Permissions(TextList.ABSENT, TextList.ABSENT);
 
-    /** Matches all keys except the empty path (the root without a slash). */
+    /**
+     * Read and write access to all keys. It does not match the empty path, that is, a request for the root without a
+     * slash.
+     */
     public static final V2Permissions ALL = new V2Permissions(TextList.of("/*"), TextList.of("/*"));
 
     int textLength() {
@@ -36,8 +39,8 @@ public record V2Permissions(TextList read, TextList write) {
     }
 
     /**
-     * Whether the pattern covers the access. An empty pattern matches no key here, whereas it makes etcd drop the
-     * connection.
+     * Whether the pattern permits the requested access. An empty pattern matches no key. (etcd instead drops the
+     * connection when it checks an empty pattern.)
      */
     private static boolean covers(String pattern, AccessRequest access) {
         if (pattern.endsWith("*")) {
@@ -52,7 +55,10 @@ public record V2Permissions(TextList read, TextList write) {
         return new String(text.getBytes(UTF_8), ISO_8859_1);
     }
 
-    /** Adds the given patterns, unless one is already granted. The resulting read and write lists are sorted. */
+    /**
+     * Adds the given patterns. If any of them is already granted, the whole grant is rejected. The resulting read and
+     * write lists are sorted.
+     */
     Changed grant(V2Permissions more) {
         TreeSet<String> reads = sorted(read);
         for (String pattern : more.read().texts()) {

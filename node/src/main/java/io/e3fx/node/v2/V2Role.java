@@ -26,8 +26,8 @@ public record V2Role(String name, V2Permissions permissions) {
     }
 
     /**
-     * Whether this role allows the access. The root role allows everything, including the empty path, which its
-     * patterns do not match.
+     * Whether this role allows the access. The root role is a special case, because it must allow everything and its
+     * key patterns do not match the empty path.
      */
     boolean allows(AccessRequest access) {
         return isRoot() || permissions.allow(access);

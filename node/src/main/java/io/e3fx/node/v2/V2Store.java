@@ -22,7 +22,7 @@ import java.util.function.Function;
 public record V2Store(Directory root, Expirations expirations, EventHistory history) {
     public static final V2Store EMPTY = new V2Store(Directory.ROOT, Expirations.NONE, EventHistory.EMPTY);
 
-    /** The empty file that stands in for the previous node when a TTL refresh targets a missing key. */
+    /** A placeholder for the previous node, used when a TTL refresh targets a key that does not exist. */
     private static final File NOTHING = new File(Bytes.EMPTY, 0, 0, Expiry.NEVER);
 
     /** Restores a keyspace from a snapshot, rebuilding the expirations from the tree. */
@@ -38,8 +38,8 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     /**
-     * Consumes an index for a change outside the keyspace, such as a membership change (recorded case
-     * cluster-member-add-remove).
+     * Advances the index by one without changing a key. etcd does the same for other changes, such as a membership
+     * change (recorded case cluster-member-add-remove).
      */
     public V2Store withIndexConsumed() {
         return new V2Store(root, expirations, history.withoutEventAt(etcdIndex() + 1));
@@ -109,8 +109,8 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     /**
-     * Creates a node that must not exist yet, and any missing parents. A request with {@code refresh=true} creates an
-     * empty file. Unlike other refreshes, it notifies watchers, because the file is new.
+     * Creates a node and any missing parents. Fails if the node exists. With {@code refresh=true}, creates a file with
+     * an empty value. Watchers are notified even then, because the file is new.
      */
     public KeyChange create(KeyPath path, Content content, Expiry expiry, Instant now) {
         if (path.isRoot()) {
@@ -141,8 +141,8 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
             when content instanceof Content.Value(Bytes value) && !value.isEmpty() ->
                 rejected(V2ErrorCode.NOT_A_FILE, path);
             case Lookup.Found(Directory old) -> {
-                // The response shows the new index, but the stored directory keeps its old one (recorded case
-                // update-dir).
+                // As in etcd, the response shows the new modifiedIndex, but the stored directory keeps its old one
+                // (recorded case update-dir).
                 Directory next = old.withExpiry(expiry);
                 Visibility visibility = visibility(content);
                 NodeImage image = NodeImage.of(path, next, now).modifiedAt(etcdIndex() + 1);

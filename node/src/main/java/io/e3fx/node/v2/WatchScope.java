@@ -1,8 +1,8 @@
 package io.e3fx.node.v2;
 
 /**
- * The keys that a watcher observes. As in etcd, historical events follow other rules than live events, which
- * {@code WatchTree} matches.
+ * The keys that a watcher observes. This record matches only events from the history. {@code WatchTree} matches live
+ * events, for which etcd has different rules.
  *
  * @param key the watched node, which need not exist
  * @param depth whether descendants are included
@@ -14,9 +14,9 @@ public record WatchScope(KeyPath key, Depth depth) {
     }
 
     /**
-     * Whether a historical event matches this watch. Hidden keys are included (recorded case watch-hidden-history). A
-     * directory removal matches if the directory's path is a string prefix of the watched key (recorded case
-     * watch-past-deleted-prefix).
+     * Whether an event from the history matches this watch. As in etcd, events of hidden keys can match (recorded case
+     * watch-hidden-history). The removal of a directory is matched by string prefix, so removing {@code /a} matches
+     * even a watch on {@code /ab} (recorded case watch-past-deleted-prefix).
      */
     boolean matchesInHistory(V2Event event) {
         if (event.visibility() == V2Event.Visibility.REFRESH) {

@@ -26,7 +26,9 @@ public record AuthStore(
         return Optional.ofNullable(users.get(name));
     }
 
-    /** Returns the role with this name, if it is defined. The root role may be undefined even though users have it. */
+    /**
+     * Returns the role with this name, if it is defined. Users can be granted the root role without it being defined.
+     */
     public Optional<V3Role> role(String name) {
         return Optional.ofNullable(roles.get(name));
     }
@@ -96,8 +98,8 @@ public record AuthStore(
 
     private Optional<V3Rejection> rejection(
             V3User user, long authRevision, RequiredPermission required, V3Leases leases) {
-        // As in etcd, reject an outdated auth revision only for key requests. If auth changes were checked too,
-        // concurrent changes would make each other fail, because each one increases the revision.
+        // As in etcd, reject an outdated auth revision only for key requests. Every auth change increases the revision,
+        // so applying this check to auth changes would make concurrent ones fail.
         if (authRevision < revision && isAboutKeys(required)) {
             return Optional.of(V3Rejection.AUTH_REVISION_OLD);
         }
@@ -145,8 +147,8 @@ public record AuthStore(
     }
 
     /**
-     * Whether the ranges that the user may read or write, depending on {@code type}, satisfy {@code isEnough}. For
-     * READWRITE, both sets of ranges must satisfy it.
+     * Tests the user's permitted key ranges with {@code isEnough}. READ tests the readable ranges, and WRITE tests the
+     * writable ones. READWRITE requires both tests to pass.
      */
     private boolean isGranted(V3User user, V3Permission.Type type, Predicate<List<KeyRange>> isEnough) {
         return switch (type) {

@@ -41,7 +41,10 @@ public record Compare(KeyRange keys, Result result, Target target) {
     /** The lease attached to the key. */
     public record Lease(long lease) implements Target {}
 
-    /** An unrecognized target, which etcd treats as equal (recorded case txn-compare-unknown). */
+    /**
+     * An unrecognized target. As in etcd, the comparison behaves as if both sides were equal (recorded case
+     * txn-compare-unknown).
+     */
     public record Unknown() implements Target {}
 
     int bytes() {

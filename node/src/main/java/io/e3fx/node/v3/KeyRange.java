@@ -8,8 +8,8 @@ import java.util.Optional;
  * A key range in etcd's notation.
  *
  * @param key the start, inclusive
- * @param rangeEnd the end, exclusive. Empty means only {@code key}, and a single zero byte means no upper bound. Any
- *     other value up to {@code key} gives an empty range.
+ * @param rangeEnd the end, exclusive. If it is empty, the range contains only {@code key}. A single zero byte means no
+ *     upper bound. Otherwise, the range is empty unless the end sorts after {@code key}.
  */
 public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparable<KeyRange> {
     private static final Comparator<KeyRange> ORDER =
@@ -80,7 +80,7 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
         return next.filter(this::contains).isEmpty();
     }
 
-    /** Returns the first key after the range, or empty if the range is unbounded. */
+    /** Returns the smallest key that sorts after the range, or empty if the range has no upper bound. */
     private Optional<ByteString> exclusiveEnd() {
         if (rangeEnd.isEmpty()) {
             return Optional.of(key.successor());

@@ -26,8 +26,8 @@ public record KeyValue(
     }
 
     /**
-     * Returns an upper bound on the memory used. Each version is charged for its key, although the versions of a key
-     * usually share one instance.
+     * Returns an upper bound on the memory that this version uses. The key's bytes are always counted, although the
+     * versions of a key usually share them.
      */
     public long bytes() {
         return OVERHEAD_BYTES + key.length() + value.length() + (lease == V3Lease.NONE ? 0 : LEASE_BYTES);

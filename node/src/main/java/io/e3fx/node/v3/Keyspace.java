@@ -143,9 +143,11 @@ public record Keyspace(
     }
 
     /**
-     * Returns the first revision at or after {@code atRevision} that changed {@code keys}, or the current revision plus
-     * one if none did. The cost is proportional to the distance in the log or the number of versions in the range,
-     * whichever is smaller.
+     * Returns the first revision at or after {@code atRevision} that changed {@code keys}. If there is none, returns
+     * the current revision plus one.
+     *
+     * <p>The cost is proportional to the smaller of two numbers: the log entries up to that change, and the retained
+     * versions of {@code keys}.
      *
      * @param atRevision at least the compacted revision
      */
@@ -220,10 +222,10 @@ public record Keyspace(
     }
 
     /**
-     * Frees compacted history in one bounded step: visits the next compacted changes, and removes the versions that
-     * they replaced.
+     * Frees a limited part of the compacted history. For each of the next compacted changes in the log, removes the
+     * older version that the change replaced.
      *
-     * @param changes the maximum number of changes to visit
+     * @param changes the maximum number of changes to process
      */
     Keyspace swept(int changes) {
         Keyspace next = this;
@@ -233,7 +235,10 @@ public record Keyspace(
         return next;
     }
 
-    /** Sweeps one change. Changes at the compacted revision stay in the log, because a watch can start there. */
+    /**
+     * Frees the version that the next compacted change replaced, and drops the change from the log. A change at exactly
+     * the compacted revision stays in the log, because a watch can start there.
+     */
     private Keyspace sweptOnce() {
         KeyValue change = log.get(sweptChanges);
         boolean isOld = change.modRevision() < compactedRevision;
@@ -264,7 +269,9 @@ public record Keyspace(
         return positionAfter(version.key(), version.modRevision()) - 1;
     }
 
-    /** Returns the position just after the last version of {@code key} at or before {@code atRevision}. */
+    /**
+     * Returns the position in {@code versions} of the first element that sorts after ({@code key}, {@code atRevision}).
+     */
     private int positionAfter(ByteString key, long atRevision) {
         return versions.partitionPoint(version -> {
             int order = version.key().compareTo(key);

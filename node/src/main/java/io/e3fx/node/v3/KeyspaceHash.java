@@ -10,7 +10,10 @@ import java.util.zip.CRC32C;
 public final class KeyspaceHash {
     private KeyspaceHash() {}
 
-    /** Returns the unsigned 32-bit hash; {@code atRevision} must be readable. */
+    /**
+     * Returns the keyspace's hash as an unsigned 32-bit value. {@code atRevision} must be neither compacted nor in the
+     * future.
+     */
     public static int of(Keyspace keyspace, long atRevision) {
         CRC32C checksum = new CRC32C();
         ByteBuffer numbers = ByteBuffer.allocate(4 * Long.BYTES);

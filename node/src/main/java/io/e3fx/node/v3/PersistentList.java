@@ -134,8 +134,8 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
     }
 
     /**
-     * Returns the size of the left node after a split. This is normally half, but a node that was appended to stays
-     * full, which suits logs and sorted inserts.
+     * Returns the size of the left node after a split. A node is normally split in half. If it grew at its end, the
+     * left node stays full, which saves space for logs and sorted inserts.
      */
     private static int widthAfter(Object[] parts, boolean grewAtEnd) {
         return parts.length <= WIDTH || grewAtEnd ? WIDTH : (parts.length + 1) / 2;
@@ -215,7 +215,10 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
             return first;
         }
 
-        /** Replaces one child. Avoids reading its siblings, because each such read may miss the CPU cache. */
+        /**
+         * Returns a copy with one child replaced. The cumulative sizes are adjusted rather than recomputed, because
+         * reading each sibling's size may miss the CPU cache.
+         */
         Branch with(int child, Node replacement) {
             Node[] next = children.clone();
             next[child] = replacement;

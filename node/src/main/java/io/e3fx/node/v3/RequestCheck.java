@@ -11,8 +11,9 @@ public final class RequestCheck {
     /**
      * Returns the validation error for {@code request}, if any.
      *
-     * @param maxTxnOps the maximum length of each list in a transaction ({@code --max-txn-ops}); for a nested
-     *     transaction it is reduced by the length of the parent's longest list
+     * @param maxTxnOps the maximum length of a transaction's compare, success and failure lists
+     *     ({@code --max-txn-ops}). A nested transaction has a lower limit: the length of its parent's longest list is
+     *     subtracted
      */
     public static Optional<V3Rejection> rejection(V3Request<?> request, int maxTxnOps) {
         Optional<V3Rejection> rejection = ofRequest(request, maxTxnOps);

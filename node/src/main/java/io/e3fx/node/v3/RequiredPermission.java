@@ -12,7 +12,7 @@ public sealed interface RequiredPermission {
     /** Requires the root role. */
     record Root() implements RequiredPermission {}
 
-    /** Requires the given user or the root role. */
+    /** Requires the caller to be the given user or to have the root role. */
     record SameUser(String user) implements RequiredPermission {}
 
     /** Requires the given role or the root role. */

@@ -18,8 +18,9 @@ public record Sort(Target target, Order order) {
     }
 
     /**
-     * etcd's sort orders. With {@code NONE} and no revision filter, only the first {@code limit + 1} key-values are
-     * sorted (recorded case range-sort-target-alone-limit).
+     * etcd's sort orders. {@code NONE} still sorts ascending by the sort target. However, it sorts only the first
+     * {@code limit + 1} keys of the range, unless the request has a revision filter (recorded case
+     * range-sort-target-alone-limit).
      */
     public enum Order {
         NONE,

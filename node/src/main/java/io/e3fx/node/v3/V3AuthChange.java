@@ -13,7 +13,7 @@ public sealed interface V3AuthChange {
 
     record DeleteUser(String name) implements V3AuthChange {}
 
-    /** Changes a user's password. Has no effect on the password of a user created without one. */
+    /** Changes a user's password. A user that was created without a password remains without one. */
     record ChangePassword(String user, V3PasswordHash password) implements V3AuthChange {}
 
     record GrantRole(String user, String role) implements V3AuthChange {}

@@ -100,7 +100,10 @@ final class V3AuthRules {
                 : changeRole(auth, name, _ -> done(auth.withoutRole(name)));
     }
 
-    /** Checks that the user's password has not changed since the proposing member verified it. */
+    /**
+     * Applies a login. The member that proposed it has already verified the password, so this method checks only that
+     * auth is still enabled and that the password has not changed.
+     */
     private static Transition login(AuthStore auth, String name, V3PasswordHash password) {
         if (!auth.isEnabled()) {
             return rejected(auth, V3Rejection.AUTH_NOT_ENABLED);

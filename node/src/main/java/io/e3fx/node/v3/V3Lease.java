@@ -3,12 +3,14 @@ package io.e3fx.node.v3;
 import org.pcollections.TreePSet;
 
 /**
- * A lease. The store records its remaining TTL only at checkpoints.
+ * A v3 lease. The store does not count down the remaining TTL; it holds only the value of the last lease checkpoint.
  *
  * @param id never 0
  * @param ttlSeconds the granted TTL, which each renewal restores
- * @param grantSequence the grant's sequence number, which {@link V3Leases#startSequence} uses to distinguish leases that reuse an ID
- * @param checkpointSeconds the remaining TTL at the last checkpoint; 0 if there has been none since the last renewal
+ * @param grantSequence the grant's sequence number, which {@link V3Leases#startSequence} uses to distinguish leases
+ *     that reuse an ID
+ * @param checkpointSeconds the remaining TTL at the last checkpoint; 0 if there has been no checkpoint since the last
+ *     renewal
  * @param keys the attached keys, sorted
  */
 public record V3Lease(long id, long ttlSeconds, long grantSequence, long checkpointSeconds, TreePSet<ByteString> keys) {

@@ -22,10 +22,10 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long lastSequence, long res
     public record Run(long lease, long startSequence) {}
 
     /**
-     * The remaining TTL of a lease.
+     * A lease checkpoint, which records a lease's remaining TTL.
      *
-     * @param run the timer run in which it was measured
-     * @param remainingSeconds 0 clears the checkpoint
+     * @param run identifies the lease, and the start of its timer from which the TTL was measured
+     * @param remainingSeconds the remaining TTL, or 0 to clear the checkpoint
      */
     public record Checkpoint(Run run, long remainingSeconds) {
         public Checkpoint {
@@ -54,7 +54,7 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long lastSequence, long res
         return new V3Leases(byId.plus(id, lease), startSequence, restartSequence);
     }
 
-    /** Restarts the timers of all leases. */
+    /** Returns a copy in which the expiry timers of all leases are marked as restarted. */
     V3Leases restarted() {
         return new V3Leases(byId, lastSequence + 1, lastSequence + 1);
     }
@@ -66,8 +66,8 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long lastSequence, long res
     }
 
     /**
-     * Records a lease's remaining TTL. A non-zero TTL is ignored if it was measured in an earlier {@link Run} of the
-     * lease's timer, because a new leader may have renewed the lease since.
+     * Records a lease's remaining TTL. Ignores a non-zero TTL that was measured before the lease's timer was last
+     * restarted, because a new leader may have renewed the lease since the measurement.
      */
     V3Leases with(Checkpoint checkpoint) {
         V3Lease lease = byId.get(checkpoint.run().lease());

@@ -126,16 +126,16 @@ public sealed interface V3Request<R extends V3Response> {
     record LeaseRevoke(long id) implements V3Request<V3Response.Done> {}
 
     /**
-     * Restarts all lease timers from their TTLs or checkpoints, which invalidates pending expirations from earlier
-     * leaders. Proposed by a new leader.
+     * Proposed by a new leader to restart all lease timers, each from the lease's TTL or last checkpoint. Pending
+     * expirations from earlier leaders then have no effect.
      */
     record LeaseRestart() implements V3Request<V3Response.Done> {}
 
     /**
      * Revokes expired leases, each in its own revision.
      *
-     * @param runs the expired leases, each with the grant or restart that started its timer; a lease whose timer has
-     *     since been restarted is skipped
+     * @param runs the expired leases. Each entry also identifies the grant or restart that started the lease's timer,
+     *     so that the lease is skipped if its timer has been restarted since.
      */
     record LeaseExpire(List<V3Leases.Run> runs) implements V3Request<V3Response.Done> {
         public LeaseExpire {
@@ -143,14 +143,17 @@ public sealed interface V3Request<R extends V3Response> {
         }
     }
 
-    /** Records or clears the remaining TTL of leases. Like keep-alives, it is not blocked by alarms. */
+    /**
+     * Saves or clears checkpoints of the leases' remaining TTLs. Like a keep-alive, this request is accepted even while
+     * an alarm is active.
+     */
     record LeaseCheckpoint(List<V3Leases.Checkpoint> checkpoints) implements V3Request<V3Response.Done> {
         public LeaseCheckpoint {
             checkpoints = List.copyOf(checkpoints);
         }
     }
 
-    /** Changes an alarm or a quota. Not blocked by alarms. */
+    /** A request that changes an alarm or a quota. It is accepted even while an alarm is active. */
     sealed interface QuotaChange<R extends V3Response> extends V3Request<R> {}
 
     /** Raises an alarm. It is not an error if the alarm is already active. */

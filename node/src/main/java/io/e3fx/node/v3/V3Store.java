@@ -17,7 +17,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
     /**
      * Restores a store from a snapshot, reattaching the keys to their leases.
      *
-     * @param leases without attached keys
+     * @param leases the snapshot's leases, to which no keys are attached yet
      */
     public static V3Store restored(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota) {
         V3Leases filled = leases;
@@ -30,8 +30,8 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
     /**
      * The result of a request.
      *
-     * @param next the resulting store; if its revision is new, {@code next.events(next.revision(), …)} returns the
-     *     changes
+     * @param next the resulting store; if the request has advanced the revision,
+     *     {@code next.events(next.revision(), …)} returns the request's changes
      * @param outcome the response for the caller
      */
     public record Transition<R extends V3Response>(V3Store next, V3Outcome<R> outcome) {}
@@ -194,8 +194,8 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
         }
         List<KeyValue> candidates = candidates(request, inRange);
         int size = first(request.limit(), candidates).size();
-        // A large result is recomputed when it is read instead of being kept in memory, because a transaction can have
-        // thousands of ranges.
+        // A transaction can have thousands of ranges. To save memory, a large result is not stored, but computed
+        // whenever it is read.
         List<KeyValue> kvs = size <= LazyList.MAX_EAGER_SIZE
                 ? results(request, candidates).toList()
                 : LazyList.of(size, () -> results(request, candidates(request, inRange(request))));
@@ -214,8 +214,9 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
     }
 
     /**
-     * Returns the key-values from which the result is selected. With no sort order and no filter, the first
-     * {@code limit + 1} are enough; the extra one shows whether the limit truncates the result.
+     * Returns the key-values that pass the request's filter, before sorting and limiting. If the request has neither a
+     * filter nor a sort order, returns only the first {@code limit + 1}. The extra one tells the caller that there are
+     * more.
      */
     private static List<KeyValue> candidates(V3Request.Range request, List<KeyValue> inRange) {
         if (!request.filter().equals(RevisionFilter.NONE)) {
@@ -236,8 +237,8 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
     }
 
     /**
-     * Frees the memory of compacted versions incrementally. Reads are unaffected, but the progress is replicated state,
-     * so all members must sweep at the same log entries.
+     * Frees the next portion of the compacted history. This does not affect reads. How much has been freed is part of
+     * the replicated state, so all members must call this method at the same log entries.
      *
      * @param changes the maximum number of old changes to process
      */

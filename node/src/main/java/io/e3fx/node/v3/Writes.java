@@ -17,7 +17,7 @@ final class Writes {
 
     private Writes() {}
 
-    /** True when a key could change twice in {@code txn}. */
+    /** Returns whether {@code txn} could change the same key twice. */
     static boolean overlap(V3Request.Txn txn) {
         return of(txn).overlap;
     }
@@ -29,7 +29,7 @@ final class Writes {
             case V3Request.Put put -> writes.puts.add(put.key());
             case V3Request.DeleteRange delete -> writes.deletes.add(delete.keys());
             case V3Request.Txn txn -> {
-                // Only one branch is executed, so both may write the same keys.
+                // Only one branch is executed, so a key that both branches write is not a duplicate.
                 writes.add(of(txn.success()));
                 writes.add(of(txn.failure()));
             }

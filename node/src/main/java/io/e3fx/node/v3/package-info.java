@@ -5,10 +5,12 @@
  * {@link io.e3fx.node.v3.V3Store} returns a new store and leaves the old one valid, so readers need no lock. Names
  * follow etcd's v3 API.
  *
- * <p>Keys are stored in {@link io.e3fx.node.v3.PersistentList}, a custom persistent B+ tree. A range's count is the
- * distance between two positions, and its result is a view rather than a copy. pcollections' {@code TreePMap} has no
- * positional access, so counting would scan the range. {@code TreePVector} has positional access, but with 100,000 keys
- * it used 40 bytes per element instead of 6, and each version is in three lists.
+ * <p>Keys are stored in {@link io.e3fx.node.v3.PersistentList}, a custom persistent B+ tree with access by position.
+ * Counting the keys in a range only subtracts two positions, and reading a range returns a view rather than a copy.
+ *
+ * <p>The PCollections classes do not fit. {@code TreePMap} has no access by position, so counting would scan the range.
+ * {@code TreePVector} needs too much memory: 40 bytes per element instead of 6, measured with 100,000 keys. That cost
+ * is tripled, because each version of a key is in three lists.
  */
 @NullMarked
 package io.e3fx.node.v3;

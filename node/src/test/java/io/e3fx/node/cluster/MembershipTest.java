@@ -102,7 +102,7 @@ class MembershipTest {
     }
 
     @Test
-    void rejectsDifferentDataDirectory() {
+    void rejectsMemberThatReturnsWithDifferentDataDirectory() {
         var urls = urls("http://localhost:1");
         var first = done(three.publish(ETCD1, "etcd1", urls, DATA, 1));
         assertRejected(first.publish(ETCD1, "etcd1", urls, new DataId(2), 1), Problem.OTHER_DATA);
@@ -111,7 +111,7 @@ class MembershipTest {
     }
 
     @Test
-    void addedMemberHasNoNameUntilItPublishes() {
+    void addedMemberHasNoNameUntilItPublishesItsAttributes() {
         var four = done(three.add(FOURTH, urls("http://h:2", "http://h:1")));
         assertThat(four.members()).hasSize(4);
         assertThat(four.clusterId()).isEqualTo(three.clusterId());
@@ -155,7 +155,7 @@ class MembershipTest {
     }
 
     @Test
-    void validatesAddInSameOrderAsEtcd() {
+    void addReportsErrorsInSameOrderAsEtcd() {
         var taken = urls("http://etcd2:2380");
         assertRejected(done(three.remove(ETCD1)).add(ETCD1, taken), Problem.ID_REMOVED);
         assertRejected(three.add(ETCD1, taken), Problem.ID_EXISTS);

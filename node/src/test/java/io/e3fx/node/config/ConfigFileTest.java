@@ -245,7 +245,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void configFileOverridesFlagsAndEnvironmentWithOneWarning() throws Exception {
+    void ignoresFlagsAndEnvironmentWithOneWarningIfConfigFileIsGiven() throws Exception {
         var run = run(
                 "name: x",
                 Map.of("ETCD_DATA_DIR", "/d", "ETCD_NAME", "y", "ETCD_NAM", "z", "HOME", "/"),
@@ -263,7 +263,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void configFileFlagTakesPrecedenceOverVariable() throws Exception {
+    void configFileFlagOverridesEnvironmentVariable() throws Exception {
         write("name: x");
         var variables = Map.of("ETCD_CONFIG_FILE", file().toString());
 

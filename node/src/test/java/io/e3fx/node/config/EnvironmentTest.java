@@ -46,7 +46,7 @@ class EnvironmentTest {
     }
 
     @Test
-    void everySettingHasItsVariable() throws Exception {
+    void everySettingHasAnEnvironmentVariable() throws Exception {
         for (String name : Flags.SETTINGS) {
             String variable = "ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
             var environment = new Environment(Map.of(variable, "x"));
@@ -55,7 +55,7 @@ class EnvironmentTest {
     }
 
     @Test
-    void flagConflictsWithItsVariableEvenIfEmptyOrInvalid() {
+    void rejectsFlagIfItsEnvironmentVariableIsAlsoSetToAnyValue() {
         for (String value : List.of("x", "", "a\nb")) {
             var rejected = rejected(Map.of("ETCD_NAME", value, "ETCD_HEARTBEAT_INTERVAL", "abc"), "--name=y");
 

@@ -86,7 +86,7 @@ class InvocationTest {
                 "--bcrypt-cost=3",
                 "--self-signed-cert-validity=x"
             })
-    void onlyWarnsAboutInvalidValueAcceptedByEarlierReleases(String word) throws Exception {
+    void invalidValueThatEarlierReleasesAcceptedIsIgnoredWithWarning(String word) throws Exception {
         assertThat(config(word)).isEqualTo(config());
         assertThat(run(word).warnings()).singleElement().asString().contains(" is ignored: ");
     }
@@ -282,7 +282,7 @@ class InvocationTest {
     }
 
     @Test
-    void emptyValueUsesDefault() throws Exception {
+    void flagWithEmptyValueUsesDefault() throws Exception {
         assertThat(config(
                         "--data-dir=",
                         "--wal-dir=",

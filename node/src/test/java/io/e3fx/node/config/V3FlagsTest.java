@@ -56,7 +56,7 @@ class V3FlagsTest {
 
     @ParameterizedTest
     @CsvSource({"0", "10485761", "33554432", "9223372036854775807"})
-    void acceptsAnyMaxRequestBytesValue(long bytes) throws Exception {
+    void maxRequestBytesFlagAcceptsZeroAndHugeValues(long bytes) throws Exception {
         assertThat(api("--max-request-bytes=" + bytes).maxRequestBytes()).isEqualTo(bytes);
     }
 

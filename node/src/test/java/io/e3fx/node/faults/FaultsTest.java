@@ -41,7 +41,7 @@ final class FaultsTest {
     }
 
     @Test
-    void faultWithoutPeerAppliesToAllPeersIncludingUnknown() {
+    void faultThatNamesNoPeerAppliesToKnownAndUnknownPeers() {
         faults.inject(everything(DROP), MINUTE);
 
         assertThat(faults.effectOn(TWO, Direction.IN)).contains(DROP);
@@ -49,7 +49,7 @@ final class FaultsTest {
     }
 
     @Test
-    void delaysAddUpAndDropOverridesDelayAndRefuseOverridesDrop() {
+    void delaysAddUpAndPrecedenceIsRefuseThenDropThenDelay() {
         faults.inject(everything(new Effect.Delay(Duration.ofMillis(5))), MINUTE);
         faults.inject(new Fault(ONE, EnumSet.of(Direction.IN), new Effect.Delay(Duration.ofMillis(7))), MINUTE);
         assertThat(faults.effectOn(ONE, Direction.IN)).contains(new Effect.Delay(Duration.ofMillis(12)));

@@ -52,7 +52,7 @@ class LessorTest {
     }
 
     @Test
-    void renewalDuringRevocationWaitsAndFindsNoLease() {
+    void renewalWaitsForPendingRevocationAndThenFindsNoLease() {
         advance(TTL);
         CompletableFuture<Optional<Duration>> renewal = lessor.renew(1);
         assertThat(renewal).isNotDone();
@@ -98,7 +98,7 @@ class LessorTest {
     }
 
     @Test
-    void leaderElectedDuringCorruptAlarmDiscardsItsOldDeadlines() {
+    void newLeaderRestartsLeaseTimersEvenDuringCorruptAlarm() {
         Lessor next = new Lessor(consensus, () -> Instant.EPOCH, () -> nanos);
         next.tick();
         consensus.fail();
@@ -147,7 +147,7 @@ class LessorTest {
     }
 
     @Test
-    void renewalClearsInFlightCheckpointBeforeResponding() {
+    void renewalCompletesOnlyAfterItHasClearedPendingCheckpoint() {
         proposeCheckpoint();
         CompletableFuture<Optional<Duration>> renewal = lessor.renew(1);
         consensus.commit();

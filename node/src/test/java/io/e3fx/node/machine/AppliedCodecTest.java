@@ -211,7 +211,7 @@ class AppliedCodecTest {
     }
 
     @Test
-    void handlesSingleByteReads() throws IOException {
+    void readsStreamThatReturnsOneByteAtATime() throws IOException {
         InputStream slow = new ByteArrayInputStream(snapshot(small)) {
             @Override
             public int read(byte[] target, int offset, int length) {

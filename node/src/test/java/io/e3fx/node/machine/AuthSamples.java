@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Changes of users and roles that the tests of this package share. */
+/** Sample user and role changes for the tests in this package. */
 final class AuthSamples {
     private static final List<String> NAMES = List.of("root", "guest", "a", "_h", "\ud83d\ude00");
 

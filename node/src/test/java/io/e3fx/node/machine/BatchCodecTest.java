@@ -179,7 +179,7 @@ class BatchCodecTest {
         assertCorrupt(HexFormat.ofDelimiter(" ").parseHex(hex), message);
     }
 
-    /** A declared length must not cause allocation beyond the available bytes. */
+    /** Each input declares a length far larger than its data. The decoder must not allocate that much memory. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -34,7 +34,10 @@ class ClusterInfoCodecTest {
         assertRejected(Arrays.copyOf(whole, whole.length + 1));
     }
 
-    /** Version 1 lacks the last field of version 2. Here that field is a single zero byte, which the test removes. */
+    /**
+     * Builds version 1 data from version 2 data by removing the last field, which version 1 lacks. That field is empty
+     * here, so it takes one byte.
+     */
     @Test
     void readsVersionOne() {
         ClusterInfo sample = sample();

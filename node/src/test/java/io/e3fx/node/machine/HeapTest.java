@@ -54,7 +54,8 @@ class HeapTest {
         State state = State.initial(THREE).apply(set("/a", "v".repeat(1000))).next();
         byte[] snapshot = snapshot(state);
         long needed = 2 * state.v2().store().bytes() + 4;
-        // Corrupt the checksum, so that the exception shows whether the heap check ran before the keys were read.
+        // Corrupt the checksum at the end of the snapshot. A reader that gets past the keys then throws
+        // CorruptDataException, so InsufficientHeapException shows that it stopped earlier.
         snapshot[snapshot.length - 1] ^= 1;
 
         assertThatThrownBy(() -> read(snapshot, needed - 8)).isInstanceOf(InsufficientHeapException.class);

@@ -90,7 +90,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void fullKeyspaceAcceptsNonGrowingWrites() {
+    void fullKeyspaceAcceptsWritesThatNeedNoMoreSpace() {
         State full = full();
 
         State shorter = done(full, set("/a", "v"));
@@ -106,7 +106,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void keyspaceOverLimitAcceptsShrinkingWriteButNotGrowingWrite() {
+    void overLimitKeyspaceAcceptsWriteThatShrinksItButNotOneThatGrowsIt() {
         State over = full().apply(publish(1, 1)).next();
 
         State shorter = done(over, set("/a", VALUE.substring(1)));

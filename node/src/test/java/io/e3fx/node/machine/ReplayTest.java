@@ -72,9 +72,7 @@ class ReplayTest {
         assertThat(snapshot(often)).containsExactly(snapshot(once));
     }
 
-    /**
-     * The log is long enough for the v2 event history to be truncated, and for writes to be rejected for lack of space.
-     */
+    /** Replays enough batches to make the store truncate its v2 event history and reject writes for lack of space. */
     @ParameterizedTest
     @ValueSource(longs = 8)
     void truncatesLongHistoryDeterministically(long seed) {

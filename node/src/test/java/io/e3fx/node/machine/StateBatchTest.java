@@ -87,7 +87,7 @@ class StateBatchTest {
     }
 
     @Test
-    void skipsEarlierIncarnationRegardlessOfSequence() {
+    void skipsBatchFromEarlierIncarnationEvenWithHigherSequence() {
         applied(2, 1);
 
         assertSkipped(1, 1);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 /** Tests single commands; see {@link StateBatchTest} for batches. */
 class StateTest {
     @Test
-    void bootstrapAdvancesIndexOncePerMember() {
+    void bootstrapAdvancesV2IndexOncePerMember() {
         assertThat(State.initial(ONE).v2().store().etcdIndex()).isEqualTo(1);
         assertThat(State.initial(THREE).v2().store().etcdIndex()).isEqualTo(3);
     }
@@ -67,7 +67,7 @@ class StateTest {
     }
 
     @Test
-    void authChangeAdvancesIndexWithoutEvents() {
+    void authChangeAdvancesV2IndexWithoutEmittingEvents() {
         V2AuthChange putUser = new V2AuthChange.PutUser("u", Optional.of(AuthSamples.hash(1)), TextList.ABSENT);
 
         State.Transition<?> first = ready(ONE).apply(new Command.ChangeAuth(putUser, NOW));
@@ -104,7 +104,7 @@ class StateTest {
     }
 
     @Test
-    void republishingSameAttributesAdvancesIndex() {
+    void republishingUnchangedMemberAttributesAdvancesV2Index() {
         MemberId id = member(ONE, 0);
         State state = State.initial(ONE).apply(publish(id, "etcd1", "h:1")).next();
 
@@ -126,7 +126,7 @@ class StateTest {
 
     /** The expected indexes were observed on etcd 3.4.23. */
     @Test
-    void membershipChangesAdvanceIndexLikeEtcd() {
+    void membershipChangesAdvanceV2IndexLikeEtcd() {
         State state = State.initial(ONE);
         MemberId id = new MemberId(4);
         long index = state.v2().store().etcdIndex();
@@ -146,7 +146,7 @@ class StateTest {
     }
 
     @Test
-    void clusterVersionIsDecidedOnce() {
+    void firstClusterVersionDecisionIsFinal() {
         State state = State.initial(ONE);
         State decided =
                 state.apply(new Command.DecideClusterVersion("3.4.0", NOW)).next();
@@ -180,7 +180,7 @@ class StateTest {
     }
 
     @Test
-    void rejectionLeavesKeyspaceUnchanged() {
+    void rejectedWriteLeavesV2StoreUnchanged() {
         State state = State.initial(ONE);
 
         State.Transition<?> transition = state.apply(
@@ -226,7 +226,7 @@ class StateTest {
     }
 
     @Test
-    void memberUpdatesCountTowardV2HistoryLimit() {
+    void memberUpdatesEvictOldEventsFromV2History() {
         State state = State.initial(ONE);
         state = state.apply(set("/a", "1")).next();
         for (int i = 0; i < 999; i++) {

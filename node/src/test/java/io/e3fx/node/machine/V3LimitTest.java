@@ -51,7 +51,7 @@ class V3LimitTest {
     }
 
     @Test
-    void acceptsWritesAfterDeleteCompactAndDisarm() {
+    void acceptsWritesAgainAfterSpaceIsFreedAndAlarmIsDisarmed() {
         State full = done(withCapacity(2 * PAIR), put("a")).apply(put("b")).next();
         State deleted = done(full, v3(new V3Request.DeleteRange(KeyRange.ALL, Set.of())));
         State compacted = done(deleted, v3(new V3Request.Compact(3)));

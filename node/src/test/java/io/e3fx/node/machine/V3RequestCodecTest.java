@@ -66,7 +66,7 @@ class V3RequestCodecTest {
     }
 
     @Test
-    void compareTargetsHaveStableEncodingAndRoundTrip() throws IOException {
+    void encodingOfCompareTargetsIsStableAndReversible() throws IOException {
         List<Compare> compares = Stream.of(
                         new Compare.Version(1),
                         new Compare.Create(1),

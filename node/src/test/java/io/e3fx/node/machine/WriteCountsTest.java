@@ -41,7 +41,7 @@ class WriteCountsTest {
     private static final KeyPath DIRECTORY = KeyPath.of("/dir");
     private static final KeyPath NOTHING = KeyPath.of("/nothing");
 
-    /** A state that contains a file with the value 1, and a directory with a child. */
+    /** The initial state of most tests: the v2 keys {@code /file} and {@code /dir/child}, both with the value 1. */
     private final State start = State.initial(ONE)
             .apply(set("/file", "1"))
             .next()

@@ -125,11 +125,11 @@ final class PeerLinkTest {
     }
 
     /**
-     * The dropped call must fail even if nothing else is sent on the link, because a leader sends nothing while it
-     * waits for the response to a snapshot chunk.
+     * A leader sends nothing else while it waits for the response to a snapshot chunk. So a dropped call must fail
+     * without further traffic on the link, or the leader would keep waiting.
      */
     @Test
-    void droppedCallFailsOnceFaultIsHealed() throws Exception {
+    void callDroppedByInjectedFaultFailsWhenFaultEnds() throws Exception {
         Faults faults = new Faults(System::nanoTime);
         try (PeerServer _ = serve();
                 PeerNetwork faulty =
@@ -264,7 +264,10 @@ final class PeerLinkTest {
         });
     }
 
-    /** The first release used gRPC between peers, so it sends an HTTP/2 frame instead of our greeting. */
+    /**
+     * Simulates a peer that runs the first e3fx release. That release used gRPC between peers, so it sends an HTTP/2
+     * frame instead of the peer protocol's greeting.
+     */
     @Test
     void rejectsIncompatibleRelease() throws Exception {
         try (ServerSocket other = new ServerSocket(url.port(), 50, InetAddress.getByName("127.0.0.1"))) {

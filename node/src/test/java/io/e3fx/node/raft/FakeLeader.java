@@ -17,7 +17,7 @@ final class FakeLeader implements GroupCommit.Sender {
 
     final BlockingQueue<Sent> sent = new LinkedBlockingQueue<>();
 
-    /** The failure for all later sends; null for none. */
+    /** While this is not null, every call of {@code send} fails with it. */
     volatile @Nullable Exception failure;
 
     volatile boolean throwOnce;

@@ -28,7 +28,7 @@ class ForceNewClusterTest {
 
     @ParameterizedTest
     @ValueSource(longs = {20, NO_SNAPSHOTS})
-    void keepsKeysAndIgnoresFlagLeftOnAtRestart(long snapshotEntries) throws Exception {
+    void keepsKeysAndHasNoEffectOnSecondStartWithFlag(long snapshotEntries) throws Exception {
         try (RaftCluster cluster = running(folder, 3, snapshotEntries)) {
             MemberId survivor = cluster.follower();
             for (int i = 0; i < 50; i++) {
@@ -53,7 +53,7 @@ class ForceNewClusterTest {
                 assertThat(lookup(cluster, added, "/k" + i)).isInstanceOf(Lookup.Found.class);
             }
 
-            // --force-new-cluster takes effect a second time only after the member has started once without it.
+            // To use --force-new-cluster again, the member must first start once without the flag.
             cluster.stopAll();
             cluster.forced.clear();
             cluster.start(survivor);
@@ -104,7 +104,7 @@ class ForceNewClusterTest {
     }
 
     @Test
-    void restartFinishesInterruptedConversionEvenOnLearner() throws Exception {
+    void restartFinishesInterruptedForceNewClusterEvenOnLearner() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId voter = cluster.leader();
             MemberId learner = cluster.addLearner(voter);

@@ -297,7 +297,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void skipsAbandonedBatchCommittedAfterNewerBatch() throws Exception {
+    void skipsAbandonedBatchIfNewerBatchWasCommittedFirst() throws Exception {
         GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent lost = leader.next();
@@ -326,7 +326,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void reportsUnknownOutcomeAndContinuesIfInstalledSnapshotIncludesInFlightBatch() throws Exception {
+    void reportsUnknownOutcomeAndContinuesIfInstalledSnapshotIncludesBatch() throws Exception {
         GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();
@@ -387,7 +387,7 @@ class GroupCommitTest {
         assertRejected(commits.propose(set("a")), "etcdserver: server stopped");
     }
 
-    /** Returns the number of commands per batch when commands of these sizes are queued. */
+    /** Queues commands of the given sizes in bytes, and returns the number of commands in each resulting batch. */
     private List<Integer> sizesOfBatches(int... sizes) throws InterruptedException {
         GroupCommit commits = withLongTimeouts();
         var _ = commits.propose(set("first"));

@@ -99,7 +99,10 @@ class InitialSnapshotTest {
         assertThatThrownBy(cluster::startAll).isInstanceOf(IOException.class).hasMessageContaining(reason);
     }
 
-    /** Saves a cluster with v2 and v3 keys, and an alarm for a member that the new cluster lacks. */
+    /**
+     * Saves a snapshot of a cluster that has v2 keys, v3 keys and an alarm. The alarm belongs to a member that will not
+     * exist in the restored cluster.
+     */
     private State save(Path target) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder.resolve("old"), 1, NO_SNAPSHOTS)) {
             cluster.startAll();
@@ -143,7 +146,10 @@ class InitialSnapshotTest {
         }
     }
 
-    /** Polls, because the members may still be applying each other's proposals. */
+    /**
+     * Waits until all members have the same snapshot. It must poll, because they may still be applying each other's
+     * proposals.
+     */
     private static void awaitSameSnapshots(RaftCluster cluster) {
         RaftCluster.await(
                 "the snapshots of all members are the same",

@@ -58,7 +58,8 @@ final class InjectedFaultsTest {
     void partitionedLeaderStepsDownAndRejoinsAsFollower(Effect cut) throws Exception {
         start(new RaftCluster(folder, 3, 1_000_000));
         MemberId old = cluster.leader();
-        // Read before the partition, to verify below that a later read does not reuse this read's leadership check.
+        // This read makes the leader confirm its leadership before the partition. The read after the partition must
+        // fail instead of reusing that confirmation.
         cluster.member(old).readBarrier().get(30, TimeUnit.SECONDS);
         Applied stale = cluster.member(old).applied();
         begin(old, new Fault(Optional.empty(), BOTH, cut));
@@ -131,8 +132,8 @@ final class InjectedFaultsTest {
     }
 
     /**
-     * Each message must be delayed independently. Heartbeats are sent more often than the 100 ms delay, so delaying
-     * messages one after another would build up a backlog.
+     * The fault must delay messages concurrently. Heartbeats are less than 100 ms apart, so delaying one message after
+     * another by 100 ms would build up a backlog.
      */
     @Test
     void injectedDelayDoesNotAccumulateAcrossWrites() throws Exception {
@@ -143,7 +144,8 @@ final class InjectedFaultsTest {
 
         for (int i = 1; i <= 10; i++) {
             long index = cluster.set(follower, "/n", "" + i).applied().raftIndex();
-            // Each write must add one log entry. A batch delayed for too long would be resent and add two.
+            // Each write must add exactly one log entry. Two entries would mean that its batch was delayed long enough
+            // to be resent.
             assertThat(index).isEqualTo(before + i);
         }
     }
@@ -153,8 +155,8 @@ final class InjectedFaultsTest {
         start(RaftCluster.withStableLeader(folder, 3, 1_000_000));
         MemberId leader = cluster.leader();
         MemberId contacted = cluster.follower();
-        // Drop the transfer request. Clearing the fault then breaks the connection, which leaves the
-        // outcome of the transfer unknown.
+        // Make the outcome of the leadership transfer unknown. The fault drops the request, and clearing the fault then
+        // breaks the connection.
         begin(contacted, new Fault(Optional.of(leader), EnumSet.of(Direction.OUT), new Effect.Drop()));
         CompletableFuture<Leadership> transfer =
                 cluster.member(contacted).administration().makeLeader(leader);

@@ -136,7 +136,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void requiresBothMajoritiesDuringVoterChange() {
+    void jointConsensusRequiresMajorityOfBothOldAndNewVoters() {
         voters = leading(Set.of(A, B, C), Set.of(A, D, E));
         CompletableFuture<Void> proof = confirm();
 
@@ -161,7 +161,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void failsWithoutQueryingVotersIfNoLongerLeaderOrTermChanged() {
+    void failsImmediatelyAfterLeadershipLossOrTermChange() {
         voters = new VoterConfiguration(false, TERM, Set.of(A, B, C), Set.of(), true);
         assertUncertain(confirm());
 
@@ -182,7 +182,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void queriesOtherVotersIfVoterFromPreviousCheckHasLaterTerm() {
+    void queriesOtherVotersIfFirstQueriedVoterHasLaterTerm() {
         CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
 
         reply(C, TERM + 1);

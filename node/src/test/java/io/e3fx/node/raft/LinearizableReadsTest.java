@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs linearizable reads on all members while successive leaders are partitioned, stopped or replaced by a transfer,
- * and then rejoin.
+ * Runs linearizable reads on all members while the leader keeps changing. Each leader is partitioned, stopped or made
+ * to transfer leadership, and then rejoins.
  */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 final class LinearizableReadsTest {

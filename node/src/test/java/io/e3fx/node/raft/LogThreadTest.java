@@ -48,7 +48,7 @@ class LogThreadTest {
     }
 
     @Test
-    void doesNothingBeforeFirstWrite() {
+    void interruptsNoThreadBeforeFirstLogWrite() {
         log.interruptIfIdle();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a log that has lost committed entries is distinguished from the similar states that a crash leaves. */
+/**
+ * Tests that a member can tell a log that has lost committed entries from one that was merely interrupted by a crash.
+ */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class LostLogTest {
     private static final String INCOMPLETE = "its Raft log is incomplete";
@@ -76,7 +78,7 @@ class LostLogTest {
     }
 
     @Test
-    void rejectsSegmentWithZeroedHeaderThatRatisWouldDelete() throws Exception {
+    void rejectsSegmentWithZeroedHeaderInsteadOfLettingRatisDeleteIt() throws Exception {
         cluster.stop(id);
         byte[] content = Files.readAllBytes(openFile());
         Arrays.fill(content, 0, 8, (byte) 0);
@@ -107,8 +109,8 @@ class LostLogTest {
     }
 
     /**
-     * Simulates a crash at each step of a segment rollover, before Ratis writes the new header. Ratis renames the open
-     * file, creates the next file, and fills that file with zeros.
+     * To start a new log segment, Ratis renames the open file, creates the next file, fills it with zeros and writes
+     * its header. This test simulates a crash after each of the first three steps.
      *
      * @param nextFileBytes the size of the next file at the crash; -1 if it does not exist yet
      */

@@ -77,8 +77,8 @@ class RaftAdministrationTest {
     @Test
     void rejectsTransferToNonVoterOrStoppedMember() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
-            // The election timeout sets how long this test waits below: a stopped member counts as down only after one
-            // such timeout.
+            // The test waits for one election timeout below, because a stopped member counts as down only after that
+            // time.
             cluster.election = Duration.ofSeconds(5);
             cluster.startAll();
             MemberId leader = cluster.leader();

@@ -45,7 +45,7 @@ class RaftBootstrapTest {
      * timeout before it campaigns.
      */
     @Test
-    void simultaneousStartSkipsElectionTimeout() throws Exception {
+    void membersStartedTogetherElectLeaderWithoutWaitingForElectionTimeout() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.election = Duration.ofMinutes(2);
             List<MemberId> ids = cluster.ids();
@@ -61,7 +61,7 @@ class RaftBootstrapTest {
     }
 
     @Test
-    void singleMemberSkipsElectionTimeout() throws Exception {
+    void singleMemberBecomesLeaderWithoutWaitingForElectionTimeout() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.election = Duration.ofMinutes(2);
             cluster.startAll();
@@ -79,15 +79,15 @@ class RaftBootstrapTest {
             delete(folder.resolve(wiped.text()));
             assertThat(cluster.member(leader).applied().state().membership().member(wiped))
                     .hasValueSatisfying(member -> assertThat(member.dataId()).isEmpty());
-            // The leader still reports the wiped member's old data directory ID. So that member's bootstrap would fail
-            // if it reached the leader.
+            // Check that the leader still reports the wiped member's old data directory ID. This report makes a second
+            // bootstrap of that member fail, provided that it reaches the leader.
             List<ClusterInfo> responses = new StartupRequests(Optional.empty())
                     .fetchClusterInfo(
                             List.of(new MemberUrl("http://" + cluster.address(leader))), Duration.ofSeconds(5));
             assertThat(responses.getFirst().seenDataIds()).containsEntry(wiped, data(wiped));
 
-            // Restart the wiped member with a new data directory ID. This simulates a bootstrap that succeeded because
-            // it reached no peer.
+            // Restart the wiped member with a new data directory ID. This simulates a second bootstrap during which no
+            // peer was reachable to reject it.
             cluster.data.put(wiped, new DataId(4711));
             cluster.start(wiped);
             RaftCluster.await("the member exits", () -> !cluster.failures.isEmpty());

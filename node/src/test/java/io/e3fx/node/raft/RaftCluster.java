@@ -72,7 +72,7 @@ public final class RaftCluster implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** Limits that are small enough for a snapshot to cause a log purge in a short test. */
+    /** Small limits, so that even a short test writes enough for a snapshot to purge part of the Raft log. */
     private static final RaftLimits LIMITS = new RaftLimits(
             512,
             1 << 18,
@@ -114,7 +114,7 @@ public final class RaftCluster implements AutoCloseable {
 
     final Map<MemberId, Integer> replacements = new ConcurrentHashMap<>();
 
-    /** The injected faults of each member. A new entry takes effect at that member's next start. */
+    /** The faults to inject, by member. An entry that is put into this map takes effect when the member next starts. */
     final Map<MemberId, Faults> faults = new ConcurrentHashMap<>();
 
     /** The members that start with {@code --force-new-cluster}. */
@@ -174,7 +174,7 @@ public final class RaftCluster implements AutoCloseable {
         return url.host() + ":" + url.port();
     }
 
-    /** Returns a network that connects to the members as a non-member. */
+    /** Returns a network with which a test can connect to the members' peer ports without being a member itself. */
     public PeerNetwork network(Optional<PeerTls> peerTls) {
         PeerNetwork network = new PeerNetwork(Optional.empty(), peerTls, Optional.empty(), 1 << 20);
         urls.forEach(network::remember);
@@ -254,8 +254,9 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     /**
-     * Simulates a member that stopped between the two log entries of a Raft configuration change (joint consensus).
-     * Starts only this member, appends the first entry as a leader of {@code term} would, and stops the member again.
+     * Leaves a stopped member in the middle of a Raft configuration change: its log has the joint-consensus entry, but
+     * not the final one. To do so, this method starts the member, sends it the entry in the name of {@code leader}, and
+     * stops it again.
      */
     void interruptChange(MemberId id, MemberId leader, long term, Set<MemberId> from, Set<MemberId> to)
             throws Exception {
@@ -399,7 +400,10 @@ public final class RaftCluster implements AutoCloseable {
         return committed;
     }
 
-    /** Waits for the format upgrade, the last automatic write after a cluster is bootstrapped. */
+    /**
+     * Waits until all members have upgraded from the first data format. That upgrade is the last write that a new
+     * cluster makes automatically.
+     */
     public void awaitNewestFormat() {
         await(
                 "the newest data format on all members",

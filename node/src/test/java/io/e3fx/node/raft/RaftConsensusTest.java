@@ -183,8 +183,8 @@ class RaftConsensusTest {
             cluster.set(cluster.leader(), "/a", "1");
             assertReadsWithoutEntry(cluster);
 
-            // Repeat the check after a leader change, which leaves one of Ratis' own entries, not a command, at the end
-            // of the log.
+            // Repeat the check after a leader change. This case differs because the log then ends with an internal
+            // Ratis entry instead of a command.
             MemberId next = cluster.follower();
             RaftCluster.await(next + " leads", () -> {
                 var _ = cluster.member(next)
@@ -214,8 +214,8 @@ class RaftConsensusTest {
     }
 
     /**
-     * The read must wait for the log replay, because the only member of a cluster becomes the leader before the replay
-     * has finished.
+     * In a single-member cluster, the restarted member becomes the leader before it has replayed its log. A read must
+     * still wait for the replay to finish.
      */
     @Test
     void singleMemberReadsAcknowledgedWritesAfterRestart() throws Exception {
@@ -303,12 +303,12 @@ class RaftConsensusTest {
     }
 
     @Test
-    void boundsRatisQueues() throws Exception {
+    void limitsSizeOfRatisLogAndWriteQueues() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = cluster.ids().getFirst();
             RaftProperties properties =
                     cluster.start(id).division().getRaftServer().getProperties();
-            // The maximum entry size plus 1 MiB.
+            // Each queue is limited to the maximum entry size (256 KiB here) plus 1 MiB.
             long expected = (1L << 18) + (1L << 20);
             assertThat(RaftServerConfigKeys.Log.queueByteLimit(properties).getSize())
                     .isEqualTo(expected);

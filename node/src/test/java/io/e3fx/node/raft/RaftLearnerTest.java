@@ -79,7 +79,7 @@ class RaftLearnerTest {
     }
 
     @Test
-    void learnerSurvivesVoterChangesAndExitsWhenRemoved() throws Exception {
+    void learnerKeepsReplicatingWhenVotersChangeAndExitsWhenRemoved() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId initialMember = cluster.leader();
             MemberId learner = cluster.addLearner(initialMember);
@@ -100,9 +100,9 @@ class RaftLearnerTest {
     }
 
     /**
-     * After the leader dies, a quorum is three of the four voters, so the two remaining original voters need the
-     * learner's vote. The learner must vote even though it started as a Ratis listener and does not know of its
-     * promotion.
+     * The promotion raises the number of voters to four and the quorum to three. After the leader dies, the two
+     * remaining original voters therefore need the learner's vote. The learner must vote even though it started as a
+     * Ratis listener and does not know of its promotion.
      */
     @Test
     void promotedLearnerVotesWhenLeaderDiesDuringPromotion() throws Exception {

@@ -81,7 +81,8 @@ class RaftMembershipTest {
             cluster.awaitVoters(initialMember, second);
             cluster.set(second, "/after", "1");
             cluster.awaitSameState();
-            // Startup replaces the state once, so a second replacement shows that the leader's snapshot was installed.
+            // Check that the leader's snapshot was installed. The member's state is replaced once at startup, and again
+            // when a snapshot is installed.
             assertThat(cluster.replacements.get(second)).isGreaterThan(1);
         }
     }
@@ -204,7 +205,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void memberRestartedDuringVoterRemovalStillVotes() throws Exception {
+    void leavingMemberStillVotesIfRestartedBeforeRemovalCompletes() throws Exception {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
             MemberId staying = cluster.leader();
             MemberId leaving = cluster.follower();
@@ -222,8 +223,8 @@ class RaftMembershipTest {
     }
 
     /**
-     * After a restart without a snapshot, the member does not know that any Raft configuration is committed. It must
-     * campaign anyway, because it is the only voter left.
+     * The added member is the only voter left, so it must campaign after its restart. Without a snapshot, however, it
+     * cannot know that the Raft configuration that made it a voter is committed.
      */
     @Test
     void addedMemberCampaignsAfterRestartWithoutSnapshot() throws Exception {
@@ -265,7 +266,8 @@ class RaftMembershipTest {
     }
 
     /**
-     * The test stops another of the three members, so writes succeed only if the member with the new URL still votes.
+     * After changing one member's URL, the test stops a different member. Writes then have a quorum only if the member
+     * with the new URL still votes.
      */
     @Test
     void memberKeepsVotingAfterPeerUrlChange() throws Exception {
@@ -285,8 +287,8 @@ class RaftMembershipTest {
             cluster.set(moving, "/through", "1");
             cluster.start(other);
             cluster.awaitSameState();
-            // After a full restart, members must know the new URL without applying the log, because they must connect
-            // before they can apply it.
+            // After a full restart, members cannot apply the log until they have connected to each other. Check that
+            // they know the new URL before applying the log.
             cluster.stopAll();
             cluster.start(moving);
             cluster.start(other);
@@ -296,8 +298,8 @@ class RaftMembershipTest {
     }
 
     /**
-     * Without the saved URLs, a restarted member would dial its peer's old address, and the two might never
-     * connect.
+     * If the latest peer URLs were not saved, a restarted member would dial its peer's old address, and the two might
+     * never connect.
      */
     @Test
     void persistsLatestPeerUrlsOnShutdown() throws Exception {
@@ -338,7 +340,7 @@ class RaftMembershipTest {
                 .anyMatch(member -> member.peerUrls().contains(url));
     }
 
-    /** A member that has lost the record of its votes must not vote again. */
+    /** A member that has lost its data has forgotten how it voted, so it could vote twice in one term. */
     @Test
     void rejectsMemberThatLostItsData() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {

@@ -81,7 +81,7 @@ class SharedCallTest {
 
     /** A request can throw an {@link Error}, for example if a library runs out of off-heap memory. */
     @Test
-    void errorThrownByRequestFailsOnlyTheCallsThatShareIt() {
+    void javaErrorInRequestFailsOnlyCallsThatShareTheRequest() {
         CompletableFuture<Applied> gate = new CompletableFuture<>();
         AtomicInteger requested = new AtomicInteger();
         SharedCall<Applied> broken = new SharedCall<>(() -> {

@@ -16,7 +16,7 @@ final class SnapshotScheduleTest {
     }
 
     @Test
-    void isDueAfterFewLargeChanges() {
+    void snapshotIsDueAfterAFewLargeChanges() {
         schedule.applied(64, 64 << 20);
         assertThat(schedule.isDue(1_000)).isTrue();
         assertThat(schedule.isDue(64 << 20)).isFalse();
@@ -31,7 +31,7 @@ final class SnapshotScheduleTest {
     }
 
     @Test
-    void isDueAtMaxChangesRegardlessOfSize() {
+    void snapshotIsDueAtMaxChangeCountRegardlessOfLogSize() {
         schedule.applied(99_999, 10);
         assertThat(schedule.isDue(1_000)).isFalse();
         schedule.applied(1, 10);
@@ -39,7 +39,7 @@ final class SnapshotScheduleTest {
     }
 
     @Test
-    void countsFromPreviousSnapshot() {
+    void countsOnlyChangesSincePreviousSnapshot() {
         schedule.applied(1_000, 2_000);
         schedule.reset();
         assertThat(schedule.isDue(1_000)).isFalse();
@@ -50,7 +50,7 @@ final class SnapshotScheduleTest {
     }
 
     @Test
-    void snapshotIsDueAtShutdownAfter100ChangesUnlessItIsLarge() {
+    void smallSnapshotIsDueAtShutdownAfter100Changes() {
         schedule.applied(99, 1_000);
         assertThat(schedule.isDueOnStop(0)).isFalse();
         schedule.applied(1, 0);

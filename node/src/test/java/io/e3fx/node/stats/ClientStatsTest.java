@@ -44,7 +44,7 @@ class ClientStatsTest {
     }
 
     @Test
-    void aggregatesClientsBeyondLimitUntilIdleClientsAreEvicted() {
+    void excessClientsShareOneEntryUntilIdleClientsAreEvicted() {
         begin("watcher").watchOpened(0);
         for (int i = 0; i < 1000; i++) {
             request("agent" + i, 1);

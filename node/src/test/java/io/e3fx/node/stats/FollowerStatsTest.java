@@ -10,7 +10,7 @@ final class FollowerStatsTest {
     private final FollowerStats stats = new FollowerStats();
 
     @Test
-    void followerWithoutResponsesHasEtcdInitialValues() {
+    void followerStatsStartWithSameValuesAsInEtcd() {
         assertThat(stats.of("a"))
                 .isEqualTo(
                         new FollowerStats.Reading(new FollowerStats.Latency(0, 0, 0, 9223372036854775808.0, 0), 0, 0));

@@ -33,7 +33,7 @@ final class MetricsTest {
     }
 
     @Test
-    void uncommonMethodsAreCountedTogether() throws IOException {
+    void uncommonHttpMethodsAreCountedAsOther() throws IOException {
         metrics.http().completed(Endpoint.OTHER, "BREW", 405, 1);
         metrics.http().completed(Endpoint.OTHER, "PROPFIND", 405, 1);
         assertThat(count(text(), "other", "other", "405")).isEqualTo("2");

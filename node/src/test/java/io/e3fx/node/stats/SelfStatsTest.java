@@ -26,7 +26,7 @@ final class SelfStatsTest {
     }
 
     @Test
-    void computesRateBetweenOldestAndNewestMessage() {
+    void computesRateOverTimeBetweenOldestAndNewestMessage() {
         stats.appendSent(100);
         pass(Duration.ofMillis(250));
         stats.appendSent(100);
@@ -57,7 +57,7 @@ final class SelfStatsTest {
     }
 
     @Test
-    void onlyTheLast200MessagesCount() {
+    void ratesAreComputedFromLast200Messages() {
         for (int i = 0; i < 300; i++) {
             stats.appendSent(i < 100 ? 1_000_000 : 10);
             pass(Duration.ofMillis(10));

@@ -89,7 +89,7 @@ class DataFolderTest {
     }
 
     @Test
-    void storesPeersOnlyForJoiningMember() throws Exception {
+    void writesPeersFileOnlyForJoiningMember() throws Exception {
         byte[] peerInfo = {1, 2, 3};
         try (DataFolder folder = open(new Flags("a", "t", PAIR, Optional.of(peerInfo)))) {
             assertThat(folder.peers()).isEqualTo(member("peers")).hasBinaryContent(peerInfo);
@@ -168,7 +168,7 @@ class DataFolderTest {
     }
 
     @Test
-    void memberThatReusesInitialMemberNameKeepsItsIdOnRestart() throws Exception {
+    void rejoinedMemberKeepsNewIdOnRestartDespiteReusingInitialName() throws Exception {
         Identity rejoined =
                 new Identity("a", new InitialMembers("t", PAIR), Optional.of(new MemberId(77)), new DataId(5), 0);
         DataFolder.IdentitySource flags = new DataFolder.IdentitySource() {
@@ -254,7 +254,7 @@ class DataFolderTest {
     }
 
     @Test
-    void rejectsSeparateWalWithoutIdentity() throws Exception {
+    void rejectsNonEmptySeparateWalDirectoryIfIdentityFileIsMissing() throws Exception {
         Path walDir = temporary.resolve("fast disk");
         Files.createDirectories(walDir.resolve("group"));
         assertThatExceptionOfType(IOException.class)
@@ -325,7 +325,10 @@ class DataFolderTest {
                 .withMessageContaining("belongs to another data directory, not to member " + A);
     }
 
-    /** Power may fail between any two steps of the first start. */
+    /**
+     * Simulates power failures between the steps of the first start, by creating the files that they would leave
+     * behind.
+     */
     @Test
     void interruptedFirstStartCanBeRetried() throws Exception {
         Files.createDirectories(member("wal"));
@@ -339,7 +342,7 @@ class DataFolderTest {
     }
 
     @Test
-    void adoptsLegacyLogWithoutOwnerFile() throws Exception {
+    void addsMissingOwnerFileToLogOfEarlierRelease() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
         Files.delete(member("wal").resolve("owner"));
         Files.createDirectory(member("wal").resolve("group"));

@@ -108,7 +108,7 @@ class IdentityTest {
     }
 
     @Test
-    void incarnationIsStartTime() {
+    void usesStartTimeAsIncarnationNumber() {
         assertThat(A.startedAt(1_000).incarnation()).isEqualTo(1_000);
     }
 

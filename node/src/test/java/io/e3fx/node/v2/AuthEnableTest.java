@@ -60,7 +60,7 @@ class AuthEnableTest {
     }
 
     @Test
-    void rejectedDeleteInitializesAuthStoreButOtherRejectedChangesDoNot() {
+    void deleteIsOnlyChangeThatInitializesAuthStoreEvenIfRejected() {
         V2AuthRun first = V2AuthRun.untouched();
 
         first.apply(new V2AuthChange.Enable());

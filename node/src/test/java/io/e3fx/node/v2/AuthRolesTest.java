@@ -75,7 +75,7 @@ class AuthRolesTest {
     }
 
     @Test
-    void updateAndDeleteReportUnknownRoleDifferently() {
+    void errorMessageForUnknownRoleDiffersBetweenUpdateAndDelete() {
         assertThat(run.apply(grant("r", V2Permissions.ALL))).isEqualTo(missing("auth: Role r does not exist."));
         assertThat(run.apply(new V2AuthChange.DeleteRole("r"))).isEqualTo(missing("auth: Role r doesn't exist."));
     }

@@ -65,7 +65,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void noOpUpdateSucceedsOnlyIfUserHasNoRoleListYet() {
+    void emptyUpdateSucceedsOnlyWhileUserHasNoRoleList() {
         V2AuthChange nothing = new V2AuthChange.PutUser("a", Optional.empty(), TextList.ABSENT);
         run.withUser("a");
 

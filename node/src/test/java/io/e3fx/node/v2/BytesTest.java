@@ -80,7 +80,7 @@ class BytesTest {
     }
 
     @Test
-    void owningFactoryKeepsContentAndReusesEmptyInstance() {
+    void owningWrapsArrayAndReturnsSharedInstanceIfEmpty() {
         assertThat(Bytes.owning("abc".getBytes(UTF_8))).isEqualTo(Bytes.of("abc"));
         assertThat(Bytes.owning(new byte[0])).isSameAs(Bytes.EMPTY);
     }

@@ -23,7 +23,7 @@ class DeepKeyTest {
     private final KeyPath deep = key("/d".repeat(DEPTH));
 
     @Test
-    void everyOperationWorksOnASmallStack() throws Exception {
+    void operationsOnVeryDeepKeyDoNotOverflowSmallStack() throws Exception {
         FutureTask<V2Store> work = new FutureTask<>(this::everyOperation);
         Thread thread = new Thread(null, work, "small stack", SMALL_STACK_BYTES);
         thread.start();

@@ -127,7 +127,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void recordsDirectoryUpdateUnderNewIndex() {
+    void directoryUpdateIsFoundAtIndexOfUpdate() {
         keys.makeDirectory("/a");
         V2Event update = keys.applies(store -> store.update(key("/a"), value(""), in(5), NOW));
 
@@ -143,7 +143,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void ancestorWatchMatchesHiddenKeys() {
+    void recursiveWatchOnAncestorMatchesHiddenKeys() {
         V2Event event = keys.set("/a/_b/c", "1");
 
         assertThat(first("/a", Depth.RECURSIVE)).contains(event);
@@ -159,7 +159,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void directoryRemovalMatchesWatchesByStringPrefix() {
+    void directoryRemovalMatchesEveryWatchedKeyThatStartsWithItsName() {
         keys.set("/foo/a", "1");
         V2Event removal = keys.delete("/foo");
 
@@ -173,7 +173,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void directoryExpiryMatchesWatchesByStringPrefix() {
+    void directoryExpiryMatchesEveryWatchedKeyThatStartsWithItsName() {
         keys.makeDirectory("/foo", in(0));
         V2Event expired = keys.expire(NOW).getFirst();
 
@@ -181,7 +181,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void fileRemovalMatchesOnlyWatchesOnItsKey() {
+    void fileRemovalMatchesWatchOnThatKeyButNotOnLongerKeys() {
         keys.set("/foo", "1");
         V2Event removal = keys.delete("/foo");
 

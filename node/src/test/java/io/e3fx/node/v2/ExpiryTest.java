@@ -25,7 +25,7 @@ class ExpiryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {9_223_372_036L, 9_223_372_037L, 100_000_000_000L, Long.MAX_VALUE, -1})
-    void ttlBeyondEtcdRangeNeverExpires(long ttlSeconds) {
+    void ttlTooLargeForEtcdMeansNoExpiry(long ttlSeconds) {
         assertThat(Expiry.after(ttlSeconds, NOW)).isEqualTo(Expiry.NEVER);
         assertThat(Expiry.after(ttlSeconds, NOW).isNever()).isTrue();
     }

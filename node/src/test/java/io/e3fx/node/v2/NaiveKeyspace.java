@@ -251,7 +251,10 @@ final class NaiveKeyspace {
         return new V2Event(action, Visibility.NOTIFIED, after, Optional.of(entry.image(path, now)));
     }
 
-    /** Returns the lookup error, if any: an ancestor that is a file, or the first missing segment. */
+    /**
+     * Returns the error that a lookup of the path would cause, if any. The error names the first segment that is
+     * missing, or an ancestor that is a file.
+     */
     private Optional<StoreError> problem(KeyPath path) {
         for (int depth = 1; depth <= path.depth(); depth++) {
             KeyPath part = path.first(depth);

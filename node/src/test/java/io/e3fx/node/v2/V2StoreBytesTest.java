@@ -74,7 +74,7 @@ class V2StoreBytesTest {
     }
 
     @Test
-    void rejectionsAndIndexIncrementsUseNoSpace() {
+    void rejectedWritesAndEtcdIndexIncrementsDoNotChangeSize() {
         keys.rejects(store -> store.update(key("/a/b"), value("1"), NEVER, NOW));
 
         assertThat(keys.store().withIndexConsumed().bytes()).isEqualTo(empty);

@@ -52,7 +52,7 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void indexZeroSkipsComparison() {
+    void indexZeroMeansNoIndexCondition() {
         assertThat(keys.applies(store -> swap(store, "/a", hasIndex(0))).node()).isEqualTo(file("/a", "new", 3, 2));
     }
 

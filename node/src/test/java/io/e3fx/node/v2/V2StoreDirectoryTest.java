@@ -63,7 +63,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void directoryReplacesFileAndItsTtl() {
+    void replacingFileWithDirectoryRemovesTtl() {
         keys.set("/a", "1", in(50));
 
         V2Event event = keys.makeDirectory("/a");
@@ -74,7 +74,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void updateReportsNewIndexButDirectoryKeepsOldIndex() {
+    void updateEventHasNewIndexButStoredDirectoryKeepsOldIndex() {
         keys.set("/a/b", "1");
         V2Event event = keys.applies(store -> store.update(key("/a"), value(""), in(50), NOW));
 

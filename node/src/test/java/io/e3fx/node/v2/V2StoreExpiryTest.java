@@ -171,7 +171,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void rebuildsExpirationsFromTree() {
+    void restoredStoreKeepsExpirations() {
         keys.makeDirectory("/d", in(5));
         keys.set("/d/a", "1", in(7));
         keys.set("/d/b", "1");

@@ -66,7 +66,7 @@ class V2StoreInOrderTest {
     }
 
     @Test
-    void rejectsNameCollisionWithError105UntilIndexAdvances() {
+    void failsWithError105WhileGeneratedNameIsTaken() {
         keys.set("/q/00000000000000000002", "mine");
         StoreError taken = error(KEY_ALREADY_EXISTS, "/q/00000000000000000002", 1);
 

@@ -41,14 +41,14 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void rejectsSetOfMissingKeyWithError100AndMakesNoParents() {
+    void refreshOfMissingKeyFailsWithError100AndCreatesNoParents() {
         assertThat(keys.rejects(store -> store.set(key("/a/b"), same(), in(60), NOW)))
                 .isEqualTo(error(KEY_NOT_FOUND, "/a", 0));
         assertThat(keys.keys()).isEmpty();
     }
 
     @Test
-    void rejectsSetBelowFileWithError104() {
+    void refreshOfKeyBelowFileFailsWithError104() {
         keys.set("/f", "1");
 
         assertThat(keys.rejects(store -> store.set(key("/f/a"), same(), in(60), NOW)))
@@ -56,7 +56,7 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void rejectsSetOfDirectoryWithError102() {
+    void refreshBySetOfDirectoryFailsWithError102() {
         keys.makeDirectory("/d");
 
         assertThat(keys.rejects(store -> store.set(key("/d"), same(), in(60), NOW)))
@@ -65,7 +65,7 @@ class V2StoreRefreshTest {
 
     /** Matches etcd 3.4's behaviour for a set with both {@code refresh=true} and {@code dir=true}. */
     @Test
-    void refreshAsDirectoryRequiresExistingFileAndReplacesIt() {
+    void refreshWithDirFlagRequiresFileAndTurnsItIntoDirectory() {
         assertThat(keys.rejects(store -> store.set(key("/a"), folderInPlace(), in(60), NOW)))
                 .isEqualTo(error(KEY_NOT_FOUND, "/a", 0));
         keys.set("/a", "1");

@@ -64,7 +64,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void createsMissingParentsAtWriteIndex() {
+    void createsMissingParentsWithSameIndexAsKey() {
         keys.set("/z", "0");
         keys.set("/a/b/c", "1");
 
@@ -83,7 +83,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void setBelowFileFailsWithError104ThatNamesTheFile() {
+    void rejectsSetBelowFileWithError104AndReportsFilePath() {
         keys.set("/a/f", "1");
 
         assertThat(keys.rejects(store -> store.set(key("/a/f/b/c"), value("2"), NEVER, NOW)))

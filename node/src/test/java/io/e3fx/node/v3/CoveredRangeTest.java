@@ -19,8 +19,8 @@ class CoveredRangeTest {
             .toList();
 
     /**
-     * The keys for the brute-force check: each bound and its immediate successor, so that every gap between bounds has
-     * a key.
+     * The keys for the brute-force check: each of the {@code BOUNDS} and the key directly after it. This puts a key
+     * into every gap between two bounds.
      */
     private static final List<ByteString> KEYS = BOUNDS.stream()
             .flatMap(bound -> Stream.of(bound, bound.successor()))

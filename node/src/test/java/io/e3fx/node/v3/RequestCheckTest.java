@@ -48,7 +48,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void parentTxnReducesOperationLimitOfNestedTxn() {
+    void operationLimitOfNestedTxnIsReducedByLongestListOfParent() {
         List<Compare> compares = compares(28);
         Op<?> hundred = txn(List.of(), puts("a", 100), List.of());
         Op<?> more = txn(List.of(), puts("a", 101), List.of());
@@ -85,7 +85,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void skipsStateDependentChecks() {
+    void allowsRequestsWhoseValidityDependsOnStoreState() {
         assertAllowed(new V3Request.Compact(-5));
         assertAllowed(new V3Request.LeaseRevoke(0));
         assertAllowed(put("a", "1", 5));

@@ -43,7 +43,7 @@ final class V3AuthRun {
         return applyAll(addUser("root"), new V3AuthChange.GrantRole("root", "root"), new V3AuthChange.Enable());
     }
 
-    /** Returns the user as a caller at the current auth revision. */
+    /** Returns a {@code Caller} for the user, as if the user had logged in at the current auth revision. */
     Caller caller(String user) {
         return new Caller.User(user, auth.revision());
     }

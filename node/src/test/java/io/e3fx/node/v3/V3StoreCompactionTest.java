@@ -61,14 +61,14 @@ class V3StoreCompactionTest {
     }
 
     @Test
-    void omitsCompactedPrevKv() {
+    void eventOmitsPrevKvIfPreviousVersionIsCompacted() {
         run.done(new V3Request.Compact(3));
 
         assertThat(run.store().events(3, KeyRange.ALL).getFirst().prevKv()).isEmpty();
         assertThat(run.store().events(4, KeyRange.ALL).getFirst().prevKv()).contains(kv("a", "2", 2, 3, 2));
     }
 
-    /** Covers the recorded case compact-txn-write-range. */
+    /** Reproduces the recorded etcd case compact-txn-write-range. */
     @Test
     void transactionThatReadsACompactedRevisionWritesNothing() {
         run.done(new V3Request.Compact(3));
@@ -77,7 +77,7 @@ class V3StoreCompactionTest {
     }
 
     @Test
-    void sweepLeavesOnlyTombstoneIfKeyWasDeletedAtCompactedRevision() {
+    void compactingAtRevisionOfDeleteLeavesOnlyTombstone() {
         run.done(delete(key("a")));
         run.done(new V3Request.Compact(5));
 

@@ -124,7 +124,7 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void expirySkipsRegrantedLease() {
+    void expiryOfOldLeaseDoesNotRevokeNewLeaseWithSameId() {
         V3Leases.Run over = time(1);
         run.done(new LeaseRevoke(1));
         run.done(new LeaseExpire(List.of(over)));

@@ -61,7 +61,7 @@ class V3StoreModelTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void compactedAndSweptStoreHoldsOnlyLiveKeys(long seed) {
+    void storeHoldsOnlyLiveKeysAfterCompactedHistoryIsFreed(long seed) {
         Random random = new Random(seed);
         RandomRequests requests = new RandomRequests(random);
         V3Store store = V3Store.EMPTY;

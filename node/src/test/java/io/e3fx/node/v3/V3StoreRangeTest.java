@@ -75,7 +75,10 @@ class V3StoreRangeTest {
         assertThat(keys(sorted(Target.KEY, Order.DESCEND, 2))).isEqualTo("cb");
     }
 
-    /** Covers the recorded cases range-sort-target-alone and range-sort-target-alone-limit. */
+    /**
+     * Checks etcd's behaviour for a request with a sort target but no sort order (recorded cases
+     * range-sort-target-alone and range-sort-target-alone-limit).
+     */
     @Test
     void sortTargetWithoutOrderSortsOnlyFirstLimitPlusOneKeys() {
         assertThat(keys(sorted(Target.VALUE, Order.NONE, 0))).isEqualTo("cab");

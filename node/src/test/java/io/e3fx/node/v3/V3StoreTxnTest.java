@@ -115,7 +115,7 @@ class V3StoreTxnTest {
     }
 
     @Test
-    void storeRejectsTwoPutsOfSameKey() {
+    void storeRejectsTwoPutsOfSameKeyEvenWithoutRequestCheck() {
         assertThat(run.rejected(txn(put("a", "1"), put("a", "2")))).isEqualTo(V3Rejection.DUPLICATE_KEY);
     }
 
@@ -156,7 +156,7 @@ class V3StoreTxnTest {
     }
 
     @Test
-    void missingKeyHasZeroForNumericCompareTargets() {
+    void missingKeyComparesAsZeroInNumericComparisons() {
         assertThat(holds("a", Result.EQUAL, new Compare.Version(0))).isTrue();
         assertThat(holds("a", Result.EQUAL, new Compare.Create(0))).isTrue();
         assertThat(holds("a", Result.LESS, new Compare.Mod(1))).isTrue();

@@ -137,7 +137,10 @@ final class AccountFields {
                 .input(ui.text("again"), ui.id("again", confirmation));
     }
 
-    /** Adds the prefix field. Its hint names the role to be created, because etcd grants permissions only to roles. */
+    /**
+     * Adds the field for the prefix that a new user may access. etcd grants permissions only to roles, so a hint names
+     * the role that will be created for this user.
+     */
     private void addPrefix() {
         keyField.setPromptText(ui.text("prefix.prompt"));
         keyField.setAccessibleText(ui.text("prefix"));

@@ -118,8 +118,8 @@ record AccountForm(String name, String password, String confirmation, Set<String
     }
 
     /**
-     * Returns an unused name for the role that grants a new user access to a prefix. Adding that permission to an
-     * existing role would also affect other users.
+     * Returns an unused name for a new user's own role, which grants access to the user's prefix. An existing role is
+     * not reused, because its other users would gain that access too.
      */
     static String ownRole(String user, AccountSelection selection) {
         String role = user + "-role";
@@ -152,7 +152,8 @@ record AccountForm(String name, String password, String confirmation, Set<String
     }
 
     /**
-     * Returns the changes that enable authentication. That needs a root user with the root role and a known password.
+     * Returns the changes that enable authentication. They first ensure that the root user exists, has the root role
+     * and has the given password.
      */
     static List<AccountChange> enableAuthChanges(Accounts accounts, String password) {
         Credentials root = new Credentials(Role.ROOT, password);

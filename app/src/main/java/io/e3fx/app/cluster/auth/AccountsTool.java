@@ -74,8 +74,8 @@ public final class AccountsTool implements Tool {
     }
 
     /**
-     * Returns the pause between polls: one second per user and role, because reading each costs a Raft entry, but at
-     * least {@link #MIN_POLL_SECONDS}.
+     * Returns the pause between polls. Reading a user or a role costs a Raft entry, so the pause is one second for each
+     * of them. The minimum is {@link #MIN_POLL_SECONDS}.
      */
     private Duration pollInterval() {
         Accounts last = poll.valueProperty().get().orElse(Accounts.UNKNOWN);
@@ -141,7 +141,7 @@ public final class AccountsTool implements Tool {
         } else if (action == Action.SIGN_IN) {
             page.host().open(connectionAs(form.credentials(), selection));
         } else if (action == Action.ENABLE || isOwnPassword) {
-            // The cluster now rejects the page's previous credentials.
+            // Reconnect with the new password, because the cluster now rejects the page's previous credentials.
             String user = isOwnPassword ? name : Role.ROOT;
             page.host().reopen(connectionAs(new Credentials(user, form.password()), selection), OPEN);
         } else {

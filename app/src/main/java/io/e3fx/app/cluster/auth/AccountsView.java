@@ -166,7 +166,10 @@ final class AccountsView extends BorderPane {
                         .map(entry -> permissions.selected().orElse(new Line(role(entry.name()), Optional.empty()))));
     }
 
-    /** Returns the named role, or an empty role if it is not listed. A user can have an unlisted role. */
+    /**
+     * Returns the named role. A user can have a role that is missing from the list of roles; for such a name, returns a
+     * role without permissions.
+     */
     private Role role(String name) {
         return accounts().role(name).orElse(new Role(name, List.of()));
     }

@@ -171,7 +171,7 @@ final class ClientsView extends BorderPane {
         return client.methods().stream()
                 .filter(method -> method.bytesPerSecond() > 0)
                 .findFirst()
-                // Show only the method's name if it has traffic but no new requests, as a watch does.
+                // A method such as Watch can have traffic without new requests. In that case, show only its name.
                 .map(top -> top.requestsPerSecond() == 0
                         ? top.name()
                         : ui.text("busiest", top.name(), top.requestsPerSecond(), top.keys()))

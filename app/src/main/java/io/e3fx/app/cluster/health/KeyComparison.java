@@ -38,7 +38,10 @@ final class KeyComparison {
 
     private KeyComparison() {}
 
-    /** Reads the key from each member. Members that look stale are read again, in case a write came between reads. */
+    /**
+     * Reads the key from each member. A member that looks stale is read again, because the key may simply have been
+     * written after that member was read.
+     */
     static List<Column> compare(List<ObservedMember> members, Reader reader) throws InterruptedException {
         List<Read> reads = new ArrayList<>();
         for (ObservedMember member : members) {

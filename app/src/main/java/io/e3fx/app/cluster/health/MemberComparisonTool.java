@@ -17,7 +17,7 @@ public final class MemberComparisonTool implements Tool {
 
     private static final String ID = "compare";
 
-    /** Opens the section and compares the selected key. */
+    /** Opens the comparison section and compares the selected key across the members. */
     public static final AppCommand OPEN = new AppCommand("compareMembers", Icon.CLUSTER, AppCommand.Place.MARK);
 
     private final Page page;

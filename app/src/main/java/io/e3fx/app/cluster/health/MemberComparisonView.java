@@ -31,7 +31,8 @@ final class MemberComparisonView extends BorderPane {
         this.context = context;
         Controls ui = new Controls(context.texts(), "replicas");
         TextField typed = ui.input("key", ui.text("key"));
-        // Reuse the current key if its text is unchanged, because parsing the text would drop a trailing separator.
+        // Parse the field only if the user has changed it. Parsing drops a trailing separator, so it could turn the
+        // current key into a different one.
         Runnable read = () -> model.compare(model.keyProperty()
                 .get()
                 .filter(key -> key.text().equals(typed.getText()))

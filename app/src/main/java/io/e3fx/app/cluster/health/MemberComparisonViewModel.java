@@ -66,7 +66,10 @@ final class MemberComparisonViewModel {
         read(Duration.ZERO);
     }
 
-    /** Whether the key is polled. Large values and v2 directories are read only on request. */
+    /**
+     * Whether the comparison is refreshed periodically. It is not for large values and v2 directories, which are read
+     * only when the user asks.
+     */
     boolean isRefreshed() {
         return columns.get().stream()
                 .flatMap(column -> column.read().node().stream())

@@ -79,7 +79,7 @@ public final class OverviewTool implements Tool {
             Node show = button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID));
             return finding.offersReclaim() ? List.of(reclaim(commands), show) : List.of(show);
         });
-        // Hide the banners on the overview, which already lists the same findings.
+        // While the overview is visible, show no health banners, because the overview lists the same findings.
         Runnable update = () -> panes.banners()
                 .set(
                         Banners.Source.HEALTH,
@@ -90,7 +90,10 @@ public final class OverviewTool implements Tool {
         page.scope().onChange(update, health.bannersProperty(), overview.sceneProperty());
     }
 
-    /** Returns the finding's members if a membership change could resolve it; otherwise an empty list. */
+    /**
+     * Returns the members that the finding is about, if a membership change could fix the problem. Otherwise returns an
+     * empty list.
+     */
     private static List<String> membersToReconfigure(Finding finding) {
         return switch (finding) {
             case Finding.Down down -> down.members();

@@ -17,8 +17,8 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows the members above their health and maintenance. The findings area has a fixed size, so that a new finding
- * cannot shift a Kill button under the pointer.
+ * Shows the members at the top, and the health findings and maintenance panels below. The findings area has a fixed
+ * size. If it grew, a new finding could move a Kill button to where the user is about to click.
  */
 final class OverviewView extends BorderPane {
 
@@ -55,7 +55,8 @@ final class OverviewView extends BorderPane {
         widthProperty()
                 .map(width -> width.doubleValue() > 0 && width.doubleValue() < MIN_WIDTH_SIDE_BY_SIDE)
                 .subscribe(isNarrow -> {
-                    // Re-add the children so that the findings come first in the Tab order.
+                    // Remove all children and add the findings first, because keyboard focus moves through the children
+                    // in the order in which they were added.
                     body.getChildren().clear();
                     body.setTop(isNarrow ? scroll : null);
                     body.setLeft(isNarrow ? null : scroll);

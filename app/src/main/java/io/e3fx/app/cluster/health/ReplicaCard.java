@@ -109,8 +109,7 @@ final class ReplicaCard extends VBox {
 
     private static String preview(Bytes bytes) {
         Bytes start = bytes.slice(0, Math.min(bytes.size(), MAX_SHOWN_BYTES));
-        // Text with control characters does not count as plain, because a text area would silently drop those
-        // characters.
+        // Quote and escape text that has control characters, because a text area would silently drop them.
         boolean isPlain = bytes.isText()
                 && start.text().chars().noneMatch(c -> Character.isISOControl(c) && c != '\n' && c != '\t');
         return isPlain ? start.text() : start.quoted();

@@ -25,7 +25,10 @@ final class LeasesViewModel implements AutoCloseable {
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(5);
     private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** The pause after a poll is at least this many times the poll's duration, because each lease costs a request. */
+    /**
+     * The minimum ratio of the pause after a poll to the poll's duration. It limits the load on the cluster, because a
+     * poll sends one request per lease.
+     */
     private static final int IDLE_FACTOR = 10;
 
     private final ClusterLeases leases;
@@ -40,7 +43,8 @@ final class LeasesViewModel implements AutoCloseable {
     /**
      * Creates the model.
      *
-     * @param keepAliveStopped called when a keep-alive stops unexpectedly; the failure is empty if the lease is gone
+     * @param keepAliveStopped called with the lease ID and the exception when a keep-alive stops unexpectedly; the
+     *     exception is absent if the lease no longer exists
      */
     LeasesViewModel(
             ClusterLeases leases, Background background, BiConsumer<Long, Optional<EtcdException>> keepAliveStopped) {

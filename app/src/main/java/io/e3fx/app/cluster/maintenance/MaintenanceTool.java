@@ -117,8 +117,8 @@ public final class MaintenanceTool {
             form.focusingCancel();
         }
         Runnable start = () -> {
-            // Showing the progress also moves the focus off the button. Otherwise, disabling the button would focus the
-            // next button.
+            // Show the progress first, which moves the focus away from the button. The operation disables that button,
+            // and JavaFX would otherwise focus the next one.
             showProgress.run();
             operation.run();
         };

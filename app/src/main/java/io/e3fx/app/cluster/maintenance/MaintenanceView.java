@@ -58,7 +58,10 @@ public final class MaintenanceView extends VBox {
                 Nodes.row("pane-footer", cancel, bar, finished, Nodes.grow(state)), state.visibleProperty());
     }
 
-    /** The progress or the last result, to be placed where it cannot scroll out of view. */
+    /**
+     * Returns the footer, which shows an operation's progress or the last result. The caller should place it outside
+     * the scrolling area.
+     */
     public Node footer() {
         return footer;
     }

@@ -279,7 +279,7 @@ final class MaintenanceViewModel {
     }
 
     private String describe(Action action, Outcome result, Supplier<String> done, List<ObservedMember> notReady) {
-        // Do not list the member that sent the snapshot as skipped. Without a quorum, that member is in notReady too.
+        // Without a quorum, notReady includes the member that sent the snapshot. Do not report that member as skipped.
         String skipped = skipped(notReady.stream()
                 .filter(member -> !(result instanceof Outcome.Saved saved
                         && saved.member().equals(member.name())))

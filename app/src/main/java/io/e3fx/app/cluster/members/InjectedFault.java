@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param peerIds the IDs of the peers whose links to the member are affected; empty means all peers
  * @param isOneWay whether only the calls in one direction are affected
  * @param delay the added latency; zero for a partition
- * @param endsAt when the fault heals automatically, or when it happened if it has no duration
- * @param client present for {@link Kind#CLIENT}
+ * @param endsAt when the fault expires; for a one-time fault, when it happened
+ * @param client the details of a {@link Kind#CLIENT} fault; empty for other kinds
  */
 public record InjectedFault(
         String member,

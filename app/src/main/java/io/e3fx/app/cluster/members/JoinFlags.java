@@ -57,8 +57,8 @@ final class JoinFlags {
     }
 
     /**
-     * Returns the member's name. An unstarted member gets the name that was entered, or else its ID: any unique name
-     * works, because etcd matches members by their peer URLs.
+     * Returns the member's name. An unstarted member has none yet, so this returns the name that the user entered, or
+     * else the member's ID. Any unique name works, because etcd matches members by their peer URLs.
      */
     private String name(Member member) {
         return member.clientUrls().isEmpty()

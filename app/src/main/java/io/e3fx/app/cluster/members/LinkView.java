@@ -53,7 +53,8 @@ record LinkView(QuadCurve curve, Label label, FaultBadge badge) {
         curve.setEndY(end.getY());
         Region tag = badge.isVisible() ? badge : label;
         tag.autosize();
-        // Try positions along the curve until one is free. The final 0.5 falls back to the middle.
+        // Try positions along the curve until one is free. 0.5 is repeated at the end, so that the middle is used if
+        // none is free.
         for (double along : new double[] {0.5, 0.35, 0.65, 0.2, 0.8, 0.5}) {
             Point2D at = start.interpolate(control, along).interpolate(control.interpolate(end, along), along);
             tag.relocate(Math.rint(at.getX() - tag.getWidth() / 2), Math.rint(at.getY() - tag.getHeight() / 2));

@@ -18,7 +18,10 @@ public interface MemberActions {
         return Optional.empty();
     }
 
-    /** Returns the last Stop, Kill, Pause, Isolate or Slow command since the member was started or resumed. */
+    /**
+     * Returns the last command that injected a fault (Stop, Kill, Pause, Isolate or Slow) since the member was started
+     * or resumed.
+     */
     default Optional<IssuedCommand> lastFault(String member) {
         return Optional.empty();
     }

@@ -131,7 +131,10 @@ final class MemberCardView extends VBox {
         Nodes.show(wipe, card.failure().isPresent());
     }
 
-    /** Enables or disables the button without letting JavaFX pass its focus to the next button, which may be Kill. */
+    /**
+     * Enables or disables the button. Before a focused button is disabled, the focus moves to the menu. Otherwise
+     * JavaFX would focus the next button, which may be Kill.
+     */
     private void enable(Button button, boolean isEnabled) {
         if (!isEnabled
                 && button.getScene() != null

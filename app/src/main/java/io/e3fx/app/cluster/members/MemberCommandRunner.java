@@ -34,7 +34,8 @@ final class MemberCommandRunner {
 
     void run(MemberCommand command, String member) {
         switch (command) {
-            // Unlike ClusterCommand.Start, this does not wait until the member is ready: its card shows the progress.
+            // Use StartAfter, because Start would wait until the member is ready. Waiting is unnecessary: the member's
+            // card shows the progress.
             case START -> send(new ClusterCommand.StartAfter(member, Duration.ZERO));
             case LEAD -> model.actions().process(member).ifPresent(_ -> send(new ClusterCommand.Lead(member)));
             case STOP -> send(new ClusterCommand.Stop(member));

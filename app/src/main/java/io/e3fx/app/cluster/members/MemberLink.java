@@ -21,7 +21,7 @@ record MemberLink(int from, int to, State state, Optional<InjectedFault> fault, 
     enum State {
         /** The leader replicates its log over this link. */
         REPLICATING,
-        /** The link is used only in elections, or its state is unknown. */
+        /** No log is replicated over this link, as between two followers, or the link's state is unknown. */
         IDLE,
         DELAYED,
         PARTITIONED

@@ -39,8 +39,8 @@ final class MemberMenu extends MenuButton {
         getStyleClass().addAll(Styles.BUTTON_ICON, Styles.SMALL, Styles.FLAT, Tweaks.NO_ARROW);
         setTooltip(new Tooltip(texts.get("member.menu", member)));
         setAccessibleText(texts.get("member.menu", member));
-        // Open to the side. A menu that fits neither below nor above would cover the button, and a double click would
-        // then run an item.
+        // Open the menu beside the button. If it opened vertically and lacked space, it would cover the button, and a
+        // double click would run a menu item.
         setPopupSide(Side.RIGHT);
         setOnShowing(_ -> populateItems());
     }

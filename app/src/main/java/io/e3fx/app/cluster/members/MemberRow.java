@@ -11,7 +11,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** One row of the member table. Values that the member has not reported are never estimated. */
+/** One row of the member table. It shows only values that the member has reported, never estimates. */
 record MemberRow(
         ObservedMember member,
         MemberAppearance appearance,
@@ -21,7 +21,7 @@ record MemberRow(
 
     static final String NOTHING = "\u2013";
 
-    /** Returns the role text. For a learner, the text says "learner" even while the member is unavailable. */
+    /** Returns the text of the member's role. An unavailable learner is shown as "learner" followed by its state. */
     String role() {
         String learner = texts.get("role.learner");
         return member.isLearner() && !appearance.label().equals(learner)

@@ -17,7 +17,10 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
-/** The one-line strip above every page: each member with its role, then leader, quorum, term and indexes. */
+/**
+ * The one-line strip above every page. It shows each member with its role, followed by the leader, the quorum, the Raft
+ * term and the indexes.
+ */
 public final class MemberStrip extends HBox implements AutoCloseable {
 
     /** Estimated widths, used to decide what to omit in a narrow window. Labels that do not fit are truncated. */

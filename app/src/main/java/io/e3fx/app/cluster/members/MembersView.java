@@ -23,7 +23,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.VBox;
 
-/** The member table. While it is on screen, it also updates the member details and the topology. */
+/** The table of members. While this view is on screen, it also updates the member details and the topology diagram. */
 public final class MembersView extends VBox {
 
     private static final int MAX_VISIBLE_ROWS = 7;
@@ -104,8 +104,7 @@ public final class MembersView extends VBox {
         button.setMnemonicParsing(false);
         button.getStyleClass().add(Styles.SMALL);
         button.setOnAction(_ -> {
-            // Focus the table, because this button is about to disappear and the focus could otherwise move to a Stop
-            // button.
+            // This button is about to disappear. Move the focus to the table, so that it cannot land on a Stop button.
             table.requestFocus();
             runner.run(command, member);
         });

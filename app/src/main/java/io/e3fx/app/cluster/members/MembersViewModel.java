@@ -87,7 +87,7 @@ public final class MembersViewModel {
         return cards.get().stream().anyMatch(card -> card.process().isPresent());
     }
 
-    /** Maps the name of each impaired local member to the cause, sorted by name. */
+    /** Returns why each impaired local member is impaired. The map is keyed and sorted by member name. */
     public Map<String, KnownCause> knownCauses() {
         Map<String, KnownCause> causes = new TreeMap<>();
         for (Card card : cards.get()) {
@@ -145,8 +145,8 @@ public final class MembersViewModel {
     }
 
     /**
-     * Gives an unstarted local member its name, which commands need to address its process. The cluster learns the name
-     * only when the member first starts.
+     * Fills in the name of a local member that has never started. The cluster does not know that name yet, but member
+     * commands need it to find the process.
      */
     private ObservedMember withLocalName(ObservedMember member) {
         if (member.observedState() != ObservedMember.ObservedState.UNSTARTED) {

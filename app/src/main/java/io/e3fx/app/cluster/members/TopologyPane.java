@@ -15,8 +15,8 @@ import javafx.geometry.Point2D;
 import javafx.scene.layout.Region;
 
 /**
- * Lays out the member cards in two columns, with the links between them. With an odd number, the first card is centred
- * on top. A card keeps its place when its role changes.
+ * Lays out the member cards in two columns, with the links between them. If the number of members is odd, the first
+ * card is centred on top. A card keeps its place when its member's role changes.
  */
 final class TopologyPane extends Region {
 
@@ -139,8 +139,9 @@ final class TopologyPane extends Region {
     }
 
     /**
-     * Returns the point on a card where its link to a peer starts. A link from the centred top card goes straight to a
-     * card in the next row. To reach a lower row, it runs between the columns.
+     * Returns the point on a card's border where the link to {@code peer} attaches. The centred top card uses its
+     * bottom edge. A card directly below it uses its top edge for their link. All other links attach to the edge that
+     * faces the other column.
      */
     private Point2D anchor(int index, int peer) {
         Region card = cards.get(index);

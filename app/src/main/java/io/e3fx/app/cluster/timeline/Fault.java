@@ -9,14 +9,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An injected fault. The end time is omitted, so that the same fault compares equal across polls.
+ * An injected fault. This record omits the fault's end time, so that two polls of the same fault yield equal records.
  *
  * @param delay the added latency; zero for a partition
- * @param isPartial whether some links or directions are unaffected
+ * @param isPartial whether the fault affects only some peers or only one direction
  */
 record Fault(Duration delay, boolean isPartial, Optional<ClientFault> client) {
 
-    /** Returns whether the command matches this fault, and the command's duration has not yet elapsed. */
+    /**
+     * Returns whether the issued command explains this fault: it injects the same fault, and its duration has not yet
+     * elapsed.
+     */
     boolean isCausedBy(IssuedCommand issued, Instant now) {
         return !isPartial
                 && client.isEmpty()

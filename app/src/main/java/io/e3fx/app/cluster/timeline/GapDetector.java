@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the periods in which no write probe was acknowledged. Gaps are reported only after a first acknowledgement has
- * shown that the probe works.
+ * Finds write outages (gaps): the periods in which no write probe was acknowledged. Nothing is reported before the
+ * first acknowledgement, because until then the probe itself may not work.
  */
 final class GapDetector {
 
@@ -49,8 +49,8 @@ final class GapDetector {
         if (firstUnacknowledged == null) {
             firstUnacknowledged = sent.at();
         }
-        // Report a write gap only once every member has failed to acknowledge a probe. The probe being sent now does
-        // not count yet.
+        // Report a write gap only after every member has failed to acknowledge a probe. The current probe is not
+        // counted, because it has only just been sent.
         if (lastRound.size() >= sent.endpointCount()) {
             Duration atLeast = Duration.between(firstUnacknowledged, lastRound.getFirst());
             if (atLeast.compareTo(MIN_GAP) >= 0) {

@@ -83,8 +83,7 @@ final class History {
                 .forEach(this::add);
         now.cards().forEach(card -> recordMember(now, card));
         now.cluster().reportedLeader().ifPresent(member -> recordLeader(now.at(), member));
-        // Record metrics only for a new poll result. The previous result is published again whenever a local process
-        // starts or stops.
+        // The same poll result arrives again whenever a local process starts or stops. Record its metrics only once.
         if (previous == null || !previous.cluster().equals(now.cluster())) {
             recordMetrics(now);
             previous = now;
@@ -134,8 +133,8 @@ final class History {
     }
 
     /**
-     * Records that later polls come from a different keyspace, whose revisions are not comparable with earlier
-     * revisions.
+     * Forgets the previous poll when another session takes over the polling. That session may use the other keyspace
+     * (v2 or v3), whose revisions are not comparable.
      */
     void switchKeyspace() {
         previous = null;
@@ -179,8 +178,8 @@ final class History {
     }
 
     /**
-     * If a fault was injected just after the write gap began, moves the gap's start to the time of the fault. Such a
-     * gap only appears to start earlier, because the fault hit a probe that was already in flight.
+     * Corrects a write gap that seems to begin just before the fault that caused it. This happens when the fault hits a
+     * probe that was already in flight. The returned gap then starts at the time of the fault.
      */
     private WriteGap startingAtFault(WriteGap gap) {
         Instant fault = faultTimes.ceiling(gap.at());
@@ -229,8 +228,8 @@ final class History {
         command.map(IssuedCommand::at).ifPresent(faultTimes::add);
         Optional<Role> before = lane.roles().current();
         Role polled = Role.of(card, command);
-        // Do not mark a member as newly isolated just after an election, because it may not have learned the result
-        // yet.
+        // Just after an election, a member may report no leader only because it has not learned the result yet. Do not
+        // mark it as isolated, unless it already was.
         Role role = polled == Role.ISOLATED && !before.equals(Optional.of(polled)) && hasNewLeader(now)
                 ? Role.NO_LEADER
                 : polled;
@@ -242,8 +241,8 @@ final class History {
             add(new TimelineEvent.RoleChanged(knownTime.or(() -> lastPoll).orElse(at), at, lane.name(), role));
         }
         if (before.isPresent() && before.get() != role) {
-            // If a command caused the role change, the new role starts at the command's time. Otherwise the time is
-            // unknown, so leave a gap between the two polls.
+            // If a command caused the role change, the new role starts at the command's time. Otherwise the time of the
+            // change is unknown, so show no role between the previous poll and this one.
             knownTime.ifPresentOrElse(at -> lane.roles().backdate(at, role), lane.roles()::interrupt);
         }
         lane.roles().observe(now.at(), role);
@@ -276,7 +275,10 @@ final class History {
         lane.faults().observe(now.at(), faults);
     }
 
-    /** Returns the former ID of a wiped member, which rejoins with the same name but a new ID and keeps its lane. */
+    /**
+     * Returns the ID of a former member with this name, if any. A wiped member rejoins with its old name and a new ID,
+     * and should keep its lane in the timeline.
+     */
     private Optional<String> predecessor(Observation now, String name) {
         return lanes.entrySet().stream()
                 .filter(lane -> lane.getValue().name().equals(name))
@@ -287,8 +289,8 @@ final class History {
     }
 
     /**
-     * Whether a role change gets its own event. An election is listed once, not again for each member that learns the
-     * result.
+     * Whether a role change is listed as an event. Winning an election or learning its result is not listed, because
+     * the election has its own event.
      */
     private static boolean isSignificantChange(Role before, Role role) {
         return role != before
@@ -302,8 +304,8 @@ final class History {
         if (isSameMember && term.isEmpty()) {
             return;
         }
-        // Ignore a stale term. It comes either from a deposed leader, or from a new leader that still reports the old
-        // term.
+        // Ignore a leader that reports a stale term. Either it has been deposed, or it was just elected and still
+        // reports the previous term.
         if (term.isPresent() && term.getAsLong() < knownTerm.orElse(0) + (isSameMember ? 0 : 1)) {
             return;
         }
@@ -341,8 +343,8 @@ final class History {
     }
 
     /**
-     * Returns the revisions per second between the last two polls. Returns empty unless both polls reached a member
-     * that has a leader. Any other member may be stale, and its catching up would look like a burst of writes.
+     * Returns the revisions per second between the last two polls, or empty if that is unknown. Members without a
+     * leader are ignored: their revision may be stale, and catching up would look like a burst of writes.
      */
     private OptionalDouble revisionsPerSecond(Observation now) {
         if (previous == null) {

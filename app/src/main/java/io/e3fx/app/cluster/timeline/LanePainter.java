@@ -95,7 +95,10 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         }
     }
 
-    /** Draws an unlabelled mark for each one-time fault. The event list gives the fault's name. */
+    /**
+     * Draws a mark for each injected fault that has no duration. The mark needs no label, because the event list names
+     * the fault.
+     */
     private void instantFaults(Lane lane, double top) {
         for (TimelineEvent event : history.events()) {
             if (event instanceof TimelineEvent.FaultInjected(Instant at, String member, Fault fault)
@@ -122,8 +125,8 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         double height = BAR_EM * pen.em();
         for (Span<Boolean> span : history.writes().since(axis.from())) {
             if (Duration.between(span.from(), span.to()).compareTo(ProbeSchedule.SHOWN) < 0) {
-                // Draw single probes as short ticks, so that they do not look like continuous probing when a long time
-                // range packs them together.
+                // Draw an isolated probe as a short tick. When the timeline is zoomed out, full-height marks would
+                // merge and look like continuous probing.
                 pen.fill(Ink.WRITES, axis.x(span.from()), top + 0.7 * height, 1, 0.3 * height);
             } else {
                 bar(Ink.WRITES, span.from(), span.to(), top);
@@ -161,7 +164,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         double labelledFrom = axis.right();
         for (TimelineEvent event : history.events()) {
             if (event instanceof Elected elected && elected.at().isAfter(axis.from())) {
-                // Draw a bracket over the interval in which the election happened.
+                // The exact time of the election is unknown, so draw a bracket over the interval in which it happened.
                 double x = axis.x(elected.earliest());
                 double end = axis.x(elected.at());
                 pen.fill(Ink.TEXT, x, 0.3 * em, end - x, 1);

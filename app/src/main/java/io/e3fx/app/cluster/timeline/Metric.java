@@ -14,8 +14,8 @@ enum Metric {
     LAG,
     /** The largest database size among the members, in bytes. */
     DB_SIZE,
-    // Each metric below charts the Signal of the same name. A latency is the maximum over all members; any other metric
-    // is the sum over all members.
+    // Each metric below charts the Signal constant of the same name. A latency chart shows the maximum over all
+    // members. The other charts show the sum.
     FSYNC,
     COMMIT,
     ROUND_TRIP,

@@ -9,8 +9,8 @@ import java.util.Optional;
 import javafx.scene.canvas.GraphicsContext;
 
 /**
- * Draws the metric charts below the timeline's lanes. Each chart is labelled with its value at the cursor or, without a
- * cursor, with its newest value.
+ * Draws the metric charts below the timeline's lanes. Each chart is labelled with its value at the cursor. If there is
+ * no cursor, the label shows the newest value.
  */
 record MetricPainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts, Optional<Instant> cursor) {
 

@@ -9,7 +9,10 @@ import javafx.scene.paint.Paint;
 import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 
-/** Invisible nodes through which a canvas gets its colours and font from the style sheets. */
+/**
+ * Supplies a canvas with colours and a font from the style sheets. CSS does not apply to canvas drawing, so the values
+ * are read from invisible styled nodes.
+ */
 final class Palette extends Group {
 
     /** A chart colour, defined by the fill of the style class {@code ink-NAME}. */

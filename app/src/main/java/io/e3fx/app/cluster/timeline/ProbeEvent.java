@@ -3,13 +3,19 @@ package io.e3fx.app.cluster.timeline;
 import java.time.Duration;
 import java.time.Instant;
 
-/** An event of the write probe. Probes may overlap, and are sent to the members in turn. */
+/**
+ * An event of the write probe, which checks whether the cluster accepts writes. Probes go to the members in turn, and
+ * several may be in flight.
+ */
 sealed interface ProbeEvent {
 
     record Sent(Instant at, int endpointCount) implements ProbeEvent {}
 
     record Acknowledged(Instant at, Duration latency) implements ProbeEvent {}
 
-    /** Probing stopped, or the computer slept: nothing is known until the next acknowledgement. */
+    /**
+     * Probing stopped, or the computer slept. Until the next probe is acknowledged, it is unknown whether the cluster
+     * accepts writes.
+     */
     record Interrupted() implements ProbeEvent {}
 }

@@ -15,15 +15,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends write probes to the members in turn. A probe does not wait for earlier ones, so a hanging request does not make
- * a write outage appear longer. Stops permanently when a probe is rejected. Results are buffered and never wake the FX
- * thread. Thread-safe.
+ * Sends write probes to the members in turn, and stops permanently when one is rejected. Thread-safe.
+ *
+ * <p>A probe does not wait for earlier ones, because a hanging request would otherwise make a write outage appear
+ * longer. Results are buffered until they are drained, so probes never wake the FX thread.
  */
 final class ProbeLoop implements AutoCloseable {
 
     /**
-     * The limit on concurrent probes. It is not normally reached: even at the fastest rate, earlier probes time out
-     * first.
+     * The maximum number of concurrent probes. Even at the fastest probe rate, probes normally time out before this
+     * many accumulate.
      */
     private static final int MAX_IN_FLIGHT = 64;
 

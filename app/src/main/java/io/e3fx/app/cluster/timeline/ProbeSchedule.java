@@ -15,8 +15,8 @@ final class ProbeSchedule {
     static final Duration IDLE = Duration.ofSeconds(5);
 
     /**
-     * How long fast probing continues after a change or failure. The limit prevents endless fast probing of a cluster
-     * that stays down.
+     * How long probes are sent at the fast rate after a cluster change or a failed probe. The time is limited so that a
+     * cluster that stays down is not probed at that rate forever.
      */
     static final Duration ALERT = Duration.ofSeconds(15);
 

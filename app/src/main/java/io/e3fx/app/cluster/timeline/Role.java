@@ -47,7 +47,10 @@ enum Role {
         };
     }
 
-    /** The state in which a command leaves the member's process; empty if the process keeps running. */
+    /**
+     * Returns the role to show for a member after this command, such as KILLED after a kill. Returns empty if the
+     * command leaves the member's process running.
+     */
     static Optional<Role> causedBy(IssuedCommand issued) {
         return switch (issued.command()) {
             case ClusterCommand.Kill _ -> Optional.of(KILLED);

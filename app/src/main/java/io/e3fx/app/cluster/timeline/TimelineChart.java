@@ -22,8 +22,9 @@ import javafx.stage.Window;
 import javafx.util.Subscription;
 
 /**
- * Draws the history of a cluster on one canvas. The chart observes the model and draws only while on screen, so it does
- * not need to be closed. The pointer or the arrow keys move a cursor that shows the values at a point in time.
+ * Draws the history of a cluster on one canvas. The pointer or the arrow keys move a cursor that shows the values at a
+ * point in time. The chart need not be closed, because it stops observing the model and drawing when it leaves the
+ * screen.
  */
 public final class TimelineChart extends Region {
 
@@ -45,8 +46,9 @@ public final class TimelineChart extends Region {
     private long drawCount;
 
     /**
-     * A compact view of the last minute: a lane for each member, elections, faults and gaps without writes, but no charts. It
-     * takes any width and has the height that its lanes need. Get the model from {@code ClusterViewModel.timeline()}.
+     * Creates a compact timeline of the last minute, without metric charts. It has one lane per member, and marks
+     * elections, faults and write outages. Its width is flexible, and its height fits the lanes. Get the model from
+     * {@code ClusterViewModel.timeline()}.
      */
     public static TimelineChart lanes(TimelineViewModel model, Texts texts) {
         return new TimelineChart(model, new TimelineTexts(texts), false);

@@ -10,7 +10,10 @@ sealed interface TimelineEvent {
     /** The time of the event if it is known, and otherwise the time of the poll that first observed it. */
     Instant at();
 
-    /** The earliest possible time of the event. If only a poll revealed it, this is the previous poll's time. */
+    /**
+     * The earliest time at which the event can have happened. For an event that was detected by polling, this is the
+     * time of the last poll before the event.
+     */
     default Instant earliest() {
         return at();
     }
@@ -29,10 +32,12 @@ sealed interface TimelineEvent {
      * A period in which no write probe was acknowledged. Only a lower and an upper bound of its length are known.
      *
      * @param at when the first unacknowledged probe was sent
-     * @param atLeast the lower bound: the time, counted from {@code at}, during which no member acknowledged a probe
-     * @param lastWrite the last acknowledgement before the gap
-     * @param until the first acknowledgement after the gap, or the last probe if the end was not observed
-     * @param hasEnded whether the end was observed
+     * @param atLeast the lower bound of the gap's length: the time from {@code at} to the start of the last full round
+     *     of unacknowledged probes, one to each member
+     * @param lastWrite the time of the last acknowledgement before the gap
+     * @param until the time of the first acknowledgement after the gap, or of the last probe if the gap's end was not
+     *     observed
+     * @param hasEnded whether the gap's end was observed
      */
     record WriteGap(Instant at, Duration atLeast, Instant lastWrite, Instant until, boolean hasEnded)
             implements TimelineEvent {

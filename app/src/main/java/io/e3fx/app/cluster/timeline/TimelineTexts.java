@@ -55,7 +55,8 @@ record TimelineTexts(Texts texts) {
     }
 
     /**
-     * Formats the gap's length in tenths of a second, with the lower bound rounded down and the upper bound rounded up.
+     * Formats the duration of a write outage in seconds, to one decimal place. The lower bound is rounded down and the
+     * upper bound is rounded up.
      */
     String length(WriteGap gap) {
         double atLeast = Math.floorDiv(gap.atLeast().toMillis(), 100) / 10.0;

@@ -135,8 +135,8 @@ final class TimelineView extends BorderPane {
             TimelineEvent selected = events.getSelectionModel().getSelectedItem();
             isUpdating = true;
             events.getItems().setAll(newest);
-            // Restore the selection. Match write gaps by their start time, because an ongoing gap changes with each
-            // poll.
+            // Restore the selection. Match a WriteGap (a write outage) by its start time: an ongoing outage changes
+            // with each poll, so equals would not find it.
             newest.stream()
                     .filter(event -> event.equals(selected)
                             || (event instanceof TimelineEvent.WriteGap

@@ -46,7 +46,7 @@ public final class TimelineViewModel implements AutoCloseable {
         probing.subscribe((_, _) -> restartProbe());
     }
 
-    /** Starts recording the polls of the given session, and keeps the history so far. */
+    /** Starts recording the member polls of the given session. The history that has already been recorded is kept. */
     public void follow(KeyspaceSession polling, MembersViewModel members) {
         if (session.equals(Optional.of(polling))) {
             return;
@@ -54,7 +54,8 @@ public final class TimelineViewModel implements AutoCloseable {
         polls.unsubscribe();
         history.switchKeyspace();
         session = Optional.of(polling);
-        // Use an invalidation listener, because a poll that finds nothing new must still extend the timeline.
+        // Use an invalidation listener rather than a change listener, so that a poll with an unchanged result still
+        // extends the timeline. Read the property first, because only a valid property can be invalidated.
         var _ = members.cardsProperty().get();
         polls = members.cardsProperty().subscribe(() -> record(members));
         restartProbe();

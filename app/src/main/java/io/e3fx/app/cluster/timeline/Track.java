@@ -44,7 +44,9 @@ final class Track<T> {
         }
     }
 
-    /** Records a change at a known earlier time, and discards the observations after that time as stale. */
+    /**
+     * Records that the value changed at a past time, {@code at}. Observations after that time are discarded as stale.
+     */
     void backdate(Instant at, T value) {
         spans.removeIf(span -> span.from().isAfter(at));
         Span<T> last = spans.peekLast();

@@ -10,7 +10,7 @@ import io.e3fx.launcher.usage.UsageNode;
 import io.e3fx.text.Sizes;
 import java.util.Locale;
 
-/** The text of the Storage page. */
+/** The UI texts of the Storage page. */
 record StorageTexts(Texts texts, FailureMessages failureMessages) {
 
     String get(String name, Object... arguments) {

@@ -91,8 +91,8 @@ public final class StorageTool implements Tool {
     }
 
     /**
-     * Returns an observable of the latest member poll that got a response. This lets the page keep showing the last
-     * polled sizes during an outage, instead of older sizes from the key scan.
+     * Returns an observable that holds the latest poll to which a member responded. During an outage, the page thus
+     * keeps showing the last polled sizes. It would otherwise fall back to older sizes from the key scan.
      */
     private ObservableValue<ObservedCluster> lastResponsivePoll() {
         var responsive = new SimpleObjectProperty<>(members.getValue());

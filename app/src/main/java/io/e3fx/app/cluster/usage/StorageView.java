@@ -112,7 +112,7 @@ final class StorageView extends BorderPane {
         refresh();
     }
 
-    /** Updates the age of the scan and the database size. Sends no request. */
+    /** Updates the displayed database size and the time since the last scan. Sends no request. */
     void refresh() {
         model.usageProperty().get().ifPresent(usage -> {
             Usage current = StorageViewModel.withCurrentSize(usage, cluster.getValue());

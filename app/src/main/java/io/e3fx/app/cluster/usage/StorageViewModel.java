@@ -59,8 +59,8 @@ final class StorageViewModel {
     }
 
     /**
-     * Returns the scan result with the database size from the latest status poll. Uses the status of the scanned member
-     * if available, or else another member's.
+     * Returns a copy of the scan result whose database size is updated from the latest status poll. The size is that of
+     * the scanned member or, if that member has no status, of another one.
      */
     static Usage withCurrentSize(Usage scanned, ObservedCluster cluster) {
         return Stream.concat(scanned.member().flatMap(cluster::at).stream(), cluster.members().stream())

@@ -44,8 +44,8 @@ record Tile(double x, double y, double width, double height) {
     }
 
     /**
-     * Returns the highest aspect ratio among the tiles that result from laying out the weights in [from, to) as one
-     * strip along this tile's shorter side.
+     * Rates a candidate strip of tiles by returning the aspect ratio of its least square tile. The strip holds the
+     * weights in [from, to) and runs along this tile's shorter side.
      */
     private double worstRatio(long[] weights, int from, int to, double remaining) {
         double row = Arrays.stream(weights, from, to).sum();

@@ -1,4 +1,4 @@
-/** Opening a snapshot file, and the strip that describes it. */
+/** The UI that opens a snapshot file and shows a bar with information about it. */
 @NullMarked
 package io.e3fx.app.connect.snapshot;
 

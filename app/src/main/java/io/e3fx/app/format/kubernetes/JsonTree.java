@@ -17,7 +17,7 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.dataformat.cbor.CBORFactory;
 import tools.jackson.dataformat.cbor.CBORParser;
 
-/** Reads JSON or CBOR into the tree that {@link YamlWriter} writes. JSON's numbers keep their spelling. */
+/** Parses JSON or CBOR into an object tree for {@link YamlWriter}. JSON numbers keep their original text. */
 final class JsonTree {
 
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -31,12 +31,18 @@ final class JsonTree {
             .streamReadConstraints(JSON.streamReadConstraints())
             .build();
 
-    /** Kubernetes writes both text and binary data as CBOR byte strings, and marks binary data with this tag. */
+    /**
+     * The CBOR tag with which Kubernetes marks binary data. The tag is needed because Kubernetes writes text as byte
+     * strings too.
+     */
     private static final int BASE64_TAG = 22;
 
     private JsonTree() {}
 
-    /** Parses the bytes; empty unless they are exactly one JSON value within the limits. */
+    /**
+     * Parses the bytes as one JSON value. Returns empty if they are invalid, contain more than one value, or exceed the
+     * parser's limits.
+     */
     static Optional<Object> read(byte[] json) {
         return read(JSON, json);
     }
@@ -84,8 +90,8 @@ final class JsonTree {
                         ? Base64.getEncoder().encodeToString(bytes)
                         : Protobuf.textOrBinary(ByteString.copyFrom(bytes));
             }
-            // Always read a CBOR floating-point number as a double. CBOR stores a double as a float if no precision is
-            // lost, but a float would be printed with fewer digits.
+            // Read every CBOR floating-point number as a double. CBOR shortens a double to a float when that is
+            // lossless, and printing it as a float would show fewer digits than the original had.
             case VALUE_NUMBER_FLOAT ->
                 in instanceof CBORParser ? in.getDoubleValue() : new YamlWriter.Literal(in.getString());
             default -> new YamlWriter.Literal(in.getString());

@@ -63,8 +63,8 @@ public final class KubernetesObject {
     }
 
     /**
-     * Recognizes only CBOR or compact JSON with a UID, which is what the API server writes. A manifest stored by
-     * another application is treated as plain text.
+     * Recognizes an object that the API server stored as CBOR or compact JSON. The object must have a UID, so that a
+     * manifest stored by another application is treated as plain text.
      */
     private static Optional<KubernetesObject> ofDocument(Bytes value) {
         boolean isJson = value.startsWith(JSON_START)
@@ -91,8 +91,8 @@ public final class KubernetesObject {
     }
 
     /**
-     * Returns the object as {@code kubectl get -o yaml} prints it; empty if it is corrupt or too large. The result is
-     * never empty for a masked Secret, so that no caller falls back to showing the Secret's bytes.
+     * Returns the object as {@code kubectl get -o yaml} prints it, or empty if the object is corrupt or too large. A
+     * masked Secret always yields a result, because a caller might otherwise fall back to showing its raw bytes.
      *
      * @param modRevision shown as {@code resourceVersion}, which Kubernetes does not store; 0 to omit the field
      */
@@ -101,8 +101,9 @@ public final class KubernetesObject {
     }
 
     /**
-     * Returns the YAML for one side of a diff, without {@code resourceVersion}. As in {@code kubectl diff}, a masked
-     * value that differs between the two objects is labelled with the name of the side.
+     * Returns the YAML for one side of a diff, without {@code resourceVersion}. If a masked Secret value differs from
+     * the one in {@code other}, {@code side} is appended to its mask. The diff thus shows that the value has changed,
+     * as in {@code kubectl diff}.
      */
     public Optional<String> diffYaml(Disclosure disclosure, KubernetesObject other, String side) {
         return yaml(0, disclosure, other, " (" + side + ")");

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decodes a protobuf object into the tree that its JSON form would have (see {@link YamlWriter}). A field with a
- * missing or mismatched descriptor is keyed by its field number.
+ * Decodes a protobuf object into the maps and lists of its JSON form, for {@link YamlWriter}. If a field has no
+ * descriptor or does not match it, the field's number is used in place of its name.
  */
 final class ObjectDecoder {
 
@@ -94,7 +94,10 @@ final class ObjectDecoder {
         }
     }
 
-    /** Returns a map if the values are well-formed map entries, and otherwise the list itself. */
+    /**
+     * Converts the values of a repeated field to a map if they are well-formed protobuf map entries. Otherwise returns
+     * the list unchanged.
+     */
     private static Object collection(FieldDescriptorProto field, List<Object> values) {
         if (!field.hasTypeName() || !Schema.named(field.getTypeName()).isMapEntry()) {
             return values;

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 public final class Protobuf {
 
     /**
-     * The largest field number that is accepted when guessing. Arbitrary bytes often parse as a protobuf message, but
-     * usually with larger field numbers.
+     * Bytes are taken to be a protobuf message only if no field number exceeds this. Arbitrary bytes often parse as a
+     * message too, but usually yield larger field numbers.
      */
     private static final int MAX_PLAUSIBLE_NUMBER = 20_000;
 
@@ -25,8 +25,8 @@ public final class Protobuf {
 
     /** Whether the value is plausibly a protobuf message rather than text or other binary data. */
     public static boolean isMessage(Bytes value) {
-        // Rule out ordinary text without copying it. A message normally starts with the tag of field 1, 2 or 3, which
-        // is a control character.
+        // Fast path that avoids a copy: reject text that starts with a printable character. A message normally starts
+        // with a control character, namely the tag of field 1, 2 or 3.
         if (value.isEmpty()
                 || (value.isText() && Byte.toUnsignedInt(value.slice(0, 1).toArray()[0]) >= ' ')) {
             return false;
@@ -71,8 +71,8 @@ public final class Protobuf {
     }
 
     private static Object guess(Wire wire, ByteString bytes, int depth) {
-        // If the bytes start with a line feed, try to parse them as a message first: 0x0A is also the tag of field 1
-        // when that field is length-delimited.
+        // A leading 0x0A is ambiguous: it is a line feed in text, but also the tag of a length-delimited field 1. In
+        // that case, try to parse the bytes as a message first.
         boolean isText = bytes.isEmpty() || (bytes.byteAt(0) != '\n' && isText(bytes));
         Optional<List<Wire.Field>> fields =
                 isText || depth >= Wire.MAX_DEPTH ? Optional.empty() : plausibleFields(wire, bytes);

@@ -23,7 +23,7 @@ import java.util.Set;
  */
 final class Schema {
 
-    /** Embedded structs, whose fields JSON puts into the parent. */
+    /** The fields that are embedded structs in Go. JSON inlines their contents into the parent object. */
     private static final Set<String> INLINED = names("""
             volumeSource persistentVolumeSource localObjectReference handler ephemeralContainerCommon ingressRuleValue
             rule ruleWithOperations deviceConfiguration
@@ -61,7 +61,7 @@ final class Schema {
     /** A message type with its simple name and its fields by number. */
     record Type(String name, boolean isMapEntry, Map<Integer, FieldDescriptorProto> fields) {
 
-        /** Whether JSON omits this value of a singular field. */
+        /** Returns whether Kubernetes' JSON omits the field when it has this value. Applies to non-repeated fields. */
         boolean omits(FieldDescriptorProto field, Object value) {
             return switch (value) {
                 case String text -> text.isEmpty() && !isListed(KEPT_EMPTY_STRINGS, field);

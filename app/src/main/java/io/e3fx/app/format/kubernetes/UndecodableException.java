@@ -1,6 +1,6 @@
 package io.e3fx.app.format.kubernetes;
 
-/** A value is malformed, or exceeds a limit on its size or depth. Never leaves this package. */
+/** Thrown if a value is malformed, or exceeds a limit on its size or depth. It is always caught within this package. */
 final class UndecodableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

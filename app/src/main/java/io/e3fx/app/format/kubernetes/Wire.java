@@ -19,7 +19,10 @@ final class Wire {
 
     private static final int MAX_FIELDS = 300_000;
 
-    /** A field with either a scalar or, if it is length-delimited, bytes. */
+    /**
+     * A protobuf field. Its value is in {@code bytes} if the field is length-delimited, and otherwise in
+     * {@code scalar}.
+     */
     record Field(int number, int wireType, long scalar, ByteString bytes) {
         boolean isDelimited() {
             return wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED;

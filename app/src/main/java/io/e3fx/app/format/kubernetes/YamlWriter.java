@@ -25,8 +25,9 @@ import org.snakeyaml.engine.v2.events.StreamStartEvent;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * Writes a tree of maps, lists, strings, {@code ByteString}s and other scalars with kubectl's key order and quoting.
- * Unlike kubectl it does not fold long lines, so that a search finds a phrase.
+ * Writes a tree of maps, lists, strings, {@code ByteString}s and other scalars as YAML, with kubectl's key order and
+ * quoting. Unlike kubectl, it does not fold long lines, because a search would miss a phrase that is split across
+ * lines.
  */
 final class YamlWriter {
 

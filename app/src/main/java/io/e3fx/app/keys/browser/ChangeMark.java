@@ -17,7 +17,7 @@ public final class ChangeMark extends Label {
         Nodes.show(this, false);
     }
 
-    /** Shows the tally, and returns the text to append to the row's accessible text. */
+    /** Shows the row's changes, and returns a description of them to append to the row's accessible text. */
     public String show(Tally tally, boolean isDirectory) {
         Nodes.show(this, !tally.equals(Tally.NONE));
         if (!isVisible()) {

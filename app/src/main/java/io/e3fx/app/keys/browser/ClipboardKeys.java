@@ -24,8 +24,8 @@ record ClipboardKeys(List<TreePath> keys, TreeDrops.Kind kind) {
     }
 
     /**
-     * Returns the directory into which a drop on this line would put the keys. Returns empty if that directory is being
-     * dragged or is inside a dragged one, or if a move would change nothing.
+     * Returns the directory that would receive the keys if they were dropped on this line. Returns empty if a directory
+     * would end up inside itself, or if the keys to move are already there.
      */
     Optional<TreePath> target(TreeLine line) {
         TreePath directory = directoryOf(line);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ColumnResizeHandle extends Region {
 
-    /** Wide enough to hit with the mouse. */
+    /** The handle's width in pixels, large enough to hit with the mouse. */
     static final double WIDTH = 9;
 
     private static final double STEP = 10;

@@ -3,7 +3,7 @@ package io.e3fx.app.keys.browser;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.kv.KeyCount;
 
-/** Formats a key count with its precision. */
+/** Formats a key count so that it shows whether it is exact, a lower bound or an estimate. */
 public final class CountTexts {
 
     private CountTexts() {}

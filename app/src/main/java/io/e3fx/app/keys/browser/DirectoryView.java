@@ -123,7 +123,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         refresh();
     }
 
-    /** Disables the buttons that create keys, and the one that deletes the directory. */
+    /** Enables or disables the buttons for creating keys and for deleting the directory. */
     public void setDenied(boolean isCreateDenied, boolean isDeleteDenied) {
         addKey.setDisable(isCreateDenied);
         addDirectory.setDisable(isCreateDenied);

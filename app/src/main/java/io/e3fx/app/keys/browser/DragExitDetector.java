@@ -15,14 +15,14 @@ final class DragExitDetector {
     static final Duration INTERVAL = Duration.ofMillis(40);
 
     /**
-     * The number of polls between an exit event and reporting the drag as outside, if the pointer has moved. The exit
-     * event may instead mean that the drag has ended, so {@code DRAG_DONE} gets one full interval to arrive.
+     * How many polls to wait after an exit event if the pointer has moved. The event may only mean that the drag has
+     * ended. Two polls give {@code DRAG_DONE} at least one full poll interval to arrive.
      */
     private static final int POLLS_AFTER_MOVE = 2;
 
     /**
-     * The number of polls between an exit event and reporting the drag as outside, if the pointer has not moved. The
-     * drag may have been cancelled, so the wait outlasts the cancellation animation.
+     * How many polls to wait after an exit event if the pointer has not moved. Such an event may mean that the drag was
+     * cancelled, so the wait is longer than the cancellation animation.
      */
     private static final int POLLS_AFTER_REST = 20;
 
@@ -47,7 +47,7 @@ final class DragExitDetector {
         pollsLeft = hasMoved ? POLLS_AFTER_MOVE : POLLS_AFTER_REST;
     }
 
-    /** Whether the pointer was last seen at rest in the window. */
+    /** Whether the pointer has stayed where it was last seen inside the window. */
     boolean restsInside() {
         return lastOver != null && !hasMoved;
     }

@@ -96,7 +96,7 @@ final class KeyCell extends HBox {
         arrow.getStyleClass().add("key-arrow");
         badge.setMinWidth(USE_PREF_SIZE);
         draft.setMinWidth(USE_PREF_SIZE);
-        // The preview gets only the space that the name leaves.
+        // The value preview fills whatever width remains, and never takes width from the name.
         preview.setMinWidth(0);
         preview.setPrefWidth(0);
         preview.setMaxWidth(Double.MAX_VALUE);
@@ -126,7 +126,7 @@ final class KeyCell extends HBox {
         return isCursor;
     }
 
-    /** Updates the time-dependent parts. */
+    /** Redraws the cell, to update the parts that change with time, such as the TTL countdown. */
     void refresh() {
         shown.ifPresent(now -> show(now, index));
     }
@@ -142,8 +142,8 @@ final class KeyCell extends HBox {
     }
 
     /**
-     * Reserves width for the name of a changed key, so that a narrow row truncates the change label instead of the
-     * name. No width is reserved for a directory's name, because its change counts take priority.
+     * Decides what a narrow row truncates if it shows both a name and a change mark. A key's name gets a minimum width,
+     * so the mark is truncated. A directory's name gets none, because the counts in its mark matter more.
      */
     @Override
     protected void layoutChildren() {
@@ -260,8 +260,8 @@ final class KeyCell extends HBox {
     }
 
     /**
-     * Returns the text of a placeholder row, such as a loading message, for display outside that row. Omits the row's
-     * hint to click for a retry.
+     * Returns the status that a placeholder row stands for, such as a loading message. The text is shown outside the
+     * tree, so it does not invite the user to click for a retry, as the row itself may.
      */
     static String status(TreeRow row, Texts texts) {
         boolean isStopped = row instanceof TreeRow.Unreadable

@@ -51,8 +51,8 @@ final class OutgoingDrag {
             if (!isDroppedInside && event.getTransferMode() != null) {
                 drops.writeFiles(); // The drop may have happened before poll() saw the drag leave the window.
             }
-            // Windows may report no transfer mode even though Explorer took the files. So a drag without a transfer
-            // mode counts as cancelled only if the pointer also rests inside the window.
+            // A missing transfer mode normally means that the drag was cancelled. On Windows, it can also be missing
+            // after a drop in Explorer. So assume cancellation only if the pointer is inside the window.
             drops.releaseFiles(isDroppedInside || (event.getTransferMode() == null && exitDetector.restsInside()));
         }
     }

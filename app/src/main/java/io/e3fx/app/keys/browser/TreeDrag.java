@@ -110,7 +110,7 @@ final class TreeDrag {
         dragged = Optional.of(keys);
     }
 
-    /** Returns the target directory for a drop on this line. */
+    /** Returns the directory that would receive a drop on this row of the tree, or empty if the drop is not allowed. */
     Optional<TreePath> target(TreeLine line, List<File> files, TreeDrops.Kind kind) {
         if (dragged.isPresent()) {
             return new ClipboardKeys(dragged.get(), kind).target(line);
@@ -118,7 +118,7 @@ final class TreeDrag {
         return files.isEmpty() ? Optional.empty() : Optional.of(ClipboardKeys.directoryOf(line));
     }
 
-    /** Drops the dragged keys or files on the line; returns false if it is not a valid target. */
+    /** Drops the dragged keys or files on a row of the tree. Returns false if that row is not a valid target. */
     boolean drop(TreeLine line, List<File> files, TreeDrops.Kind kind) {
         Optional<TreePath> directory = target(line, files, kind);
         Optional<List<TreePath>> keys = dragged;
@@ -152,7 +152,10 @@ final class TreeDrag {
         }
     }
 
-    /** Returns the keys to drag: the selection plus the pressed key, which a Control-click may have deselected. */
+    /**
+     * Returns the keys to drag: the selected keys, plus the key on which the mouse was pressed. That key is added
+     * because a Control-click may have deselected it.
+     */
     private List<TreePath> keysToDrag() {
         return Stream.concat(model.selectedKeys().stream(), pressed.stream())
                 .filter(key -> !key.isRoot())

@@ -36,7 +36,7 @@ public interface TreeDrops {
     void writeFiles();
 
     /**
-     * Ends the drag of the prepared files.
+     * Releases the files that were prepared for a drag. Called when the drag ends.
      *
      * @param areUnused true if it is certain that no other program received the files
      */

@@ -31,7 +31,10 @@ public final class DraftFiles {
     private static final String SUFFIX = ".draft";
     private static final String CORRUPT_SUFFIX = ".damaged";
 
-    /** The worst-case ratio of file size to memory size: a two-byte character is escaped as six bytes. */
+    /**
+     * A draft's file is at most this many times larger than the draft in memory, because JSON may escape a two-byte
+     * character as six bytes.
+     */
     private static final int GROWTH = 3;
 
     private final Path folder;
@@ -131,7 +134,10 @@ public final class DraftFiles {
                         .equals(other.merge().map(UnfinishedMerge::progress));
     }
 
-    /** Returns the draft's file. Its name is a hash, because a key may be too long or have illegal characters. */
+    /**
+     * Returns the file for the key's draft. The file name is a hash of the key, because the key itself may be too long
+     * for a file name or contain illegal characters.
+     */
     private Path file(TreePath key) {
         String name =
                 key + (key.separator() == TreePath.SLASH ? "" : "\0" + key.separator()) + (key.isOwnKey() ? "\0" : "");

@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A draft as JSON in ASCII. Binary data is in base64, in a field whose name ends in {@code Base64}. */
+/**
+ * Converts a draft to and from JSON that contains only ASCII. Binary data is base64-encoded, in a field whose name ends
+ * in {@code Base64}.
+ */
 final class DraftJson {
 
     private static final int VERSION = 2;

@@ -10,7 +10,7 @@ import java.util.Collection;
  */
 public record DraftLimits(int maxDrafts, long maxBytes) {
 
-    /** Allows 200 drafts with a total size of 64 MiB. */
+    /** Allows 200 drafts with a total size of 64 MiB. That size is enough for 16 drafts of one-megabyte values. */
     public static final DraftLimits DEFAULTS = new DraftLimits(200, 64L * 1024 * 1024);
 
     /** Whether the limits allow one more draft in addition to the given drafts. */

@@ -41,12 +41,13 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     private Optional<KeyNode> shown = Optional.empty();
 
     /**
-     * Shows the model's key.
+     * Creates a view of the key that {@code model} is showing.
      *
-     * @param ttl closed with this view
-     * @param history absent if the API has no history; closed with this view
+     * @param ttl the TTL pane, which this view closes
+     * @param history the history pane, which this view closes; absent if the API has no history
      * @param copyItems the items of the "Copy as" menu
-     * @param mailbox delays the details until one pulse after the value, to avoid one long UI stall
+     * @param mailbox used to show the details one JavaFX pulse after the value, because showing both at once would
+     *     stall the UI
      */
     public DetailsView(
             EditorViewModel model,

@@ -31,7 +31,10 @@ final class DraftStore {
     /** The delay before the first retry when the disk is full or unavailable. It doubles with each attempt. */
     static final Duration FIRST_RETRY = Duration.ofSeconds(1);
 
-    /** Caps the backoff, so that drafts are written soon after the user frees disk space. */
+    /**
+     * The maximum delay before a failed write is retried. It ensures that drafts are written soon after the user frees
+     * disk space.
+     */
     private static final Duration MAX_RETRY = Duration.ofMinutes(1);
 
     private final DraftWriter writer;
@@ -62,7 +65,8 @@ final class DraftStore {
     }
 
     /**
-     * Restores the unowned drafts into the page, then persists the page's drafts until the subscription is cancelled.
+     * Registers a page. Drafts that belong to no other page are restored into its editor. The page's drafts are then
+     * persisted until the returned subscription is cancelled.
      */
     Subscription join(EditorViewModel editor, Drafts.Listener listener) {
         Page page = new Page(editor, listener);

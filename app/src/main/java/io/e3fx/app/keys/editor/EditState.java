@@ -25,7 +25,7 @@ public sealed interface EditState {
     /**
      * The key or directory does not exist.
      *
-     * @param how the cause of the removal; unknown if a read found the key missing
+     * @param how the cause of the removal, or {@code UNKNOWN} if a read rather than a watch event revealed the removal
      */
     record Gone(TreePath key, Theirs.Removal how) implements EditState {}
 
@@ -89,13 +89,13 @@ public sealed interface EditState {
     /** A save got no response. The key is being read to find out whether the save was applied. */
     record Resolving(KeyRow base, Bytes draft, String details) implements EditState {}
 
-    /** The state of the key on the server, relative to the draft's base. */
+    /** What has happened to the key on the server since the version on which the draft is based. */
     sealed interface Theirs {
         /**
-         * The key has not changed since the draft's base was read.
+         * There is no conflict: the key has not changed since the version on which the draft is based.
          *
-         * @param directory the directory that has replaced the key, if the user resolved that conflict by keeping or
-         *     merging the draft
+         * @param directory normally empty. If a directory has replaced the key and the user chose to keep or merge the
+         *     draft anyway, this is that directory
          */
         record Same(Optional<KeyNode> directory) implements Theirs {
             public Same() {
@@ -132,8 +132,8 @@ public sealed interface EditState {
         record Conflict() implements Note {}
 
         /**
-         * The save was rejected, but only the key's TTL had changed. The base value is still current, so saving again
-         * will succeed.
+         * The save was rejected because another write changed the key but not its value, as a TTL change does. The user
+         * can simply save again.
          */
         record Renewed() implements Note {}
 
@@ -146,7 +146,9 @@ public sealed interface EditState {
         /** The save got no response, and the new value is not visible on the server so far. */
         record Unknown(String details) implements Note {}
 
-        /** The save was not sent because it would corrupt the value. The user must confirm it. */
+        /**
+         * The save was not sent, because it would corrupt the value. It is sent only if the user confirms the warning.
+         */
         record Warned(ValueWarning warning) implements Note {}
     }
 
@@ -158,9 +160,9 @@ public sealed interface EditState {
         record Read(KeyNode node) implements Input {}
 
         /**
-         * The key was read after its draft had been restored. Unlike {@code Read}, this input applies even if the key's
-         * revision is older than the draft's base, because the cluster may have been rolled back since the draft was
-         * started.
+         * The key was read because a stored draft of it was restored. The cluster may have been rolled back since the
+         * draft was started. So, unlike {@code Read}, this input applies even if the key's revision is older than the
+         * one on which the draft is based.
          */
         record Reread(KeyNode node) implements Input {}
 
@@ -172,7 +174,7 @@ public sealed interface EditState {
 
         record Begin() implements Input {}
 
-        /** Editing was requested but is blocked. */
+        /** The user tried to start editing, but editing is blocked for the given reason. */
         record Hold(ViewNote reason) implements Input {}
 
         /** The user edited the draft. */

@@ -79,7 +79,11 @@ final class EditTransitions {
         };
     }
 
-    /** Classifies a rejected save: the same value was already written, only the TTL changed, or there is a conflict. */
+    /**
+     * Returns the editor's state after a save was rejected because the key had changed. If the key already has the
+     * draft's value, editing ends. If it still has its original value, the user can simply save again. Any other value
+     * is a conflict.
+     */
     private static EditState compared(Comparing comparing, KeyNode node) {
         if (isValue(node, comparing.draft())) {
             return new Viewing(node, ViewNote.UP_TO_DATE);
@@ -92,8 +96,8 @@ final class EditTransitions {
     }
 
     /**
-     * Converts a node to the version on which a draft is based. If a directory has replaced the key, the result has the
-     * directory's revision and no value.
+     * Converts a node to a {@code KeyRow}, so that it can serve as a draft's base version. If the node is a directory
+     * that has replaced the key, the result has the directory's revision and no value.
      */
     private static KeyRow asBase(KeyNode node) {
         return node instanceof KeyRow entry
@@ -111,7 +115,10 @@ final class EditTransitions {
         return node instanceof KeyRow ? SAME : new Theirs.Same(Optional.of(node));
     }
 
-    /** Infers from the key's current value whether the save was applied. */
+    /**
+     * Returns the editor's state after a save with an unknown outcome. The save counts as applied if the key now has a
+     * newer revision and the draft's value.
+     */
     private static EditState resolved(Resolving resolving, KeyNode node) {
         boolean isMine = node.modRevision() > resolving.base().modRevision() && isValue(node, resolving.draft());
         if (isMine) {
@@ -121,8 +128,9 @@ final class EditTransitions {
     }
 
     /**
-     * Records that another client changed the key during editing. If the value is unchanged and only the revision or
-     * TTL differs, rebases the draft instead.
+     * Returns the editor's state given {@code now}, the server's current version of the key being edited. If its value
+     * differs from that of the draft's base, the state records a concurrent change. Otherwise {@code now} becomes the
+     * draft's new base.
      */
     private static Editing withTheirs(KeyRow base, Bytes draft, KeyNode now, Note note) {
         return base.value().equals(now.value())
@@ -242,8 +250,8 @@ final class EditTransitions {
     }
 
     /**
-     * Handles a save conflict by comparing the draft with the entry that the server returned. If that entry is
-     * incomplete (it lacks a lease's TTL, for example) or may be stale, the key is read again first.
+     * Handles a save conflict. Normally the draft is compared at once with the entry in the server's response. The key
+     * is read again first if that entry may be stale, or lacks data such as its lease's TTL.
      */
     private static EditState conflict(Saving saving, Optional<Stored> current) {
         Comparing comparing = new Comparing(saving.base(), saving.draft());

@@ -14,7 +14,7 @@ public interface EditorActions {
     /** Whether the cluster has a history from which deleted keys can be restored. */
     boolean hasHistory();
 
-    /** Restores this key and the keys below it after confirmation. */
+    /** Asks for confirmation, then restores this key and the keys below it. */
     void restore(TreePath path);
 
     /** Copies the text to the clipboard and notifies the user. */

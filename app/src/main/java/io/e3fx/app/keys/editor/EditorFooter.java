@@ -42,7 +42,8 @@ final class EditorFooter extends HBox {
     private void count(Bytes value) {
         counted = value;
         ValueSize now = ValueSize.of(value);
-        // Binary data has no line count; the lines of its decoded view are not part of the value.
+        // Show a line count only for text. Binary data may be displayed as decoded lines, but those are not part of the
+        // value.
         long bytes = now.byteCount();
         size.setText(
                 value.isText()

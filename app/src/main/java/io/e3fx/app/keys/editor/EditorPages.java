@@ -18,8 +18,8 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
- * Tracks which of its pages the editor shows: the value, a diff or a merge. The choice is remembered for each key that
- * has a draft. Confined to the FX thread.
+ * Tracks which page the editor shows: the value, a diff or a merge. Remembers the page of each key that has a draft.
+ * Confined to the FX thread.
  */
 final class EditorPages implements AutoCloseable {
 
@@ -64,7 +64,7 @@ final class EditorPages implements AutoCloseable {
         return page.getReadOnlyProperty();
     }
 
-    /** Switches between the draft's diff and the value. */
+    /** Switches between showing the value and showing a diff of the draft's changes. */
     void toggleDraftChange() {
         set(page.get() instanceof Page.DraftChange ? VALUE : new Page.DraftChange());
     }
@@ -195,7 +195,7 @@ final class EditorPages implements AutoCloseable {
         };
     }
 
-    /** Drops the pages of drafts that were saved or discarded. */
+    /** Forgets which page was shown for each key whose draft has been saved or discarded. */
     private void forget(Set<TreePath> drafts) {
         Optional<TreePath> shown = key();
         pages.entrySet().removeIf(entry -> {

@@ -29,8 +29,8 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 
 /**
- * The editor for one key. It is read-only until the user starts a draft, which can be compared and merged with
- * concurrent changes.
+ * The editor for one key. It is read-only until the user starts a draft. If the key changes concurrently, the user can
+ * compare the draft with the new value and merge the two.
  */
 public final class EditorView extends BorderPane implements AutoCloseable {
 
@@ -115,7 +115,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         header.enableWhen(canEdit, canSave, canDelete);
     }
 
-    /** Disables the buttons of the banner that save the draft. */
+    /** Disables the banner's save buttons while {@code isDenied} is true. */
     public void denySavingWhen(ObservableValue<Boolean> isDenied) {
         banner.denySavingWhen(isDenied);
     }
@@ -133,7 +133,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** Switches between the draft's diff and the value. */
+    /** Switches between showing the value and showing a diff of the unsaved changes. */
     public void toggleComparison() {
         if (model.stateProperty().get() instanceof EditState.Editing editing && editing.isChanged()) {
             pages.toggleDraftChange();
@@ -170,8 +170,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     }
 
     /**
-     * Redisplays a concurrent change to update its author. This is needed because the change's watch event can arrive
-     * before the app knows that it made the change itself.
+     * Refreshes the notice about a concurrent change, so that it names the right author. A change made by this app can
+     * at first look like someone else's, because its watch event can arrive before the write is recorded.
      */
     private void refreshAuthor() {
         if (model.stateProperty().get() instanceof EditState.Editing editing

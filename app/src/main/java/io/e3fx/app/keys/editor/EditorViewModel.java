@@ -57,9 +57,9 @@ public final class EditorViewModel {
     private final ReadOnlyObjectWrapper<Set<TreePath>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
 
     /**
-     * The keys whose draft was loaded from disk or taken from another page. Saving such a draft checks the server's
-     * value as well as the mod revision. The revision alone is not enough, because a cluster that was restored from a
-     * snapshot can reuse it for a different value.
+     * The keys whose draft was loaded from disk or taken from another page. Before such a draft is saved, both the mod
+     * revision and the value on the server are checked. The cluster may since have been restored from a snapshot, so
+     * the same revision may now hold a different value.
      */
     private final Set<TreePath> restoredKeys = new HashSet<>();
 
@@ -109,7 +109,7 @@ public final class EditorViewModel {
         hasDraftInOtherPage = otherDraftCheck;
     }
 
-    /** Restores earlier drafts. A draft that this editor already has is newer and takes precedence. */
+    /** Restores earlier drafts. If this editor already has a draft of the same key, it keeps that newer draft. */
     void restore(Collection<Draft> before) {
         for (Draft draft : before) {
             TreePath key = draft.key();
@@ -320,7 +320,10 @@ public final class EditorViewModel {
         write(new Input.Recreate());
     }
 
-    /** Applies the input and sends the resulting save, unless one is already in flight. */
+    /**
+     * Passes the input to the editor's state machine, and sends the write if that starts a save. Does nothing if a save
+     * is already in flight.
+     */
     private void write(Input input) {
         if (isSavingBlocked || !(state.get() instanceof EditState.Editing editing)) {
             return;
@@ -353,10 +356,7 @@ public final class EditorViewModel {
         return new Input.Written(outcome, ConflictText.of(access, guard, outcome));
     }
 
-    /**
-     * Checks that the key still has the revision and value that the draft is based on, and returns the conflict if not.
-     * Blocks.
-     */
+    /** Returns a conflict if the key's mod revision or value on the server differs from the draft's base. Blocks. */
     private Optional<WriteOutcome> mismatch(KeyRow base) throws EtcdException, InterruptedException {
         Optional<Stored> current = access.getAt(base.path()).map(KeyNode::stored);
         boolean isSame = current.filter(now ->
@@ -396,8 +396,8 @@ public final class EditorViewModel {
     }
 
     /**
-     * Whether the event affects the key. A key's draft is not affected when a v3 directory with the key's name appears
-     * or disappears. Such events are recognized by having no previous node.
+     * Whether the event affects the key. A draft of the key "/a" is not affected when the v3 directory "/a/" appears or
+     * disappears. The events of v3 directories are recognized by their missing {@code prevNode}.
      */
     private boolean concerns(Event event, TreePath key) {
         TreePath changed = event.node().path();
@@ -458,7 +458,10 @@ public final class EditorViewModel {
                         Ttl.of(left.compareTo(MIN_TTL) < 0 ? MIN_TTL : left).toSeconds()));
     }
 
-    /** Applies the input to the key's displayed or retained state. Does nothing if the key has neither. */
+    /**
+     * Applies the input to the key's edit state, whether the key is displayed or only retained for later. Does nothing
+     * if the editor has no state for the key.
+     */
     private void handle(TreePath key, Input input) {
         if (isShown(key)) {
             handleShown(input);

@@ -68,7 +68,8 @@ final class LeaseRow extends PropertyLine {
         if (!isSameKey || !isSameLease) {
             reading.cancel();
             found(Optional.empty());
-            // Rate-limit the lookups, because a key may get a new lease with every put.
+            // Read the lease of a newly selected key immediately. For the same key, limit the rate of reads, because
+            // every put may attach it to a new lease.
             nextRead = isSameKey ? earliestRead : Instant.MIN;
         }
     }
@@ -88,8 +89,8 @@ final class LeaseRow extends PropertyLine {
     }
 
     /**
-     * Returns the poll interval. A short lease is polled more often, so that it does not appear to expire while it is
-     * being renewed.
+     * Returns the time until the next poll. A lease that expires soon is polled more often. Otherwise its countdown
+     * could reach zero although a client keeps renewing it.
      */
     private Duration interval(Lease response) {
         Duration half = Duration.between(clock.instant(), response.expiration()).dividedBy(2);

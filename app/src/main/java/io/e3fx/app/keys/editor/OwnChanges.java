@@ -8,8 +8,9 @@ import javafx.beans.value.ObservableValue;
 public interface OwnChanges {
 
     /**
-     * Returns a phrase that describes how this app made a change, to complete the message "You have set it…". Empty if
-     * the change is not known to be this app's, as when its watch event arrives before the write's response.
+     * Returns a phrase that describes how this app made a change. The phrase completes the message "You have set it…".
+     * Returns empty for another client's change, and also for this app's change while the write's response is still
+     * pending.
      *
      * @param key the key, which may have been removed along with a parent directory
      */

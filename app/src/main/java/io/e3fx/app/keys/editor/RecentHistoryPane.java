@@ -20,10 +20,16 @@ import javafx.util.Subscription;
 /** The newest versions of the selected key. Reads only while it is on screen. Confined to the FX thread. */
 public final class RecentHistoryPane extends VBox implements AutoCloseable {
 
-    /** The delay before reading, so that moving through keys with the arrow keys does not send a request for each. */
+    /**
+     * The delay between selecting a key and reading its history. It avoids one request per key while the user moves
+     * through the tree with the arrow keys.
+     */
     private static final Duration SELECTION_DEBOUNCE = Duration.ofMillis(400);
 
-    /** The delay before reading after a write, so that a frequently updated key does not cause a request per write. */
+    /**
+     * The delay between a write to the key and reloading its history. It avoids one request per write for a frequently
+     * updated key.
+     */
     private static final Duration WRITE_DEBOUNCE = Duration.ofSeconds(2);
 
     private static final int MAX_PREVIEW_CHARS = 200;

@@ -124,8 +124,10 @@ public final class TtlPane extends VBox implements AutoCloseable {
     }
 
     /**
-     * Shows and polls the key's lease. Call only for the v3 API. Also hides the "Do not notify watchers" option,
-     * because a v3 TTL change always notifies watchers and never resends the value.
+     * Shows and polls the key's lease. Call only for the v3 API.
+     *
+     * <p>Also hides the "Do not notify watchers" option, because a v3 TTL change always notifies watchers. The hidden
+     * option stays selected, so that a TTL change does not resend the value.
      *
      * @param open shows the lease with the given ID
      */
@@ -139,7 +141,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
     }
 
     /**
-     * Reduces the pane to the stored lease and TTL, without a countdown or controls. Used for the keys of a snapshot.
+     * Shows only the lease and TTL that a snapshot file has stored for the key. Removes the countdown and the controls.
      */
     public void showStoredTtl() {
         isStored = true;

@@ -31,8 +31,8 @@ public final class TtlViewModel {
         record Failed(WriteOutcome result, Optional<ConflictText> conflictText) implements State {}
 
         /**
-         * The TTL change was not sent. It would rewrite the value, which would corrupt binary data that the v2 API
-         * cannot return intact.
+         * The TTL change was not sent, because it could corrupt the value. The request would rewrite the value, and the
+         * v2 API does not return binary data intact.
          */
         record LostBytes() implements State {}
     }
@@ -82,8 +82,8 @@ public final class TtlViewModel {
     }
 
     /**
-     * Whether the displayed TTL still applies to {@code node}. It does if the node is the same key with the same lease,
-     * and was read without its expiration time.
+     * Whether the displayed TTL can be kept for a newly read {@code node}. This is the case if the node has the same
+     * key and lease as the displayed one, and carries no expiration time of its own.
      */
     boolean isTtlStillValid(KeyNode node) {
         return node.lease() != 0

@@ -10,7 +10,9 @@ import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.input.KeyEvent;
 
-/** Holds the keystrokes that arrive while a value is being saved, and delivers them once it can be edited again. */
+/**
+ * Buffers the keystrokes that arrive while a value is being saved, and replays them once the value is editable again.
+ */
 final class TypeAhead {
 
     private static final int MAX_EVENTS = 10_000;

@@ -139,8 +139,8 @@ public final class EventsTool implements Tool {
     }
 
     /**
-     * Opens the Events pane on the watched path that covers the given event, and selects the newest event to show its
-     * diff.
+     * Opens the Events pane for the watched key or directory in which the event occurred. Selects the newest event, so
+     * that its diff is shown.
      */
     private void open(Event newest) {
         watched.watchedPath(newest).ifPresent(this::follow);
@@ -171,8 +171,8 @@ public final class EventsTool implements Tool {
     }
 
     /**
-     * Whether this app caused the event, either on this page or on another page of the same keyspace (opened as a
-     * different user, for example).
+     * Whether this app caused the event. Writes from other pages that show the same keyspace count too, such as a page
+     * that is logged in as a different user.
      */
     private boolean isFromThisApp(Event event) {
         return cluster.isOwn(event.node().path(), event.revision())

@@ -60,8 +60,8 @@ public final class EventsViewModel {
     private boolean isPastWanted = true;
 
     /**
-     * The number of revisions to search. It starts at the capacity of the event list. Each revision has at least one
-     * event, so that many revisions fill the list when all keys are watched.
+     * The number of revisions to search. Initially it equals the capacity of the event list. That is enough to fill the
+     * list if all keys are watched, because each revision has at least one event.
      */
     private long maxRevisions = EventRing.MAX_EVENTS;
 
@@ -127,8 +127,8 @@ public final class EventsViewModel {
             switch (update) {
                 case WatchUpdate.Changed(Event event) -> isChanged |= add(event, now);
                 case WatchUpdate.Reload _ -> {
-                    // The history must be read again. Reset the number of revisions to search, so that a long search is
-                    // repeated only if the user asks for it.
+                    // Reload the history, but only to the default depth. A deeper search is slow, so the user must ask
+                    // for it again.
                     maxRevisions = EventRing.MAX_EVENTS;
                     seenSince = now;
                     past = new Past.Unavailable(now);

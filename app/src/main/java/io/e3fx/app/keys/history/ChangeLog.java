@@ -18,8 +18,8 @@ import java.util.Optional;
  * All key changes from some past revision until now. Past changes are read from etcd's history, and new ones come from
  * the page's watch. Confined to the FX thread.
  *
- * <p>Automatic history reads go back in small steps. Their cost is unknown beforehand, and etcd scans all requested
- * revisions even if the client stops reading.
+ * <p>The cost of a history read is unknown beforehand. Aborting the read does not help, because etcd still scans all
+ * requested revisions. So reads that the user has not asked for go back only in small steps.
  */
 final class ChangeLog {
 
@@ -29,8 +29,8 @@ final class ChangeLog {
     static final long MAX_CHEAP_REVISIONS = 2_500;
 
     /**
-     * How many revisions further back each automatic history read goes. With etcd's default {@code --max-txn-ops}, this
-     * many revisions contain at most 32,000 puts.
+     * The number of revisions by which each automatic read extends the history. With etcd's default
+     * {@code --max-txn-ops} of 128, one such step adds at most 32,000 puts.
      */
     private static final long STEP_REVISIONS = 250;
 
@@ -41,8 +41,8 @@ final class ChangeLog {
     private static final int MAX_COUNT_DIFFERENCE = 30_000;
 
     /**
-     * The maximum total of changes that automatic history reads may receive. A change can count several times, because
-     * each read covers the previous read's revisions again.
+     * The maximum number of changes that all automatic history reads together may receive. Each read repeats the
+     * revisions of the previous one, so a change can count several times.
      */
     private static final int MAX_CHEAP_CHANGES = 20_000;
 
@@ -76,7 +76,10 @@ final class ChangeLog {
         this.updated = updated;
     }
 
-    /** Returns the changes, oldest first for each key. Watch events append to this list; a history read replaces it. */
+    /**
+     * Returns the changes. Those of any one key are ordered oldest first. Later watch events are appended to the
+     * returned list, whereas a history read creates a new list.
+     */
     List<KeyChange> changes() {
         return changes;
     }
@@ -111,8 +114,9 @@ final class ChangeLog {
     }
 
     /**
-     * Returns how many revisions (possibly 0) can be read without reaching a bulk load or a mass delete. Detects those
-     * by comparing key counts, which needs no scan of the history. Blocks.
+     * Returns how many revisions back from the newest the history can be read before it reaches a bulk load or a mass
+     * delete; possibly 0. Bulk changes are detected by comparing the key counts of revisions, which avoids scanning the
+     * history. Blocks.
      *
      * @param known how many revisions have already been read
      */
@@ -139,8 +143,8 @@ final class ChangeLog {
     }
 
     /**
-     * Reads the last {@code needed} revisions, even if that is expensive. The number is capped at twice the revisions
-     * already read or twice the default history length, whichever is greater.
+     * Reads up to the last {@code needed} revisions, even if that is expensive. One call at most doubles the number of
+     * revisions read so far, but may always read twice the default history length.
      */
     void extend(long needed) {
         long wanted = Math.min(needed, 2 * Math.max(revisions, KeyHistory.DEFAULT_REVISIONS));
@@ -178,7 +182,10 @@ final class ChangeLog {
                 });
     }
 
-    /** Adds a change from the watch. Returns false if it was already read. */
+    /**
+     * Adds a change that the watch has reported. If a history read has already covered its revision, ignores the change
+     * and returns false.
+     */
     boolean append(KeyChange change) {
         return change.revision() > coverage.map(Coverage::lastRevision).orElse(0L) && changes.add(change);
     }

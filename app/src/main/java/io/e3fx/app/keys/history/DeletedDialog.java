@@ -60,8 +60,8 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private TreePath path;
 
     /**
-     * Whether to preselect all deletions. This is true if the searched directory no longer exists. Restoring it may
-     * need every deletion, because its keys may have been deleted over several revisions.
+     * Whether to preselect all deletions, which is done if the searched directory no longer exists. Its keys may have
+     * been deleted in several revisions, so restoring the directory may require all of them.
      */
     private boolean selectsAll;
 
@@ -99,8 +99,8 @@ final class DeletedDialog extends PastDialog<Deletions> {
         HBox scopes =
                 Nodes.row("connect-row", new Label(ui.text("scope")), Nodes.grow(scope), search, parent, everywhere);
         content().getChildren().addFirst(scopes);
-        // Enter applies the filter at once. It must not trigger the default button, which would restore unfiltered
-        // keys.
+        // Make Enter apply the filter at once. Without this handler, Enter would trigger the default button and restore
+        // keys before the filter is applied.
         filter.setOnAction(_ -> filter(Duration.ZERO));
         restoreAll.disableProperty().bind(action().visibleProperty().not());
         deletions.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
@@ -222,8 +222,8 @@ final class DeletedDialog extends PastDialog<Deletions> {
     }
 
     /**
-     * Browses the revision before the deletion, and selects the deepest path that contains all keys to restore.
-     * Restoring that path then restores them all.
+     * Shows the key tree as it was just before the deletion. Selects the closest common ancestor of the keys to
+     * restore, so that the user can restore them all in one step.
      */
     private void browse() {
         DeletedKey first = selectedOrAllKeys().getFirst();

@@ -10,16 +10,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
-/** The values of deleted keys, read at the revision before each deletion. */
+/** Reads the values of deleted keys. Each key is read at the last revision before its deletion. */
 final class DeletedValues {
 
-    /** Limits the size of a restore, because its values are kept in memory for undo. */
+    /**
+     * The maximum total size of the values in one restore. The size is limited because the values stay in memory for
+     * undo.
+     */
     static final int MAX_RESTORE_MIB = 256;
 
-    /** etcd's default {@code --max-txn-ops}. */
+    /** The maximum number of keys to read in one transaction, which is etcd's default {@code --max-txn-ops}. */
     private static final int MAX_BATCH_KEYS = 128;
 
-    /** The size limit of a batch. A value that exceeds it is read in a separate request. */
+    /** The maximum total size of the values that one request reads. A larger value is read in a request of its own. */
     static final int MAX_BATCH_BYTES = 2 << 20;
 
     private DeletedValues() {}

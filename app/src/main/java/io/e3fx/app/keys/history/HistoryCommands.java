@@ -41,7 +41,10 @@ public final class HistoryCommands {
         travel = new TimeTravelViewModel(page);
     }
 
-    /** Registers the commands, and puts the revision bar at the top of the Keys page during time travel. */
+    /**
+     * Registers the commands. Also shows the revision bar at the top of the Keys page while a past revision is
+     * displayed.
+     */
     public void register(CommandTable table, BorderPane keysPage) {
         RevisionBar bar = new RevisionBar(travel, table, page.context().texts());
         ObservableValue<Boolean> isPast = cluster.sourceProperty().map(KeySource::isPast);

@@ -29,7 +29,8 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.ProgressBar;
 
 /**
- * A dialog that searches the cluster's newest revisions, and older ones on request.
+ * A dialog that searches the cluster's history. It starts with the newest revisions, and the user can extend the search
+ * to older ones.
  *
  * @param <R> the result of a search
  */
@@ -73,7 +74,7 @@ abstract class PastDialog<R> extends RequestDialog {
         onClosed(resources::close);
     }
 
-    /** Starts a search, and cancels the one in progress. */
+    /** Cancels any search in progress and starts a new one. */
     final void read() {
         message.setText(page.text("past.reading"));
         Nodes.show(progress, true);

@@ -113,7 +113,12 @@ final class TimeTravelViewModel {
         publish("");
     }
 
-    /** Moves to the selected path's next change (direction 1), or to just before its previous change (-1). */
+    /**
+     * Steps through the history of the selected path.
+     *
+     * @param direction 1 to show the revision of the path's next change, or -1 to show the revision just before its
+     *     previous change
+     */
     void step(int direction) {
         TreePath path =
                 cluster.keys().selectedProperty().get().orElse(cluster.keys().top());
@@ -143,7 +148,8 @@ final class TimeTravelViewModel {
         if (log.hasChangesAfter(revision)) {
             log.extend();
         } else {
-            // Read back to the requested revision, with a 1% margin because the cluster keeps adding revisions.
+            // Load the history from the newest revision back to the requested one. Load 1% more, because the cluster
+            // keeps adding revisions.
             log.extend(Math.ceilDiv((newest - revision + 1) * 101, 100));
         }
         publish("");
@@ -265,8 +271,8 @@ final class TimeTravelViewModel {
     }
 
     /**
-     * Whether the event is a real write rather than one that the watch synthesized. The watch synthesizes events for
-     * directories. It also does so for a key when the directory with the same name is removed.
+     * Whether the event is a real write. The client also synthesizes events to keep the tree current: for directories,
+     * and for a key such as {@code /a} when the directory {@code /a} disappears.
      */
     private static boolean isWrite(Event event) {
         return event.node() instanceof KeyRow

@@ -21,7 +21,10 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 
-/** The side of a comparison that is read from a directory of any open cluster, including the current one. */
+/**
+ * One side of a comparison, which reads its keys from a directory in a cluster. That can be the current cluster or any
+ * other open one.
+ */
 final class ClusterSide implements ComparisonSide {
 
     private final ShownCluster currentCluster;

@@ -25,8 +25,8 @@ interface ComparisonSide {
     Optional<Callable<Differences>> comparisonTask(TreePlanner planner, String directory, Scope scope);
 
     /**
-     * Returns the text that identifies this comparison in the title of the task that applies it. The text names the
-     * source, the given target directory or both.
+     * Returns a short name for this comparison, made from the source, the target directory or both. It appears in the
+     * title of the task that applies the differences.
      */
     String subject(String directory);
 

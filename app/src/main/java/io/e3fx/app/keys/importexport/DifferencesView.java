@@ -140,7 +140,10 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                         .collect(Collectors.joining(texts.get("differences.counts.between"))));
     }
 
-    /** Describes the number of differences of a kind. For blocked keys, includes the reason for the first one. */
+    /**
+     * Returns a text that says how many differences of this kind were found. For blocked keys, the text also says why
+     * the first of them is blocked.
+     */
     private String count(State.Found found, Kind kind) {
         return texts.get(
                 "differences.count." + kind,

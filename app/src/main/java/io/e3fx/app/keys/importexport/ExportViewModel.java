@@ -27,13 +27,16 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 
-/** Reads keys once, previews them in a format, and writes them. Closing cancels. Confined to the FX thread. */
+/**
+ * Runs an export: reads the keys once, previews them in the selected format, and writes them to disk. Closing the
+ * view-model cancels any work in progress. Confined to the FX thread.
+ */
 public final class ExportViewModel implements AutoCloseable {
 
     public sealed interface State {
         record Reading(int keyCount) implements State {}
 
-        /** The keys are being checked against the format. */
+        /** The keys are being checked for data that the selected file format cannot represent. */
         record Preparing() implements State {}
 
         /** The keys could not be read, or their revision was compacted during the read. */
@@ -60,7 +63,7 @@ public final class ExportViewModel implements AutoCloseable {
         /** The target already exists and was left unchanged. */
         record Exists(String destination) implements Written {}
 
-        /** An I/O error; the target is unchanged. */
+        /** An I/O error occurred. The destination file or folder is unchanged. */
         record Failed(String details) implements Written {}
     }
 

@@ -60,7 +60,7 @@ public final class ImportExportTool implements Tool {
     }
 
     /**
-     * Previews and restores keys of a snapshot in this cluster.
+     * Restores keys from a snapshot into this cluster, after showing a preview.
      *
      * @param paths the keys and directories to restore; empty for the whole snapshot
      */

@@ -37,7 +37,7 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
 
     @Override
     public void onChange(Runnable action) {
-        // This side has no input fields, so it never changes.
+        // A restore has no input fields for its source, so there are no changes to report.
     }
 
     @Override
@@ -52,8 +52,8 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
     }
 
     /**
-     * Compares the cluster's keys with an earlier revision in a snapshot. Also reads the keys' TTLs, so that a restore
-     * can replace leases that no longer exist.
+     * Compares the cluster's current keys with a snapshot's keys at one of its past revisions. Also reads the TTLs of
+     * the snapshot's keys, which a restore needs to replace leases that no longer exist.
      */
     private Differences compareSnapshotRevision(TreePlanner planner) throws EtcdException, InterruptedException {
         ReadBounds bounds = OperationCommands.limits().readBounds();

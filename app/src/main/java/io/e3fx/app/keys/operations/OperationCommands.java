@@ -461,7 +461,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         return cluster.session().access();
     }
 
-    /** Returns the outermost selected keys and directories, excluding the root. */
+    /** Returns the selected keys and directories, except the root and those inside another selected directory. */
     public List<TreePath> selected() {
         return withoutRoot(cluster.keys().selectedKeys());
     }

@@ -121,8 +121,8 @@ public final class OutgoingFiles {
     }
 
     /**
-     * Returns an unused file path. Two keys may map to the same file name, and some file systems ignore case and
-     * Unicode normalization.
+     * Returns a path that no other key uses, appending underscores if the name is taken. Names that differ only in case
+     * or Unicode normalization count as equal, as they do on some file systems.
      */
     private Path uniquePath(Path parent, String name) {
         Path place = parent.resolve(name);

@@ -41,8 +41,8 @@ public final class PlanRows {
                     case DirectoryNode directory ->
                         directories.getOrDefault(
                                 key, new PlanItem<>(directory, target.key(), PlanItem.TargetState.FREE));
-                    // Fall back to the directories: a copy to v2 turns a directory's placeholder key (KeyEntry.MARKER)
-                    // into a directory.
+                    // A key's item may be in the map of directories, because a copy to v2 turns a placeholder key
+                    // (KeyEntry.MARKER) into a directory.
                     case KeyRow row ->
                         row.path().isOwnKey() || keys.containsKey(key) ? keys.get(key) : directories.get(key);
                 };
@@ -58,8 +58,8 @@ public final class PlanRows {
      * Returns a plan that deletes the rows. Directories are deleted recursively. A key is deleted only if it has not
      * changed since it was shown.
      *
-     * @param revision the v3 revision of the preview; keys that were written to a directory after that revision are
-     *     kept and reported
+     * @param revision the v3 revision of the preview. A key that was written to one of the directories after this
+     *     revision is not deleted, and is reported as a failure.
      */
     public static Plan deleting(List<KeyNode> rows, OptionalLong revision) {
         return Plan.deleting(rows.stream()

@@ -64,8 +64,8 @@ final class WriteDialog extends RequestDialog {
     /**
      * Creates the dialog and prefills the form from the displayed key.
      *
-     * @param previewDelete opens the preview for a recursive v3 delete; the delete is guarded by the revision that the
-     *     preview reads
+     * @param previewDelete opens the preview for a recursive v3 delete. That delete affects only keys that are
+     *     unchanged since the preview read them.
      */
     WriteDialog(Page page, TreePath path, Optional<KeyNode> shown, KeyAccess access, Consumer<KeyNode> previewDelete) {
         super(page.host().window(), Icon.TERMINAL, page.context().texts(), "write");

@@ -40,8 +40,8 @@ public record Hit(
     }
 
     /**
-     * Returns an ID that distinguishes a key from a directory of the same name. A key keeps its ID when such a
-     * directory appears.
+     * Returns the identity of this hit. A key and a directory of the same name have different identities. A key's
+     * identity does not depend on whether such a directory exists.
      */
     TreePath id() {
         return isDirectory ? key : key.asOwnKey();

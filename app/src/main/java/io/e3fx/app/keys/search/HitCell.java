@@ -46,7 +46,7 @@ final class HitCell extends ListCell<Hit> {
         refresh();
     }
 
-    /** Updates the cell in place. Recreating it would lose a click in progress. */
+    /** Updates the existing cell instead of recreating it, so that a click in progress is not lost. */
     void refresh() {
         Hit hit = getItem();
         setGraphic(hit == null ? null : content);

@@ -24,7 +24,10 @@ import java.util.Optional;
  * is valid only if every change is passed to {@link #accept}. Thread-safe.
  */
 final class NameCache {
-    /** The cache size, enough for a million names of 50 bytes. Each search rereads the names that do not fit. */
+    /**
+     * The maximum cache size, enough for a million names of 50 bytes. Names that do not fit are read from the cluster
+     * on every search.
+     */
     static final int MAX_BYTES = 64 << 20;
 
     static final int MAX_CHANGES = 50_000;
@@ -59,7 +62,8 @@ final class NameCache {
     /** Records a change. Returns false if the cache must be discarded instead. */
     synchronized boolean accept(Event event) {
         if (keys.revisions().isEmpty() && (event.isDelete() || event.prevNode().isEmpty())) {
-            // Discard the cache, because one v2 event can create or remove any number of directories.
+            // In v2, a create or delete invalidates the cache, because it can also create or remove any number of
+            // directories.
             return false;
         }
         Bytes name = event.node().path().bytes();

@@ -62,8 +62,8 @@ record Query(Optional<TimedPattern> pattern, Place place, char separator, Filter
     private static final int CHARACTERS_BEFORE = 30;
 
     /**
-     * Whether the search must read values. The TTL filter needs them too, because a keys-only listing omits leases
-     * since etcd 3.7.
+     * Whether the search must read values. A search with a TTL filter must, because it needs the leases, and keys-only
+     * ranges omit them since etcd 3.7.
      */
     boolean wantsValues() {
         return wantsTtl() || filter.minBytes() > 0 || (pattern.isPresent() && place != Place.NAMES);

@@ -35,18 +35,23 @@ import java.util.function.Predicate;
 final class Search implements TreeSink {
     /** The search stops at this many hits, which is more than a user would go through. */
     static final int MAX_HITS = 10_000;
-    /** The number of keys in the first page that is read to complete a typed path. */
+    /** The number of keys that path completion reads in its first page. */
     static final int FIRST_KEYS = 500;
-    /** The limit on extra requests that skip past a large directory to find its siblings. */
+    /**
+     * The maximum number of extra range requests during path completion. Each one starts after a large directory, to
+     * find that directory's siblings.
+     */
     static final int MAX_SKIPS = 16;
     /**
-     * Limits the load that path completion puts on etcd. Each skip past a directory is a new range request, and etcd
-     * walks the whole range even if it returns only one page. Completion therefore stops once the requested ranges
-     * total this many keys.
+     * Path completion stops once the ranges that it has requested contain this many keys in total. This limits the load
+     * on etcd, which walks the whole range of each request even if it returns only one page.
      */
     private static final long MAX_WALKED_KEYS = 500_000;
 
-    /** The limit on remembered directories. They are used to recognize a later key that has a directory's name. */
+    /**
+     * The maximum number of directories that a search remembers. It needs them to recognize a v3 key that has the same
+     * path as a directory.
+     */
     private static final int MAX_DIRECTORIES = 50_000;
 
     sealed interface End {
@@ -76,11 +81,11 @@ final class Search implements TreeSink {
     private final AtomicLong scanned = new AtomicLong();
     private long maxKeys = Long.MAX_VALUE;
     private Bytes last = Bytes.EMPTY;
-    /** Whether the hits include every possible completion of the prefix's last path segment. */
+    /** Whether the hits include every possible completion of the last segment of the typed path. */
     private volatile boolean hasAllSegments;
     /**
-     * The directory of the last scanned v3 key, tracked so that its parent directories are not matched again. Absent in
-     * v2, where the scan itself reports directories.
+     * The directory of the last scanned v3 key. It and its parents have already been tested against the query, so the
+     * next key skips them. Absent in v2, where the scan itself reports directories.
      */
     private volatile Optional<TreePath> openDirectory = Optional.empty();
 
@@ -96,7 +101,10 @@ final class Search implements TreeSink {
         this.progressed = progressed;
     }
 
-    /** Returns the hits in key order, except that direct completions of a typed path come before deeper keys. */
+    /**
+     * Returns the hits in key order. During path completion, the hits that only complete the last typed segment come
+     * before deeper keys.
+     */
     synchronized List<Hit> hits() {
         int typed = prefix.map(Bytes::size).orElse(Integer.MAX_VALUE);
         return found.values().stream()
@@ -106,7 +114,7 @@ final class Search implements TreeSink {
 
     /**
      * Returns the text to which the typed path can be completed: the longest common prefix of the hits. Returns empty
-     * if the hits may not include all completions of the path's last segment.
+     * if the search may have missed a completion of the path's last segment.
      */
     Optional<Bytes> completion() {
         if (!hasAllSegments) {
@@ -149,7 +157,8 @@ final class Search implements TreeSink {
     }
 
     /**
-     * Finds the keys with the prefix, reading pages until {@code limit} keys have been scanned. Blocks; interruptible.
+     * Completes a typed path by finding the keys that start with it. Reads pages until {@code limit} keys have been
+     * scanned. Blocks; interruptible.
      */
     End complete(KeyAccess keys, KeyTree known, long limit) throws EtcdException, InterruptedException {
         Bytes start = prefix.orElseThrow();
@@ -174,8 +183,8 @@ final class Search implements TreeSink {
                         .size());
         hasAllSegments = end instanceof End.Done;
         if (end instanceof End.FirstPage) {
-            // The keys of one large directory may have filled the first page, so add that directory's siblings from the
-            // loaded tree.
+            // One large directory may have filled the first page and crowded out its sibling directories. Add the
+            // siblings that the key tree has already loaded.
             matchLoaded(known, parent, child -> child.isDirectory() && found.size() < MAX_HITS);
             progressed.run();
             hasAllSegments = lastSubdirectory().isPresent() && new Siblings().readAll(keys);
@@ -271,8 +280,8 @@ final class Search implements TreeSink {
     }
 
     /**
-     * Records that the path is a directory. If a v3 key has the same name, its hit is listed inside the directory, as
-     * the tree lists it. Thread-safe.
+     * Records that the path is a directory. If a v3 key with the same path is a hit, moves that hit inside the
+     * directory, which is where the key tree shows it. Thread-safe.
      */
     synchronized void noteDirectory(TreePath path) {
         if (openDirectory.isEmpty()) {
@@ -297,10 +306,11 @@ final class Search implements TreeSink {
     }
 
     /**
-     * Updates the hits of a finished search with a watch event.
+     * Applies a watch event to the hits of a finished search.
      *
-     * @param addsHits whether the changed key may become a hit; true only for a cheap query that needs no value
-     * @return false if the hits may no longer be what a new search would find
+     * @param addsHits whether to add the changed key if it matches; pass true only if the query is cheap to evaluate
+     *     and does not search values
+     * @return false if the hits may now be stale
      */
     boolean apply(Event event, boolean addsHits) {
         TreePath key = event.node().path();
@@ -318,8 +328,9 @@ final class Search implements TreeSink {
         TreePath listed = event.node() instanceof KeyRow && isDirectory(key) ? key.asOwnKey() : key;
         if (event.isDelete()) {
             found.remove(listed);
-            // A v3 directory disappears with its last key, possibly without an event. So report the hits as stale if a
-            // parent directory is a hit but has no hits left below it.
+            // Deleting the last key of a v3 directory also removes the directory, possibly without an event. A matching
+            // parent directory with no hits left below it may therefore be gone. In that case, report the hits as
+            // stale.
             return openDirectory.isEmpty()
                     || key.ancestors().stream().filter(found::containsKey).allMatch(this::hasHitsBelow);
         }
@@ -344,8 +355,8 @@ final class Search implements TreeSink {
     }
 
     /**
-     * Finds the completions of a typed path that lie beyond the first page of keys. Skips the contents of each
-     * directory.
+     * Finds the completions of a typed path that lie beyond the first page of keys. Only the name of a directory is
+     * needed, so each request starts after the last directory found.
      */
     private final class Siblings implements Scan.Sink<KeyEntry> {
         private static final Bytes HIGHEST_BYTE = Bytes.of(new byte[] {-1});

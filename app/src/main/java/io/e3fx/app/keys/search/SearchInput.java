@@ -74,8 +74,8 @@ record SearchInput(
     }
 
     /**
-     * Returns the key prefix if the search is a plain prefix lookup. Returns empty if the text is not a path in the
-     * searched directory, or if an option requires a scan.
+     * Returns the key prefix to look up, if the search needs nothing more than a prefix lookup. That requires the
+     * search text to be a path inside the searched directory, and no option to need a scan.
      */
     Optional<Bytes> prefix(char separator) {
         boolean isPlain = kind == TimedPattern.Kind.WORDS && place == Query.Place.NAMES && choices.equals(Choices.ANY);
@@ -91,7 +91,7 @@ record SearchInput(
      * Builds the query.
      *
      * @param separator the path separator in keys
-     * @param openedRevision the latest index when the page was opened
+     * @param openedRevision the latest revision when the page was opened
      * @throws java.util.regex.PatternSyntaxException if the regular expression is invalid
      */
     Query query(char separator, long openedRevision) {

@@ -15,7 +15,10 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** Says how far a search got, and offers the next step. Only a complete search reports that nothing matches. */
+/**
+ * Shows how far a search got, and offers ways to continue it. It says that nothing matches only if the search was
+ * complete.
+ */
 final class SearchStatus extends VBox {
     private final Page page;
     private final SearchViewModel model;

@@ -53,7 +53,7 @@ public final class SearchTool {
     private final SearchForm form;
     private final SearchView view;
     private final char separator;
-    /** Whether Enter was pressed before there was a result to open. */
+    /** Whether the user has pressed Enter, and the search has not yet found a result to open. */
     private boolean isOpenPending;
     /** Whether the editor should take the focus once the opened result has loaded. */
     private boolean isFocusPending;
@@ -199,8 +199,8 @@ public final class SearchTool {
     }
 
     /**
-     * If Enter was pressed, opens the typed key or else the first result. A typed path is opened even without results,
-     * because its key may be hidden or deleted.
+     * If Enter was pressed, opens the result that matches the typed text exactly, or else the first result. If a typed
+     * path has no results, opens that path anyway, because it may name a hidden or deleted key.
      */
     private void openIfPending() {
         List<Hit> hits = list().getItems();

@@ -49,7 +49,7 @@ final class SearchViewModel implements AutoCloseable {
 
     /** Why a search starts, which decides how much it may read. */
     enum Trigger {
-        /** The user is typing. The search waits for a pause and reads no values. */
+        /** The user is typing. The search starts when the typing pauses, and reads no values. */
         TYPING,
         REQUEST,
         /** The user asked for more than the first page of keys with the typed prefix. */
@@ -187,8 +187,8 @@ final class SearchViewModel implements AutoCloseable {
     }
 
     /**
-     * Notifies the search that the path is a directory. If a matching v3 key has the same path, it is then listed
-     * inside that directory, as in the tree.
+     * Notifies the search that the path is a directory. In v3, a key can have the same path as a directory. The results
+     * list such a key inside the directory, as the tree does.
      */
     void noteDirectory(TreePath path) {
         search.ifPresent(current -> current.noteDirectory(path));
@@ -208,8 +208,8 @@ final class SearchViewModel implements AutoCloseable {
     }
 
     /**
-     * Applies watch updates. Also records the revision at which the watch first became live. A search filter uses that
-     * revision to find the keys that were modified since the page was opened.
+     * Applies watch updates. Also records the revision at which the watch first became live, so that a search can
+     * filter for keys modified since the page was opened.
      */
     void accept(List<WatchUpdate> updates) {
         for (WatchUpdate update : updates) {
@@ -248,7 +248,10 @@ final class SearchViewModel implements AutoCloseable {
         }
     }
 
-    /** Loads and shows the TTLs that watch events do not include. Call about once a second. */
+    /**
+     * Loads and shows the hits' missing TTLs, if the search filters by TTL. They can be missing because v3 watch events
+     * carry no TTL. Call about once a second.
+     */
     void tick(Instant now) {
         if (hasTtlFilter) {
             leases.tick(now);

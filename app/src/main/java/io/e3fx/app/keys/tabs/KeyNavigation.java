@@ -15,7 +15,8 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 
 /**
- * Back and Forward between visited keys: the commands, their buttons, and the mouse buttons. Confined to the FX thread.
+ * Navigates back and forward between visited keys. Provides the Back and Forward commands and their buttons, and
+ * handles the corresponding mouse buttons. Confined to the FX thread.
  */
 final class KeyNavigation {
 
@@ -29,7 +30,10 @@ final class KeyNavigation {
                         selected.ifPresent(key -> visited.set(visited.get().visit(key))));
     }
 
-    /** Registers the commands, and returns their buttons. The mouse buttons work anywhere on the page. */
+    /**
+     * Registers the Back and Forward commands, and returns their buttons. Also handles the mouse's back and forward
+     * buttons anywhere on the page.
+     */
     List<Node> register(CommandTable table, Node page, Texts texts) {
         page.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
             if (press.getButton() == MouseButton.BACK || press.getButton() == MouseButton.FORWARD) {

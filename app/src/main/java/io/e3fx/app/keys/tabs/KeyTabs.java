@@ -55,7 +55,8 @@ public record KeyTabs(List<Tab> tabs, Optional<TreePath> shown) {
     /**
      * Shows the path in its existing tab, or else in the preview tab.
      *
-     * @param isProtected the paths whose tabs are closed last when there are too many
+     * @param isProtected selects the tabs to keep, if possible, when a tab must be closed to stay within
+     *     {@code MAX_TABS}
      */
     KeyTabs show(TreePath path, Predicate<TreePath> isProtected) {
         List<Tab> next = new ArrayList<>(tabs);
@@ -92,7 +93,10 @@ public record KeyTabs(List<Tab> tabs, Optional<TreePath> shown) {
         return new KeyTabs(left, next);
     }
 
-    /** Returns the pinned tabs to persist: the most recently shown ones, if there are too many. */
+    /**
+     * Returns the pinned tabs to persist. If there are more than {@code OpenTabs.MAX_TABS}, returns only the most
+     * recently shown ones.
+     */
     public OpenTabs pinnedTabs() {
         List<Tab> pinned = tabs.stream().filter(Tab::isPinned).toList();
         Set<TreePath> latest = pinned.stream()
@@ -104,7 +108,10 @@ public record KeyTabs(List<Tab> tabs, Optional<TreePath> shown) {
                 pinned.stream().map(Tab::path).filter(latest::contains).toList(), shown);
     }
 
-    /** Inserts saved tabs to the left of the open ones, up to the limit. The active tab does not change. */
+    /**
+     * Inserts saved tabs to the left of the open ones, without exceeding {@code MAX_TABS}. The active tab does not
+     * change.
+     */
     KeyTabs withRestored(OpenTabs before) {
         Stream<Tab> returning = before.paths().stream()
                 .filter(path -> tab(path).isEmpty())

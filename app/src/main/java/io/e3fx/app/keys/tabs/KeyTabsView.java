@@ -56,8 +56,8 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * How much wider than this view the tabs were at the last layout. The strip scrolls to the active tab only when
-     * this value changes, so that manual scrolling is not undone.
+     * The width by which the tabs overflowed this view at the last layout. A layout scrolls to the active tab only if
+     * this value has changed, so that it does not undo the user's scrolling.
      */
     private double excess;
 
@@ -147,8 +147,8 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     }
 
     /**
-     * Also shows or hides the overflow menu. This is done in the parent's layout, because JavaFX may lose changes that
-     * a child makes during its own layout.
+     * Shows or hides the overflow menu, then lays out the children. The menu is toggled here because JavaFX may lose
+     * changes that are made during a child's layout.
      */
     @Override
     protected void layoutChildren() {

@@ -50,9 +50,9 @@ public final class KeyTabsViewModel {
     }
 
     /**
-     * Reopens saved tabs and shows the one that was active, unless the user has already navigated elsewhere.
+     * Reopens the saved tabs. Also shows the previously active tab, unless the user has already navigated elsewhere.
      *
-     * @param first the path that a newly opened cluster shows; its preview tab is closed if a saved tab is shown
+     * @param first the path that is shown when a cluster is opened; its preview tab is closed if a saved tab is shown
      *     instead
      */
     public void reopen(OpenTabs before, TreePath first) {

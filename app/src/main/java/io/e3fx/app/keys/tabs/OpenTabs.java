@@ -14,13 +14,14 @@ import java.util.Set;
 public record OpenTabs(List<TreePath> paths, Optional<TreePath> shown) {
 
     /**
-     * Limits the saved tabs, because each takes space in the strip and costs a request when the cluster is reopened.
+     * The maximum number of saved tabs. Each tab takes space in the tab bar, and costs a request when the cluster is
+     * reopened.
      */
     public static final int MAX_TABS = 20;
 
     /**
-     * Limits the path length, because paths are stored in the settings, which are read in full before the window
-     * appears.
+     * The maximum length of a saved tab's path. Long paths would slow down startup, because the app reads all settings
+     * before it shows the window.
      */
     public static final int MAX_PATH_BYTES = 1_000;
 

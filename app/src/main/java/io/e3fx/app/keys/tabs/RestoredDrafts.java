@@ -22,8 +22,8 @@ public final class RestoredDrafts implements Drafts.Listener {
     }
 
     /**
-     * Stops persisting this page's drafts. They pass to another page of the same cluster, or stay on disk until the
-     * cluster is opened again.
+     * Stops persisting this page's drafts. Another open page of the same cluster receives them. If there is none, they
+     * stay on disk until the cluster is opened again.
      */
     public void close() {
         joined.unsubscribe();

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import javafx.util.Subscription;
 
 /**
- * Reopens the saved tabs on connecting to a cluster, except those whose key no longer exists, and then saves each
- * change to the open tabs. Confined to the FX thread.
+ * Saves and restores a cluster's key tabs. On connecting, it reopens each saved tab whose key still exists. After that,
+ * it saves the tabs whenever they change. Confined to the FX thread.
  */
 public final class RestoredTabs {
 
@@ -36,7 +36,7 @@ public final class RestoredTabs {
         this.background = background;
     }
 
-    /** Opens the saved tabs, then reports each change to {@code remember}. */
+    /** Reopens the saved tabs. From then on, passes the pinned tabs to {@code remember} whenever the tabs change. */
     public void open(OpenTabs before, Consumer<OpenTabs> remember) {
         var _ = background.runInterruptibly(() -> gone(before), gone -> {
             if (isClosed) {

@@ -80,7 +80,10 @@ public final class ChangeMarks {
         return directories.getOrDefault(directory, Tally.NONE).added();
     }
 
-    /** Returns the listing plus a row, without a value, for each child created after the displayed revision. */
+    /**
+     * Extends the listing of a past revision with a row for each child that was created later. These rows have no
+     * value.
+     */
     Children withAdded(TreePath directory, Children listed) {
         Children all = listed;
         for (TreePath child : childrenWithAdditions.getOrDefault(directory, Set.of())) {

@@ -29,7 +29,7 @@ public final class Children {
         return NONE;
     }
 
-    /** Sorts the entries, whose keys must be distinct. */
+    /** Creates an instance from entries in any order. Their keys must be distinct. */
     public static Children of(Collection<TreeEntry> entries) {
         List<TreeEntry> directories = new ArrayList<>();
         List<TreeEntry> keys = new ArrayList<>();

@@ -34,8 +34,8 @@ public final class DirectoryCounts {
     private static final int MAX_CACHED = 5_000;
 
     /**
-     * A v3 count of fewer keys than this needs only a short pause afterwards, because its duration is mostly network
-     * latency, not server work.
+     * If the first count of a v3 directory finds fewer keys than this, the pause after it is shorter. Such a count
+     * spends most of its time on the network rather than in the server.
      */
     private static final int FEW_KEYS = 1_000;
 
@@ -94,7 +94,10 @@ public final class DirectoryCounts {
         update();
     }
 
-    /** Returns a directory's key count. An unknown count is requested later, provided the row is still visible. */
+    /**
+     * Returns a directory's key count if it is known. Otherwise the count is requested after a short delay, if the row
+     * is still visible then.
+     */
     public Optional<KeyCount> of(TreeEntry row) {
         if (!row.isDirectory()) {
             return Optional.empty();
@@ -122,7 +125,10 @@ public final class DirectoryCounts {
                 });
     }
 
-    /** Adjusts a count for an event; empty after a v2 directory delete, whose event does not list the deleted keys. */
+    /**
+     * Returns the count adjusted for the event. Returns empty if a v2 directory was deleted, because that event does
+     * not say how many keys were deleted.
+     */
     private Optional<KeyCount> estimate(KeyCount count, Event event) {
         if (event.node() instanceof DirectoryNode) {
             return event.isDelete() && isV2() ? Optional.empty() : Optional.of(count);
@@ -134,7 +140,7 @@ public final class DirectoryCounts {
                 new KeyCount(Math.max(0, count.keys() + (event.isDelete() ? -1 : added)), count.precision()));
     }
 
-    /** Marks all counts as outdated, and discards the response to a count in flight. */
+    /** Marks all counts as outdated. If a count request is in flight, its response will be ignored. */
     void invalidateAll() {
         watchedRevision = 0;
         states.replaceAll((_, last) -> {
@@ -148,7 +154,7 @@ public final class DirectoryCounts {
         states.clear();
     }
 
-    /** Publishes the total, and starts the count that has been due for longest. */
+    /** Updates the total count, and starts counting the directory that is most overdue. */
     void update() {
         total.set(knownCount(top));
         if (isActive && !isBusy && !mustWait.getAsBoolean()) {
@@ -170,8 +176,9 @@ public final class DirectoryCounts {
     }
 
     /**
-     * Derives a directory's count from its listing, if the directory is loaded and has no subdirectories. In v3, this
-     * needs an earlier count request, which shows whether the user may read all of the keys.
+     * Derives a directory's key count from its listing, if the directory is loaded and has no subdirectories. In v3,
+     * the server must have counted the directory once before, because that response shows whether the user may read all
+     * of its keys.
      */
     private Optional<KeyCount> countFromListing(TreePath directory) {
         State state = state(directory);
@@ -202,8 +209,8 @@ public final class DirectoryCounts {
     private void count(TreePath directory) {
         isBusy = true;
         State state = state(directory);
-        // Treat the count as outdated unless it includes the last watched change, which a lagging v2 member may not
-        // have applied yet.
+        // A lagging v2 member may not yet have applied the last change that the watch reported. So treat the new count
+        // as outdated unless it includes that change.
         state.changedRevision = watchedRevision;
         KeyAccess keys = source.get();
         Instant start = now();

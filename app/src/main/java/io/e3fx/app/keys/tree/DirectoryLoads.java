@@ -45,14 +45,14 @@ public final class DirectoryLoads {
     private static final int FIRST_ROWS = 50;
 
     /**
-     * Once a partial listing has this many rows, it is reported only each time its size doubles, because each report
-     * sorts all rows.
+     * Each progress report of a listing sorts all rows read so far. To limit that cost, a listing with at least this
+     * many rows reports progress only when its size has doubled.
      */
     private static final int MANY_ROWS = 10_000;
 
     /**
-     * The child of a directory that a change affects. {@code isDirect} is false if the change is to a key below that
-     * child.
+     * Identifies which child of a listed directory is affected by a change. {@code isDirect} is true if the child
+     * itself changed, and false if a key below it did.
      */
     private record Affected(TreePath child, boolean isDirect) {}
 
@@ -75,7 +75,10 @@ public final class DirectoryLoads {
     private final Map<TreePath, Collector> collectors = new HashMap<>();
     private final Deque<TreePath> waiting = new ArrayDeque<>();
 
-    /** In-flight reads whose response may predate a gap in the watch and must be discarded. */
+    /**
+     * The directories that were being read when the watch missed events. The results may lack those changes, so they
+     * must be discarded.
+     */
     private final Set<TreePath> stale = new HashSet<>();
 
     DirectoryLoads(
@@ -155,14 +158,14 @@ public final class DirectoryLoads {
         return Optional.ofNullable(progress.get(directory));
     }
 
-    /** Whether a read has yet to report its first rows. */
+    /** Whether any queued or running directory read has not reported any rows yet. */
     boolean awaitsFirstRows() {
         return progress.values().stream().anyMatch(read -> read.children() == 0);
     }
 
     /**
-     * Saves a change so that it can be applied to the listings in flight, which may predate it. Only the latest change
-     * to each child of a listed directory is kept.
+     * Saves a change for the directory listings in flight. They may have been read before the change, so it must be
+     * applied to them when they arrive. Only the latest change to each child of a directory is kept.
      */
     void retain(KeyTree.Change change) {
         collectors.forEach((directory, collector) -> {

@@ -26,7 +26,7 @@ final class ExpandedDirectories {
         return siblings != null && siblings.remove(directory);
     }
 
-    /** Whether the user expanded the directory. */
+    /** Whether the directory is expanded. */
     boolean isOpen(TreePath directory) {
         return byParent.getOrDefault(directory.parent(), Set.of()).contains(directory);
     }
@@ -46,7 +46,10 @@ final class ExpandedDirectories {
         }
     }
 
-    /** Collapses children that no longer exist. Hidden directories are exempt, because listings omit them. */
+    /**
+     * Collapses each expanded subdirectory that is missing from {@code children}. Hidden v2 directories stay expanded,
+     * because listings omit them even if they exist.
+     */
     void closeGone(TreePath directory, Children children, Predicate<TreePath> isHidden) {
         for (TreePath child : expandedChildren(directory)) {
             boolean isPresent =

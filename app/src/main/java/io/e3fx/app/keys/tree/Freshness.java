@@ -1,9 +1,9 @@
 package io.e3fx.app.keys.tree;
 
-/** Whether the loaded directories have been reloaded since the last gap in the watch. */
+/** Whether the loaded directories have been reloaded since the watch last missed events. */
 public enum Freshness {
     CURRENT,
     RELOADING,
-    /** A reload failed or was cancelled, so a directory may lack changes. */
+    /** A reload failed or was cancelled, so a directory may be out of date. */
     OUTDATED
 }

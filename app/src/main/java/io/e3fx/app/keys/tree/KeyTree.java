@@ -21,7 +21,10 @@ import org.pcollections.TreePVector;
  */
 public final class KeyTree {
 
-    /** The number of recent events retained for replay onto a listing from a lagging member. */
+    /**
+     * The number of recent events that are retained. A listing from a lagging member may lack these changes, so they
+     * are replayed onto it.
+     */
     static final int REMEMBERED_EVENTS = 1000;
 
     /**
@@ -59,8 +62,9 @@ public final class KeyTree {
         }
 
         /**
-         * Whether this change replaces the row. At the same revision, a directory replaces a key, because one
-         * transaction can create both {@code a} and {@code a/b}.
+         * Returns whether this change should replace the row, which normally requires a newer revision. However, one
+         * transaction can create both {@code a} and {@code a/b}, so a directory also replaces a key of the same
+         * revision.
          */
         boolean supersedes(TreeEntry row) {
             boolean becomesDirectory = !isRemoval && entry.isDirectory() && !row.isDirectory();
@@ -138,7 +142,7 @@ public final class KeyTree {
         return expired;
     }
 
-    /** The hidden entries that are known in the directory. */
+    /** Returns the directory's hidden v2 entries that have been discovered so far. */
     List<TreeEntry> hidden(TreePath directory) {
         return listed(directory)
                 .flatMap(loaded -> hiddenPrefix.map(prefix -> loaded.children().startingWith(directory, prefix)))
@@ -171,9 +175,10 @@ public final class KeyTree {
     }
 
     /**
-     * Updates an entry that was read individually.
+     * Updates one entry with the result of reading it individually. Does nothing if an event newer than the read has
+     * affected the entry.
      *
-     * @param etcdIndex the index of the read; newer events take precedence
+     * @param etcdIndex the index at which the entry was read
      */
     public KeyTree reread(TreeEntry entry, long etcdIndex) {
         TreePath parent = entry.key().parent();
@@ -189,7 +194,10 @@ public final class KeyTree {
         return draft.tree(recent);
     }
 
-    /** Removes an entry that was found missing at the given index. */
+    /**
+     * Removes an entry because a read at the given index did not find it. Does nothing if a newer event has affected
+     * the entry.
+     */
     public KeyTree missing(TreePath key, long etcdIndex) {
         if (isSuperseded(key, etcdIndex)) {
             return this;
@@ -208,7 +216,7 @@ public final class KeyTree {
         return new KeyTree(directories, TreePVector.empty(), hiddenPrefix);
     }
 
-    /** Applies the event. A directory that already reflects it is unchanged. */
+    /** Applies the event to the loaded directories, except those whose listing already includes the change. */
     Step apply(Event event) {
         return apply(List.of(event));
     }

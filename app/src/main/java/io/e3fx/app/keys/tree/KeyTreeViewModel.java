@@ -28,7 +28,7 @@ import javafx.util.Subscription;
  */
 public final class KeyTreeViewModel {
 
-    /** Notified when directories' children or keys change. */
+    /** Is notified when a key changes, or when the children of a directory change. */
     public interface Listener {
         /** Called with the directories whose children may have changed, and the keys that were added or updated. */
         void changed(Set<TreePath> directories, Set<TreePath> keys);
@@ -217,7 +217,7 @@ public final class KeyTreeViewModel {
         showLines();
     }
 
-    /** Reads the visible leases again, because a new leader restarts their TTLs. */
+    /** Reloads the TTLs of the visible rows, because a new leader restarts the TTL of every lease. */
     public void leaderChanged() {
         previews.invalidateLeases();
     }

@@ -32,7 +32,7 @@ public final class LeaseExpirations {
         }
     }
 
-    /** See {@link KeyAccess#leaseExpiration}. */
+    /** Reads a lease's expiration time, as {@link KeyAccess#leaseExpiration} does. */
     @FunctionalInterface
     interface Source {
         Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException;
@@ -49,7 +49,7 @@ public final class LeaseExpirations {
     /**
      * Creates an empty cache.
      *
-     * @param changed called after each response; may call {@link #load} for more
+     * @param changed called after each lease has been read; may call {@link #load} to read more leases
      */
     public LeaseExpirations(KeyAccess access, Background background, Runnable changed) {
         this(access::leaseExpiration, background, changed);

@@ -3,9 +3,10 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.client.tree.TreePath;
 
 /**
- * The identity of a tree line, which is stable when the line's content changes.
+ * Identifies a line of the key tree. The ID stays the same when the line's content changes.
  *
- * @param isPlaceholder whether the line is the placeholder for the children of the directory {@code key}
+ * @param isPlaceholder whether the line is a placeholder that is shown instead of the children of the directory
+ *     {@code key}
  */
 public record LineId(TreePath key, boolean isPlaceholder) {
 

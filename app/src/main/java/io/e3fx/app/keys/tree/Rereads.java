@@ -18,15 +18,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Polls the keys that can change without a watch event. These are v2's hidden keys, and overdue keys: those whose TTL
- * has elapsed without an expiry event, perhaps because it was refreshed. Confined to the FX thread.
+ * Polls the keys that can change without a watch event: v2's hidden keys, and overdue keys. A key is overdue if its TTL
+ * has elapsed but no expiry event has arrived, perhaps because the TTL was refreshed. Confined to the FX thread.
  */
 final class Rereads {
 
-    /** The limit on tracked hidden keys, each of which is polled every few seconds. */
+    /** The maximum number of hidden v2 keys to track. Each tracked key is polled every few seconds. */
     static final int MAX_HIDDEN_KEYS = 50;
 
-    /** A hidden directory with more children than this is reloaded only on request. */
+    /** A hidden v2 directory with more children than this is not polled. It is reloaded only on request. */
     static final int MAX_HIDDEN_CHILDREN = 1000;
 
     /** The maximum number of keys with an elapsed TTL that one tick examines. */
@@ -36,8 +36,8 @@ final class Rereads {
     static final int MAX_IN_FLIGHT = 16;
 
     /**
-     * If more keys than this are overdue in one directory, the directory is reloaded instead of each key. An overdue
-     * key is still in the tree although its TTL has elapsed.
+     * The maximum number of overdue keys in a directory that are read one by one. If there are more, the whole
+     * directory is reloaded. A key is overdue if it is still in the tree after its TTL has elapsed.
      */
     static final int MAX_SINGLE_READS = 16;
 
@@ -147,8 +147,8 @@ final class Rereads {
     }
 
     /**
-     * Whether the key's TTL was refreshed, that is, whether the expiration that was read differs from the one in the
-     * tree.
+     * Whether the key's TTL was refreshed: the expiration that was read differs from the one in the tree. Such a key is
+     * polled without backoff when its new TTL elapses.
      */
     private boolean isRenewed(TreePath key, Lookup result) {
         return result.node()

@@ -76,8 +76,8 @@ public final class RowPreviews {
      *
      * @param afterPause runs an action on the FX thread after a short pause, so that a burst of scroll events causes
      *     only one load
-     * @param directoryFound receives each listed key whose value turns out to be the directory marker of the web tool
-     *     e3w
+     * @param directoryFound receives each key that turns out to represent a directory. The web tool e3w marks such keys
+     *     with a special value.
      */
     RowPreviews(
             Supplier<KeyAccess> access,
@@ -127,8 +127,8 @@ public final class RowPreviews {
     }
 
     /**
-     * Invalidates all previews and TTLs: after a snapshot restore, even the same mod revision may have a different
-     * value.
+     * Invalidates all previews and TTLs. Even previews with an unchanged mod revision are dropped, because after a
+     * snapshot restore the same revision may have a different value.
      */
     void invalidateAll() {
         generation++;
@@ -254,8 +254,8 @@ public final class RowPreviews {
     }
 
     /**
-     * Redraws the rows after a response and loads the next batch. If the visible rows have changed since the last
-     * request, the load is delayed by a short pause.
+     * Handles a response: redraws the rows, and then loads the next batch of previews. If the visible rows have changed
+     * since the last request, the user may still be scrolling, so the load is briefly delayed.
      */
     private void responded() {
         refreshViewports();

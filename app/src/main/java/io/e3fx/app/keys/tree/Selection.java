@@ -11,17 +11,17 @@ import java.util.Set;
  * Immutable.
  *
  * @param cursor the line with the keyboard cursor, which may be a placeholder row
- * @param anchor the start of the range that Shift extends
+ * @param anchor the line at which a Shift selection starts
  * @param keys the selected keys and directories
- * @param omittedCount the number of keys that were not selected because of the limit
+ * @param omittedCount the number of keys that were not selected because {@code MAX_KEYS} was reached
  * @param isPartial whether keys are missing from the selection because their directory was not fully loaded
  */
 public record Selection(
         Optional<LineId> cursor, Optional<LineId> anchor, Set<TreePath> keys, int omittedCount, boolean isPartial) {
 
     /**
-     * The most keys that can be selected. It equals a plan's key limit and keeps selecting fast. To act on more keys,
-     * the user selects their directory.
+     * The maximum number of selected keys. The limit keeps selecting fast, and a plan cannot hold more keys anyway. To
+     * act on more keys, the user selects their directory.
      */
     static final int MAX_KEYS = 10_000;
 

@@ -22,7 +22,7 @@ final class SortedEntries {
     private static final Comparator<TreeEntry> BY_KEY = Comparator.comparing(TreeEntry::key);
     private static final SortedEntries NONE = new SortedEntries(new Chunk[0]);
 
-    /** A non-empty run of a few hundred entries. */
+    /** A non-empty slice of the sorted entries, with up to a few hundred elements. */
     private static final class Chunk {
         private final TreeEntry[] entries;
         private final long earliestExpirationMillis;

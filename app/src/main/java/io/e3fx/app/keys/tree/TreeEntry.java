@@ -10,13 +10,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A key or directory in the tree. It holds only a preview of the value, so that a million entries fit in memory, and is
- * a separate type so that it cannot be mistaken for the complete key. Immutable.
+ * A key or directory in the tree. It holds only a preview of the value, so that a million entries fit in memory. Having
+ * its own type keeps that preview from being mistaken for the whole value. Immutable.
  *
  * @param key the full path
  * @param valuePreview the start of the value on one line; empty for directories
  * @param lacksValue whether the key was listed without its value
- * @param expiration the expiration time; in the tree, absent for a leased key (see {@link LeaseExpirations})
+ * @param expiration the expiration time; the tree does not store it for a key with a lease (see
+ *     {@link LeaseExpirations})
  * @param lease the ID of the v3 lease, or 0 for none
  */
 public record TreeEntry(
@@ -65,7 +66,8 @@ public record TreeEntry(
     }
 
     /**
-     * Converts a directory entry to a node. The remaining TTL is omitted because it depends on the time of the read.
+     * Converts this entry, which must be a directory, to a {@code DirectoryNode}. The node has the expiration time but
+     * no remaining TTL, which would be valid only at the moment of the read.
      */
     DirectoryNode asDirectory() {
         if (!isDirectory) {
@@ -83,13 +85,16 @@ public record TreeEntry(
         return key.label();
     }
 
-    /** The start of a value in one line, or the summary of a Kubernetes value; empty for other binary data. */
+    /**
+     * Returns a one-line preview of a value: the start of a text, or the summary of a Kubernetes value. Returns an
+     * empty string for other binary data.
+     */
     public static String valuePreview(Bytes value) {
         return valuePreview(
                 ByteKind.summary(value).orElseGet(() -> ByteKind.of(value) == ByteKind.TEXT ? value.text() : ""));
     }
 
-    /** The start of a text in one line, with each run of whitespace as one space. */
+    /** Returns the start of the text as a single line. Each run of whitespace becomes one space. */
     public static String valuePreview(String value) {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < value.length(); i++) {

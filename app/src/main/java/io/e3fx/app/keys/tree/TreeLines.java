@@ -37,10 +37,10 @@ public final class TreeLines {
     private record Section(Contents contents, List<Opened> opened, int size, int depth) {}
 
     /**
-     * An expanded subdirectory within its parent's {@code Section}.
+     * An expanded subdirectory and its position in its parent.
      *
-     * @param index its index among the parent's children
-     * @param start the index of its first child line within the parent's section
+     * @param index the subdirectory's index among the parent's children
+     * @param start the index of the first line below the subdirectory, counted within the parent's {@code Section}
      */
     private record Opened(int index, int start, Section section) {
         int end() {
@@ -193,7 +193,10 @@ public final class TreeLines {
         return new TreeLine(new TreeRow.Node(entry, status), depth, state);
     }
 
-    /** Returns the position in {@code opened()} of the last directory that starts at or before the line, or -1. */
+    /**
+     * Returns the index in {@code section.opened()} of the last expanded subdirectory that starts at or before
+     * {@code line}, or -1 if there is none.
+     */
     private static int openedBefore(Section section, int line) {
         int low = -1;
         int high = section.opened().size() - 1;

@@ -33,7 +33,7 @@ public final class TreeLoader {
     private final Rereads rereads;
     /** The placeholder row of each directory whose load failed, was cancelled or found too many children. */
     private final Map<TreePath, TreeRow> placeholders = new HashMap<>();
-    /** The directories that have not been reloaded since the last gap in the watch. */
+    /** The directories that must be reloaded because the watch may have missed events. */
     private final Set<TreePath> outdated = new HashSet<>();
 
     private final ReadOnlyObjectWrapper<Freshness> freshness = new ReadOnlyObjectWrapper<>(Freshness.CURRENT);
@@ -60,7 +60,10 @@ public final class TreeLoader {
         return rereads;
     }
 
-    /** Whether a load has yet to report its first rows, or the top directory could not be read. */
+    /**
+     * Whether a directory has no rows to show yet: either its load has not delivered any, or it is the top directory
+     * and could not be read.
+     */
     boolean lacksFirstRows() {
         return loads.awaitsFirstRows() || (tree.get().listed(top).isEmpty() && placeholders.containsKey(top));
     }
@@ -123,8 +126,10 @@ public final class TreeLoader {
     }
 
     /**
-     * Marks all loaded directories as outdated, and repeats the reads in flight. If the key source has changed, the
-     * reads restart at once; otherwise they finish first.
+     * Marks all loaded directories as outdated. Directory reads that are in flight are repeated.
+     *
+     * @param isNewSource true if the key source has changed, so that those reads must restart at once; false to let
+     *     them finish first
      */
     void markOutdated(boolean isNewSource) {
         if (isNewSource) {
@@ -148,8 +153,8 @@ public final class TreeLoader {
     }
 
     /**
-     * Applies events to the tree. The tree retains only recent events, so this method saves the evicted ones for replay
-     * onto the listings that are still loading.
+     * Applies watch events to the tree. A listing that is still loading needs these events replayed when it arrives.
+     * The tree keeps only recent events for that, so this method saves the older ones that the tree evicts.
      */
     KeyTree.Step apply(List<Event> events) {
         KeyTree.Step step = tree.get().apply(events);
@@ -202,7 +207,8 @@ public final class TreeLoader {
         int shown =
                 tree.get().listed(directory).map(rows -> rows.children().size()).orElse(0);
         if (tree.get().directory(directory).isEmpty() && firstRows.size() > shown) {
-            // The listing's revision is not known yet, so pass 0, which replays all retained events onto it.
+            // The revision of a partial listing is not known yet. Pass 0, so that the tree applies all of its retained
+            // watch events to the listing.
             show(directory, new KeyTree.Directory(0, firstRows, false));
         }
         changed(directory);

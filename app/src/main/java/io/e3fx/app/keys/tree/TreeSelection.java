@@ -45,9 +45,9 @@ public final class TreeSelection {
     /**
      * Returns the selected paths that still exist, sorted.
      *
-     * <p>A path normally includes the keys below it. But a command on search results must not affect keys that the
-     * search has not shown. So a v3 key from the results is returned as an {@linkplain TreePath#asOwnKey own key}, a
-     * path that stands for only that key.
+     * <p>A command on a path normally also affects the keys below it. That would be wrong for a search result, because
+     * the search may not have shown those keys. So the path of a v3 key in the results is
+     * {@linkplain TreePath#asOwnKey restricted to that one key}.
      */
     List<TreePath> targets() {
         if (found.isEmpty()) {
@@ -60,8 +60,8 @@ public final class TreeSelection {
     }
 
     /**
-     * Whether the path is a selected search result that was read and found to be a key. Always false for a bookmark,
-     * because bookmarks are listed without being read.
+     * Whether the path is a selected search result that is known to be a key rather than a directory. Always false for
+     * a bookmark, because bookmarks are listed without reading them from the cluster.
      */
     public boolean isFoundKey(TreePath path) {
         return found(path)

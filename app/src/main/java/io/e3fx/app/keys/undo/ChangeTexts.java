@@ -76,7 +76,10 @@ public final class ChangeTexts {
                 });
     }
 
-    /** Appends the failure that stopped the task to the summary, or else the task's first failure. */
+    /**
+     * Appends one of the task's failures to the summary. Uses the failure that stopped the task if there is one, and
+     * otherwise the first failure.
+     */
     public String withReason(String summary, TaskReport report) {
         return report.failures().stream()
                 .max(Comparator.comparing(TaskFailure::isFatal))

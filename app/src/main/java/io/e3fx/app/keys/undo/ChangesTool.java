@@ -150,8 +150,8 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     }
 
     /**
-     * Shows the task and draft counts on the pane's button. If the pane is closed, also selects the list that it will
-     * open with: running tasks if there are any, else drafts, else applied changes.
+     * Shows the task and draft counts on the pane's button. If the pane is closed, also chooses the list to show when
+     * it opens. Running tasks take priority, then drafts, then applied changes.
      */
     private void showPending(StringProperty title, int drafts) {
         int running = tasks.runningCountProperty().get();
@@ -171,7 +171,10 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         }
     }
 
-    /** Selects the row of a key. If the cluster cannot be read, uses the path at which the key was last listed. */
+    /**
+     * Selects a key in the tree. The cluster is asked for the key's path; if that request fails, the path is derived
+     * from the directories listed so far.
+     */
     static void reveal(Page page, Key key) {
         KeyAccess access = page.cluster().access();
         Consumer<TreePath> reveal = page.cluster().keys()::reveal;
@@ -202,8 +205,8 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     }
 
     /**
-     * Undoes or redoes typing if an editable text control has the focus, and otherwise a key change. Text controls need
-     * this forwarding because a system menu bar intercepts their shortcut.
+     * Undoes or redoes a key change, unless an editable text control has the focus. In that case the command is
+     * forwarded to the control, which cannot receive the shortcut itself if a system menu bar intercepts it.
      */
     private void undoOrRedoInFocus(Direction direction, ToolPanes panes) {
         boolean isUndo = direction == Direction.UNDO;
@@ -229,8 +232,8 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
                 if (panes.showsKeys()) {
                     undoOrRedoNext(direction);
                 } else {
-                    // Outside the Keys page, the user probably wants to undo a change that the journal does not record.
-                    // Show the journal instead of undoing an unrelated key change.
+                    // The journal records only key changes. On any page but Keys, the user probably means to undo
+                    // something else, so show the journal and undo nothing.
                     show("applied", panes);
                 }
             }

@@ -87,8 +87,8 @@ public final class EntryPane extends VBox implements AutoCloseable {
         int selected = items.getSelectionModel().getSelectedIndex();
         boolean isSame = entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number)) && entry.isPresent();
         shown = entry;
-        // An entry can have very many items, so avoid iterating over them. Clear the selection first, or the list would
-        // search the new items for the selected one. Also wrap the items instead of copying them.
+        // A journal entry can have very many items, so the next two statements avoid iterating over them. Clearing the
+        // selection keeps JavaFX from searching the new items for the selected one. Wrapping the list avoids a copy.
         items.getSelectionModel().clearSelection();
         items.setItems(FXCollections.observableList(
                 entry.<List<JournalEntry.Item>>map(JournalEntry::items).orElse(List.of())));

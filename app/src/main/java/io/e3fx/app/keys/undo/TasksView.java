@@ -67,8 +67,8 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         setTop(Nodes.row("tool-head", Nodes.spacer(), clear));
         setCenter(new StackPane(Nodes.masterDetail(tasks, report, 0.5), empty));
         subscriptions.add(tasks.getSelectionModel().selectedItemProperty().subscribe(_ -> showReport()));
-        // This listener is added after the selection model's own listener, so changed() sees a selection that is
-        // already adjusted to the new list.
+        // Listeners run in the order in which they were added. The selection model added its listener first, so
+        // changed() sees a selection that already reflects the new list.
         ListChangeListener<Task> listener = _ -> changed();
         model.tasks().addListener(listener);
         subscriptions.add(() -> model.tasks().removeListener(listener));

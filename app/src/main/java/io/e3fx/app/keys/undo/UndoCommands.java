@@ -54,8 +54,9 @@ public final class UndoCommands implements UndoViewModel.Prompts {
     }
 
     /**
-     * Returns the kind of write that the undo or redo needs. The kind matters only during a NOSPACE alarm, which allows
-     * deletes but not puts. At other times the entry is not scanned, because it can be very large.
+     * Returns {@code DELETE} if a NOSPACE alarm is active and the undo or redo only deletes keys, which that alarm
+     * allows. Otherwise returns {@code PUT}. The alarm is checked first, to avoid scanning a large journal entry
+     * needlessly.
      */
     private Need need(JournalEntry entry, Direction direction) {
         return page.availability().isOutOfSpace() && UndoRun.onlyDeletes(entry, direction) ? Need.DELETE : Need.PUT;

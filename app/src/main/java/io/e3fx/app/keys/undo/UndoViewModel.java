@@ -96,7 +96,8 @@ public final class UndoViewModel {
     }
 
     /**
-     * Returns the activity of this app that changed the key at the given revision; absent for another client's change.
+     * If this app changed the key at the given revision, returns the activity that made the change. Returns empty if
+     * another client made it.
      */
     public Optional<TaskLabel.Activity> ownActivity(TreePath key, long modRevision) {
         return own.activity(key.key(), modRevision);

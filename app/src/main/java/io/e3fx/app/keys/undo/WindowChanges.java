@@ -6,7 +6,7 @@ import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 
-/** Lets the editor recognize changes made in this app. */
+/** Lets the editor distinguish changes made in this app from changes made by other clients. */
 public record WindowChanges(UndoViewModel changes, Texts texts) implements OwnChanges {
 
     @Override

@@ -24,7 +24,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
-/** The list of experiments, and the selected one with its expectation, controls and observations. */
+/** Shows the list of experiments and, for the selected one, its expected result, controls and observations. */
 final class ExperimentsView extends BorderPane {
 
     private static final List<Duration> HOLDS = List.of(
@@ -77,7 +77,7 @@ final class ExperimentsView extends BorderPane {
         hold.valueProperty().subscribe((_, time) -> model.holdProperty().set(time));
         holdLabel = Nodes.label(texts.get("hold"));
         holdLabel.setLabelFor(hold);
-        // One button both starts and cancels, so that it keeps the keyboard focus.
+        // Use one button for both Start and Cancel. Swapping two buttons would lose the keyboard focus.
         action = Nodes.button(Icon.START, "", () -> {
             if (model.phaseProperty().get() == Phase.IDLE) {
                 start.run();

@@ -87,8 +87,8 @@ final class LogsViewModel implements AutoCloseable {
     }
 
     /**
-     * Cancels the current read, and starts a new one if the view is visible and following. The new read reloads the
-     * tail of the log, because the cancelled read may have lost lines.
+     * Cancels the current read, and starts a new one if the view is visible and set to follow the log. The new read
+     * reloads the end of the log, because the cancelled read may have consumed lines without showing them.
      */
     private void read() {
         reading.cancel();

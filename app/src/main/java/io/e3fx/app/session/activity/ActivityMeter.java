@@ -54,7 +54,10 @@ public final class ActivityMeter {
         this.isRestricted = isRestricted;
     }
 
-    /** Counts a change, and returns the limit that it exceeds, if any. */
+    /**
+     * Counts a change. Returns the reason to stop measuring if the lag, the traffic or the memory use is now over its
+     * limit.
+     */
     synchronized Optional<Stop> add(WriteWatch.Change change) {
         if (change.revision() <= overdueRevision) {
             return Optional.of(Stop.BEHIND);

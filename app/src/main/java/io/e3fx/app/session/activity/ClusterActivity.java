@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Measures a cluster's write rates with one watch. Uses the session's status polls to detect that the watch lags or
- * that the watched member is stale.
+ * Measures a cluster's write rates with one watch. The session's status polls reveal whether the watch lags, and
+ * whether the watched member has lost its leader.
  */
 public final class ClusterActivity {
 
@@ -34,8 +34,9 @@ public final class ClusterActivity {
     }
 
     /**
-     * Reports the write rates every second, until the watch exceeds a limit (see {@code Stop}) or the member
-     * disconnects. The watch is never resumed, because its backlog would look like a burst of writes.
+     * Reports the write rates every second. Stops when the member disconnects or the watch exceeds one of the limits in
+     * {@code Stop}. The watch is never resumed, because the missed events would arrive together and look like a burst
+     * of writes.
      */
     public Stop run(Bytes prefix, Consumer<Rates> sink) throws EtcdException, InterruptedException {
         Scheduler clock = calls.scheduler();
@@ -47,8 +48,8 @@ public final class ClusterActivity {
             int staleSeconds = 0;
             for (long second = 1; staleSeconds < ActivityMeter.MAX_LAG_SECONDS; second++) {
                 boolean isDone = clock.awaitDone(Duration.ofSeconds(second).minus(clock.since(startNanos)), reader);
-                // Report the rates even if the reader has stopped partway through this second. If it stopped at the
-                // traffic limit, these rates show which writes caused that.
+                // Report the rates even if the reader stopped partway through this second. If too much traffic stopped
+                // it, these last rates show which writes were responsible.
                 sink.accept(meter.endSecond(cluster.newestIndex()));
                 if (isDone) {
                     return reader.get();

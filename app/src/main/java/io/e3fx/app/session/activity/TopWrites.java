@@ -29,8 +29,8 @@ public final class TopWrites {
      * The writes to one key or prefix.
      *
      * @param counts the writes in the sliding window
-     * @param history the writes of each second, oldest first, starting one window length before the row entered the
-     *     ranking
+     * @param history the writes per second, oldest first; it starts with the sliding window in which the row entered
+     *     the ranking
      */
     public record Row(Bytes name, WriteCounts counts, List<WriteCounts> history) {
 
@@ -64,9 +64,11 @@ public final class TopWrites {
     }
 
     /**
-     * Ends the current second and returns the rows of all three rankings (puts, deletes and bytes), ordered by name. If
-     * they total fewer than {@code MAX_ROWS}, previously listed rows fill the remaining places, as long as their
-     * history still contains a write.
+     * Finishes counting the current second, and returns the rows to show, ordered by name. These are the top rows by
+     * puts, by deletes and by bytes.
+     *
+     * <p>If there are fewer than {@code MAX_ROWS} top rows, rows from the previous result fill the list. Such a row is
+     * dropped once its history contains no write.
      */
     List<Row> endSecond() {
         seconds.add(current);

@@ -19,8 +19,8 @@ final class AdvertisedUrls {
 
     AdvertisedUrls(ConnectionSettings access, ClusterClient client) {
         this.entered = access.endpoints().getFirst();
-        // Do not check whether a member belongs to another cluster with the same IDs. This class reads no keys, and the
-        // session runs that check later.
+        // Pass a TwinCheck that accepts every member. Mistaking a cluster with the same IDs for this cluster is
+        // harmless here, because this class reads no keys. The session runs the real check later.
         this.locator = new MemberLocator(
                 access.enteredAddresses(),
                 access.scheduler(),

@@ -25,11 +25,11 @@ public final class ApiSearch {
     private ApiSearch() {}
 
     /**
-     * Selects the API to open: v2 if the cluster has no v3 API or has only v2 keys, and otherwise v3. An API with keys
-     * ranks first, then one that denies access, then an empty one. Blocks.
+     * Selects the API that the cluster seems to use. An API with keys is preferred, then one that denies access, then
+     * an empty one. In a tie, v3 wins. Blocks.
      *
-     * @return empty if v3 does not respond and v2 is not in use. An empty v2 is not selected, because a proxy that
-     *     blocks gRPC may be hiding v3 keys
+     * @return empty if v3 does not respond and v2 is empty or unavailable. An empty v2 is not a safe choice, because a
+     *     proxy that blocks gRPC may be hiding v3 keys.
      */
     public static Optional<ApiVersion> of(ConnectionSettings access) throws InterruptedException {
         Use v2 = probe(access.with(ApiVersion.V2), true);
@@ -40,7 +40,10 @@ public final class ApiSearch {
         return v3 == Use.UNAVAILABLE ? Optional.empty() : Optional.of(ApiVersion.V3);
     }
 
-    /** Probes one API. Lists keys only if {@code looksForKeys} is set, because a v3 listing walks etcd's index. */
+    /**
+     * Probes one API. Lists keys only if {@code looksForKeys} is set, because a v3 listing is expensive: etcd walks its
+     * index for the whole range.
+     */
     private static Use probe(ConnectionSettings access, boolean looksForKeys) throws InterruptedException {
         try (ClusterClient client = Clients.open(access, access.options())) {
             if (looksForKeys) {
@@ -50,9 +53,8 @@ public final class ApiSearch {
             return Use.EMPTY;
         } catch (RejectedException rejected) {
             if (rejected.is(Reason.NOT_FOUND)) {
-                // The start directory was not found, so the user may have mistyped it. If v2 has other keys, rank v2
-                // above an empty API. Opening v2 reports the missing directory, whereas v3 would just show an empty
-                // prefix.
+                // The user may have mistyped the start directory. So if v2 has keys elsewhere, still prefer it to an
+                // empty v3. The user then sees a "not found" error instead of an empty v3 prefix.
                 boolean isInUse = access.api() == ApiVersion.V2
                         && !access.start().isRoot()
                         && probe(access.startingAt(TreePath.ROOT), true) != Use.EMPTY;
@@ -60,8 +62,8 @@ public final class ApiSearch {
             }
             return rejected.is(Reason.PERMISSION_DENIED) ? Use.PROTECTED : Use.UNAVAILABLE;
         } catch (EtcdException failure) {
-            // Without a quorum, a v3 login or listing fails even though v3 is enabled. So do not count that failure as
-            // an unavailable API.
+            // A failure for lack of a quorum does not mean that the API is disabled. Rank it like an API that denies
+            // access.
             return failure.is(Reason.NO_QUORUM) ? Use.PROTECTED : Use.UNAVAILABLE;
         }
     }

@@ -20,7 +20,7 @@ public record CheckResult(Map<CheckStep, Step> steps, Optional<ApiVersion> api) 
         /**
          * The step succeeded.
          *
-         * @param detail a detail to display, such as an address, issuer or version
+         * @param detail the text to display, such as an address, issuer or version
          */
         record Passed(Duration duration, String detail) implements Step {}
 

@@ -2,20 +2,23 @@ package io.e3fx.app.session.check;
 
 /** The steps of a connection check, in order. */
 public enum CheckStep {
-    /** The SSH host accepts the login, or the tunnel command opens its port. Skipped for a direct connection. */
+    /**
+     * Checks that the SSH host accepts the login, or that the tunnel command opens its port. Skipped for a direct
+     * connection.
+     */
     SSH,
-    /** The host name resolves. Skipped with SSH, where the SSH host resolves it. */
+    /** Checks that the host name resolves. Skipped for an SSH tunnel, because the SSH host resolves the name. */
     DNS,
-    /** The port accepts connections. */
+    /** Checks that the port accepts connections. */
     TCP,
-    /** The TLS handshake succeeds. Skipped for http. */
+    /** Checks that the TLS handshake succeeds. Skipped for http. */
     TLS,
-    /** The server is etcd. */
+    /** Checks that the server is etcd. */
     VERSION,
-    /** The server provides the v2 or v3 key API. */
+    /** Checks that the server provides the v2 or v3 key API. */
     KEYS,
-    /** The cluster lets this user read. */
+    /** Checks that the user has permission to read. */
     AUTH,
-    /** The members respond at their advertised URLs. */
+    /** Checks that the members respond at their advertised URLs. */
     MEMBERS
 }

@@ -138,7 +138,10 @@ public final class ConnectionCheck {
         }
     }
 
-    /** Puts the responding address first, so that later steps do not wait for the others again. */
+    /**
+     * Returns the connection settings with the address that responded listed first, so that later steps do not wait for
+     * unresponsive addresses again.
+     */
     private ConnectionSettings responding() {
         return access.preferring(endpoint);
     }
@@ -207,8 +210,8 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Reads the version over gRPC, for a port that serves only gRPC. Returns an empty string if permission is denied,
-     * and an empty Optional on any other failure.
+     * Reads the version over gRPC, for a port that serves only gRPC. If permission is denied, etcd has still responded,
+     * so the result is present and holds an empty string. Any other failure gives an empty Optional.
      */
     private Optional<String> grpcVersion() throws InterruptedException {
         try (V3Client client = Clients.v3(List.of(endpoint), access.options().withLimits(limits()))) {
@@ -226,8 +229,8 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Diagnoses a failed version request. Checks first for a TLS server at an http URL, because such a server only
-     * disconnects or responds with 400.
+     * Diagnoses a failed version request. First checks whether the URL is http but the server expects TLS. The failure
+     * itself does not show this, because such a server just disconnects or responds with 400.
      */
     private ConnectionFinding versionFinding(EtcdException failure) {
         if (!endpoint.isSecure() && speaksTls()) {
@@ -260,7 +263,8 @@ public final class ConnectionCheck {
 
     private boolean checkKeys(V2Client client, String version) throws InterruptedException {
         begin();
-        // If no API is detected, check the one that this etcd version should serve, in order to report why it fails.
+        // If neither API is detected, check the API that this etcd version should serve anyway. That check then reports
+        // the cause of the failure.
         ApiVersion api = ApiSearch.of(responding()).orElse(version.startsWith("2.") ? ApiVersion.V2 : ApiVersion.V3);
         result = result.with(api);
         return switch (api) {
@@ -288,8 +292,8 @@ public final class ConnectionCheck {
 
     private ConnectionFinding v3Finding(EtcdException failure, String version) {
 
-        // The NoQuorum finding offers to read a member's local data. That works only without credentials, because
-        // logging in requires a quorum.
+        // Report NoQuorum only for a connection without credentials. That finding offers to read a member's local data,
+        // and a user with credentials could not do so, because logging in requires a quorum.
         if (failure.is(Reason.NO_QUORUM) && access.credentials().isEmpty()) {
             return new ConnectionFinding.NoQuorum();
         }
@@ -311,7 +315,9 @@ public final class ConnectionCheck {
         return ClientLimits.defaults().withTimeouts(STEP_LIMIT, STEP_LIMIT);
     }
 
-    /** Checks the v2 key API with a HEAD request, because the directory may hold a million keys. */
+    /**
+     * Checks the v2 key API. Uses HEAD, because a GET would list the start directory, which may hold a million keys.
+     */
     private boolean checkV2Keys(V2Client client) throws InterruptedException {
         try {
             String start = access.startRequestPath();
@@ -357,8 +363,8 @@ public final class ConnectionCheck {
             List<ConnectionFinding.UnreachableMember> elsewhere =
                     new AdvertisedUrls(found, client).unreachableMembers(members, respondingId);
             String count = (members.size() - elsewhere.size()) + "/" + members.size();
-            // Suggest no address mapping if the user entered the advertised addresses of all unreachable members. Those
-            // members are simply down.
+            // If the user entered the advertised address of every unreachable member, those members are simply down. Do
+            // not suggest an address mapping for them.
             if (elsewhere.stream().allMatch(member -> access.endpoints().contains(member.advertised()))) {
                 passed(CheckStep.MEMBERS, count);
             } else {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  */
 public record AddressMap(Map<Endpoint, Endpoint> reachable) {
 
-    /** Members are reached at the URLs that they advertise. */
+    /** The empty map, with which members are reached at the URLs that they advertise. */
     public static final AddressMap NONE = new AddressMap(Map.of());
 
     public AddressMap {

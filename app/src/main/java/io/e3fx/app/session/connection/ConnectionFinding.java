@@ -52,7 +52,7 @@ public sealed interface ConnectionFinding {
     /** The server responds, but is not etcd. */
     record NotEtcd(String details) implements ConnectionFinding {}
 
-    /** etcd responds to HTTP/1, but not to gRPC, as behind a proxy without HTTP/2. */
+    /** etcd responds to HTTP/1 but not to gRPC. This happens, for example, behind a proxy without HTTP/2. */
     record NoGrpc(String version) implements ConnectionFinding {}
 
     /** Several addresses were tried and all failed. Holds the finding for each address, in order. */

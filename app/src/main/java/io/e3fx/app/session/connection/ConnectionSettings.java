@@ -84,7 +84,7 @@ public record ConnectionSettings(
         }
     }
 
-    /** A direct connection. */
+    /** Creates settings for a connection without a tunnel. */
     public ConnectionSettings(
             List<Endpoint> endpoints,
             Optional<Credentials> credentials,
@@ -108,7 +108,7 @@ public record ConnectionSettings(
                 Environment.SYSTEM);
     }
 
-    /** Creates a connection to the whole v2 keyspace. */
+    /** Creates settings that use the v2 API and start at the root directory. */
     public ConnectionSettings(
             List<Endpoint> endpoints, Optional<Credentials> credentials, Optional<Tls> tls, AddressMap addresses) {
         this(endpoints, credentials, tls, addresses, TreePath.ROOT, ApiVersion.V2, Set.of(), TreePath.SLASH);
@@ -221,8 +221,8 @@ public record ConnectionSettings(
     }
 
     /**
-     * Returns a copy that logs in as the given user. For a restricted v2 user, the start directory becomes the first
-     * directory that the user may read, because the cluster rejects any read of its ancestors.
+     * Returns a copy that logs in as the given user. A restricted v2 user starts in the first directory that this user
+     * may read, because v2 would deny listing the directories above it.
      */
     public ConnectionSettings withCredentials(Credentials login, Accounts accounts) {
         TreePath directory =
@@ -265,13 +265,13 @@ public record ConnectionSettings(
                 endpoints, credentials, tls, addresses, start, api, more, separator, via, metricsUrl, environment);
     }
 
-    /** The start directory; in the v2 API always a path with slashes. */
+    /** Returns the directory whose keys are shown. For v2, its separator is always a slash. */
     @Override
     public TreePath start() {
         return api == ApiVersion.V2 ? path(start.toString()) : start;
     }
 
-    /** The separator of the names in keys; in the v2 API always a slash. */
+    /** Returns the character that separates the segments of a key. For v2, this is always a slash. */
     @Override
     public char separator() {
         return api == ApiVersion.V2 ? TreePath.SLASH : separator;
@@ -316,8 +316,8 @@ public record ConnectionSettings(
     }
 
     /**
-     * Returns a value that is equal for connections that share a tab: those with the same endpoints, SSH host, user,
-     * start directory, separator and write permission.
+     * Returns a value that decides whether two connections share a tab. It consists of the endpoints, tunnel, user,
+     * start directory, separator and read-only setting.
      */
     public Object identity() {
         return List.of(
@@ -330,8 +330,8 @@ public record ConnectionSettings(
     }
 
     /**
-     * Returns the start directory with a trailing slash, for use in requests. The slash is needed because a role for
-     * {@code /app/*} may list and watch {@code /app/}, but not {@code /app}.
+     * Returns the start directory with a trailing slash, for use in requests. The slash is needed because a v2
+     * permission for {@code /app/*} covers {@code /app/}, but not {@code /app}.
      */
     public String startRequestPath() {
         return start().bytes().text() + "/";
@@ -384,8 +384,8 @@ public record ConnectionSettings(
     }
 
     /**
-     * Returns the key's path, split at this connection's separator. Even if a directory has the same name, the path is
-     * not marked as that directory's {@linkplain TreePath#asOwnKey own key}.
+     * Returns the key's path, split at this connection's separator. This does not check whether a directory has the
+     * same name as the key, so the result is never an {@linkplain TreePath#asOwnKey own-key} path.
      */
     public TreePath path(Key key) {
         return TreePath.of(key.bytes(), separator());

@@ -4,7 +4,8 @@ import io.e3fx.client.WriteRule;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Whether a connection may change anything at all. Keys are also subject to the {@code KubernetesGuard}. Thread-safe.
+ * Decides whether a connection may write at all. Writes to keys must also pass the {@code KubernetesGuard}.
+ * Thread-safe.
  */
 public final class ConnectionWriteRule implements WriteRule {
     /** Whether writes are allowed and, if not, why. */

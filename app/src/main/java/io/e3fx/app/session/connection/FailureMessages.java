@@ -49,9 +49,9 @@ public final class FailureMessages implements Function<EtcdException, String> {
     }
 
     /**
-     * Describes an unreachable cluster, with a more specific reason if {@code details} has one. The details may even
-     * contain an error message from etcd, because the client also treats a member that responds with gRPC status
-     * UNAVAILABLE as unreachable.
+     * Describes an unreachable cluster, with a more specific reason if {@code details} has one. A member that responds
+     * with gRPC status UNAVAILABLE also counts as unreachable, so {@code details} may contain an error message from
+     * etcd.
      */
     private String unreachable(String details) {
         if (details.contains(FailureText.NO_HTTP2)) {

@@ -9,17 +9,18 @@ import java.util.regex.Pattern;
 /** Decodes keys and values stored in format 1 of the settings and drafts. */
 public final class Format1 {
 
-    /** A byte that is not valid UTF-8 is stored as an unpaired surrogate, U+DC00 plus the byte. */
+    /**
+     * Matches an escaped byte. Format 1 stores a byte that is not valid UTF-8 as the unpaired surrogate U+DC00 plus the
+     * byte's value.
+     */
     private static final Pattern BYTE = Pattern.compile("[\uDC80-\uDCFF]");
 
-    /**
-     * An invisible character in a stored path. It follows each part of the path that does not belong to the actual key.
-     */
+    /** An invisible character that marks the preceding part of a stored path as not belonging to the actual key. */
     private static final String MARK = "\u2060";
 
     /**
-     * Matches the Unicode variation selector at the start of a stored path. It encodes which of
-     * {@link TreePath#SEPARATORS} the path uses.
+     * Matches the marker at the start of a stored path that says which of {@link TreePath#SEPARATORS} the path uses.
+     * The marker encodes this as a Unicode variation selector.
      */
     private static final Pattern SEPARATOR = Pattern.compile("/([\uFE01-\uFE06])" + MARK);
 

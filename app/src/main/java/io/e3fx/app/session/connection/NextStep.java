@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The suggested remedy for an etcd error. The text of each is {@code problem.step.NAME}. */
+/** The suggested remedy for an etcd error. Each constant's UI text has the resource key {@code problem.step.NAME}. */
 enum NextStep {
     ENTER_KEY("key is not provided"),
     CREATE_KEY("etcdserver: key not found"),
@@ -54,7 +54,7 @@ enum NextStep {
     FIX_DOWNGRADE_VERSION("downgrade target version"),
     CHECK_DOWNGRADE("downgrade job", "not found during downgrade"),
     USE_V3("cannot store binary"),
-    /** For errors that no other step matches. */
+    /** The fallback for errors that have no specific remedy. */
     READ_LOG;
 
     @SuppressWarnings("ImmutableEnumChecker")
@@ -65,14 +65,20 @@ enum NextStep {
         this.phrases = List.of(phrases);
     }
 
-    /** Returns the step for an error. The message takes precedence over the error code, because it is more specific. */
+    /**
+     * Returns the remedy for an error. Looks it up by the error's message first, because the message is more specific
+     * than the error code.
+     */
     static NextStep of(EtcdError error) {
         return of(error.message())
                 .or(() -> V2ErrorTexts.nextStep(error).map(NextStep::valueOf))
                 .orElse(error.is(EtcdException.Reason.COMPACTED) ? NEWER_REVISION : READ_LOG);
     }
 
-    /** Returns the step whose phrase occurs in the message. If several match, the longest phrase wins. */
+    /**
+     * Returns the remedy for an error message. Each constant lists phrases that identify its errors. If the message
+     * contains several of these phrases, the longest one decides.
+     */
     static Optional<NextStep> of(String message) {
         String lower = message.toLowerCase(Locale.ROOT);
         return Stream.of(values())

@@ -54,8 +54,8 @@ public final class Polling {
     }
 
     /**
-     * Logs the exception, unless the work was cancelled. Exceptions are expected after cancellation, because the
-     * clients are closed.
+     * Logs an unexpected exception and converts it to an {@code EtcdException}. Logs nothing if the work was cancelled,
+     * because its clients are then closed and exceptions are expected.
      */
     public static EtcdException report(RuntimeException defect) {
         Thread thread = Thread.currentThread();

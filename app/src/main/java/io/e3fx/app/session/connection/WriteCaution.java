@@ -4,6 +4,6 @@ package io.e3fx.app.session.connection;
 public enum WriteCaution {
     /** All writes are rejected. */
     READ_ONLY,
-    /** Changes to many keys require a typed confirmation. */
+    /** The user must type a confirmation before changing many keys. */
     PRODUCTION
 }

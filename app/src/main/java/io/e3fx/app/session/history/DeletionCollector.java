@@ -13,8 +13,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Groups deleted keys by the revision that last deleted them. When a limit is exceeded, drops keys of the oldest
- * deletion, so that all other deletions stay complete. Confined to one thread.
+ * Groups deleted keys by the revision that last deleted them. If the number or total size of the keys exceeds its
+ * limit, keys are dropped from the oldest group first, so that newer groups stay complete. Confined to one thread.
  */
 final class DeletionCollector {
 

@@ -64,7 +64,12 @@ public final class PastKeys {
         }
     }
 
-    /** All changes in the searched revisions, oldest first for each key, and the total size of the values read. */
+    /**
+     * The complete list of changes in the searched revisions.
+     *
+     * @param changes the changes; those of each key are ordered oldest first
+     * @param valueBytes the total size of the values that were read
+     */
     public record Log(List<KeyChange> changes, Coverage coverage, long valueBytes) {}
 
     private final KeyAccess keys;
@@ -76,8 +81,8 @@ public final class PastKeys {
     }
 
     /**
-     * Returns a view of this history that passes the number of changes read so far to {@code progress}, on the reading
-     * thread.
+     * Returns a copy that reports its progress. The reading thread periodically calls {@code progress} with the number
+     * of changes read so far.
      */
     public PastKeys withProgress(LongConsumer progress) {
         AtomicLong count = new AtomicLong();
@@ -92,8 +97,8 @@ public final class PastKeys {
     }
 
     /**
-     * Returns the versions of a key, newest first, without previous values. The last one is the version at the start of
-     * the searched revisions.
+     * Returns the versions of a key, newest first, as events without previous values. The list ends with the version
+     * that the key had when the searched range of revisions began.
      */
     public Changes versions(TreePath key, long maxRevisions) throws EtcdException, InterruptedException {
         Newest newest = new Newest();

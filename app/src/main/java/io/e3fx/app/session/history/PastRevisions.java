@@ -26,14 +26,16 @@ public interface PastRevisions {
     }
 
     /**
-     * Returns the range of readable revisions. Blocks; needs only two requests if {@code knownOldest} is still
-     * readable.
+     * Returns the range of readable revisions. Blocks.
+     *
+     * @param knownOldest the oldest readable revision that the caller knows of; if it is still readable, only two
+     *     requests are needed
      */
     Range available(long knownOldest) throws EtcdException, InterruptedException;
 
     /**
-     * The keys at a positive revision. Reads report lease IDs but no TTLs, and fail if the revision is not available.
-     * Writes are rejected.
+     * Returns a read-only view of the keys at the given revision, which must be positive. Reads fail if the revision is
+     * not available. They report lease IDs but no TTLs.
      */
     KeyAccess keysAt(long revision);
 }

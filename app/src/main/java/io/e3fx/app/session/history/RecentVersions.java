@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The newest versions of a v3 key. Each older version is fetched by one point read. A historical watch, as in {@link
- * PastKeys}, would make etcd scan every later revision. Immutable.
+ * The newest versions of a v3 key. Immutable.
+ *
+ * <p>Each older version is fetched by reading the key at a past revision. This is cheaper than the watch that
+ * {@link PastKeys} uses, which makes etcd scan every later revision.
  *
  * @param versions newest first, without gaps
  * @param end why no older version is listed
@@ -18,12 +20,12 @@ public record RecentVersions(List<KeyEntry> versions, End end) {
     /** How many versions are kept, including the current one. */
     public static final int MAX_VERSIONS = 5;
 
-    /** No further version is read once the values have this total size. */
+    /** The limit on the total size of the values. Once it is reached, no older version is read. */
     static final long MAX_VALUE_BYTES = 1L << 20;
 
     /** The reason why no older version is listed. */
     public enum End {
-        /** The oldest listed version created the key. */
+        /** There is no older version, because the oldest listed one is the key's first version. */
         CREATED,
         /** The history has reached {@code MAX_VERSIONS} or {@code MAX_VALUE_BYTES}. */
         LIMIT,
@@ -43,8 +45,8 @@ public record RecentVersions(List<KeyEntry> versions, End end) {
     }
 
     /**
-     * Returns this history with the key's current version added. Keeps the older versions only if {@code current} is
-     * the newest of them or directly follows it.
+     * Returns this history with the key's current version added. Drops the older versions unless {@code current} equals
+     * or directly follows the newest one, because the history must have no gaps.
      */
     public RecentVersions withCurrent(KeyEntry current) {
         KeyEntry newest = versions.getFirst();

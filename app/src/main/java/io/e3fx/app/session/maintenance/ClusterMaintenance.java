@@ -34,7 +34,7 @@ public final class ClusterMaintenance {
         void onProgress(String member, double fraction);
     }
 
-    /** How an operation ended if none of its requests failed. Immutable. */
+    /** The result of an operation. A failed request is reported as an exception instead. Immutable. */
     public sealed interface Outcome {
 
         record Done() implements Outcome {}
@@ -156,8 +156,9 @@ public final class ClusterMaintenance {
     }
 
     /**
-     * Compacts to a revision, defragments one member at a time with the leader last, and disarms NOSPACE unless a
-     * member is still over its quota. Stops at the first failure.
+     * Reclaims space in three steps, stopping at the first failure. First compacts to the given revision. Then
+     * defragments the members one at a time, the leader last. Finally disarms the NOSPACE alarm, unless a member is
+     * still over its quota.
      *
      * @param done receives the result of each member
      */

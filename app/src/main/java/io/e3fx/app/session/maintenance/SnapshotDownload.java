@@ -26,8 +26,8 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Implements {@link ClusterMaintenance#snapshot}. An etcd member sends its local database even if that database is
- * stale, so an outdated snapshot is requested again from the next member.
+ * Implements {@link ClusterMaintenance#snapshot}. An etcd member sends its local database even if it lags behind the
+ * cluster. If a snapshot turns out to be outdated, this class tries the next member.
  */
 record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
 
@@ -100,7 +100,7 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
         }
     }
 
-    /** Returns false if the download was cancelled. */
+    /** Downloads the member's snapshot to {@code target}. Returns false if the download was cancelled. */
     private boolean download(ObservedMember member, Path target)
             throws EtcdException, IOException, InterruptedException {
         try (AtomicFile partial = AtomicFile.open(target)) {

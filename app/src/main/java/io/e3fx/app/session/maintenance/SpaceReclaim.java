@@ -55,8 +55,8 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
     }
 
     /**
-     * The first call compacts the whole cluster. Later calls only wait until the given member has finished that
-     * compaction.
+     * Compacts to the revision, and waits until the given member has finished. Compaction is cluster-wide, so the calls
+     * for further members only wait.
      */
     private void compact(ObservedMember member, long revision) throws EtcdException, InterruptedException {
         try {

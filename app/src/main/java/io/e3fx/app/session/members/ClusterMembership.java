@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Changes the membership of a cluster. etcd cannot make such a change conditional, so the members are checked
- * immediately before it, and it is never sent twice. Thread-safe; blocks.
+ * Changes the membership of a cluster. etcd has no compare-and-swap for the membership. This class therefore checks the
+ * members immediately before it sends a change, and never resends one. Thread-safe; blocks.
  */
 public final class ClusterMembership {
     private static final int MAX_LOOKUPS = 10;
@@ -29,8 +29,8 @@ public final class ClusterMembership {
         record Applied(List<Member> members) implements Outcome {}
 
         /**
-         * The change was not sent, because it is no longer safe, its effect differs from what the user confirmed, or
-         * the user cancelled.
+         * The change was not sent. Either the user cancelled it, or the cluster has changed so that the change is
+         * unsafe or has another effect than the user confirmed.
          */
         record NotSent(MembershipPlan current) implements Outcome {}
 
@@ -77,7 +77,8 @@ public final class ClusterMembership {
         try {
             return new Outcome.Applied(receiver.change(change).value());
         } catch (OutcomeUnknownException lost) {
-            // etcd's "unhealthy cluster" rejection arrives here, because it has the same gRPC status as a timeout.
+            // etcd's "unhealthy cluster" error is a definite rejection. The client reports it as an unknown outcome
+            // only because it has the same gRPC status as a timeout.
             return lost.details().contains("unhealthy cluster")
                     ? new Outcome.Unhealthy()
                     : lookUp(change).orElseThrow(() -> lost);
@@ -100,8 +101,8 @@ public final class ClusterMembership {
             var _ = pollClient.via(endpoint(member)).confirm();
             return Optional.empty();
         } catch (EtcdException failure) {
-            // A member that rejects the read is not stalled: etcd checks permissions and the CORRUPT alarm only after
-            // the member has caught up with the leader.
+            // A rejection proves that the member is not stalled. etcd rejects a read for missing permissions or a
+            // CORRUPT alarm only after the member has caught up with the leader.
             return failure instanceof RejectedException ? Optional.empty() : Optional.of(member.id());
         }
     }

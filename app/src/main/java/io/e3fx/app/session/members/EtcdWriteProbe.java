@@ -28,8 +28,8 @@ public final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
     /**
      * Creates the probe.
      *
-     * @param options must not contain the session's cluster identity, because that identity may track v2 indexes,
-     *     whereas the probe receives v3 revisions
+     * @param options the client options, without the session's cluster identity. That identity may track v2 indexes,
+     *     which must not be mixed with the v3 revisions that the probe receives.
      */
     public EtcdWriteProbe(List<Endpoint> endpoints, ClientOptions options, ClusterIdentity cluster) {
         this.endpoints = endpoints;

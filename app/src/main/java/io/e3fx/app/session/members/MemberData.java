@@ -27,7 +27,7 @@ public record MemberData(Endpoint endpoint, long revision, KeyAccess keys) {
     @FunctionalInterface
     public interface Source {
 
-        /** The data of the responding member with the highest revision. Blocks. */
+        /** Queries the members, and returns the data of the one that reports the highest revision. Blocks. */
         MemberData newest() throws EtcdException, InterruptedException;
     }
 

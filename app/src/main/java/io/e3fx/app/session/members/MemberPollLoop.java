@@ -29,7 +29,10 @@ public final class MemberPollLoop implements Runnable {
 
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    /** The interval once nothing has changed for a while, so that an idle app causes little load. */
+    /**
+     * The polling interval after the members have been unchanged for a while. It is longer than normal, so that an idle
+     * app causes little load.
+     */
     private static final Duration QUIET_PAUSE = Duration.ofSeconds(1);
 
     private static final int QUIET_ROUNDS = 20;
@@ -50,7 +53,8 @@ public final class MemberPollLoop implements Runnable {
     /**
      * Creates the poller.
      *
-     * @param watch the key watch; it is reopened when the credentials stop working, so that it reports the failure
+     * @param watch the watch on the keys; if the credentials are rejected, the poller reopens the watch, which then
+     *     fails too and reports the error
      * @param sink receives the state of the members
      * @param stateListener receives the usable endpoints and their members' states; configured endpoints come first
      */
@@ -129,8 +133,8 @@ public final class MemberPollLoop implements Runnable {
                         && !member.route().report().isRunning())) {
             return view;
         }
-        // A member is unreachable, so poll again to learn whether the leader is still connected to it. An e3fx leader
-        // shows a connection only as a change in its heartbeat counters, so they must be read twice.
+        // A member is unreachable from here, so find out whether the leader is still connected to it. That takes a
+        // second poll, because an e3fx leader reveals a connection only through rising heartbeat counters.
         access.scheduler().sleep(PeerConnections.MIN_INTERVAL);
         return poll(false);
     }

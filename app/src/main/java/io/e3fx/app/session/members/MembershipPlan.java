@@ -65,8 +65,8 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
     }
 
     /**
-     * Returns the quorum after the change. A new voter counts as down. So does a voter that loses a peer URL, because
-     * the other voters may be reaching it at that URL.
+     * Returns the quorum after the change. A newly added voter counts as down. A voter also counts as down if the
+     * change removes one of its peer URLs, because the other voters may depend on that URL.
      */
     public Quorum after() {
         Quorum now = before();
@@ -106,7 +106,8 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
                         .filter(member -> !member.id().equals(change.id()))
                         .anyMatch(member -> !Collections.disjoint(member.route().peerUrls(), change.peerUrls()));
             case NOT_LEARNER -> isPromotion && !targetIs(ObservedMember::isLearner);
-            // etcd does not check this: it would promote a learner that has caught up with the log and then stopped.
+            // etcd does not check that the learner is running. It would promote one that caught up with the log and
+            // then stopped.
             case LEARNER_DOWN -> isPromotion && !targetIs(this::isHealthy);
             case LAST_VOTER -> after().voters() == 0;
             case NEEDS_LEARNER -> change instanceof MemberChange.Add add && !add.isLearner() && after().tolerance() < 0;
@@ -127,9 +128,9 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
     }
 
     /**
-     * Whether the member is healthy. If the app knows no address for the member, it relies on the peers' report that
-     * the member is running. If the app knows an address, the member itself must respond, because peers stay connected
-     * even to a frozen process.
+     * Returns whether the member is healthy. Normally the member itself must respond, because its peers stay connected
+     * even to a frozen process. If the app knows no address for the member, it is enough that the peers report it as
+     * running.
      */
     private boolean isHealthy(ObservedMember member) {
         return member.observedState() == ObservedState.UNREACHABLE

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /**
  * The clients of all members, the busiest first.
  *
- * @param missing the names of the members whose clients are not included, each with the reason
+ * @param missing maps the name of each member that did not report its clients to the reason
  */
 public record ObservedClients(List<ClientReport> clients, SortedMap<String, Gap> missing) {
     private static final int NOT_FOUND = 404;
@@ -38,7 +38,7 @@ public record ObservedClients(List<ClientReport> clients, SortedMap<String, Gap>
         AdminClient open(ObservedMember member) throws IOException;
     }
 
-    /** Reads all members in parallel. Needs no quorum. */
+    /** Asks all members in parallel for their clients. Needs no quorum. */
     public static ObservedClients read(List<ObservedMember> members, Opener admin, Scheduler scheduler)
             throws InterruptedException {
         SortedMap<String, Gap> missing = new ConcurrentSkipListMap<>();

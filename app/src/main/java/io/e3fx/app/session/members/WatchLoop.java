@@ -50,8 +50,8 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private boolean wasOpen;
 
     /**
-     * Whether all members were unreachable at some point since the last watch. If so, the cluster may have been
-     * restored from a snapshot.
+     * Whether all members were unreachable at some point since the last watch. The cluster may have been restored from
+     * a snapshot during that time, so the next watch requests a reload.
      */
     private boolean wasDown;
 
@@ -117,7 +117,10 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         }
     }
 
-    /** Reopens the watch, possibly at another member, even if it is suspended. */
+    /**
+     * Reopens the watch, possibly at another member. Also resumes a loop that was suspended because the cluster denied
+     * the watch.
+     */
     public void restart() {
         restarts.release();
         closeStream();
@@ -128,7 +131,10 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         retries.release();
     }
 
-    /** Whether the cluster has denied the watch, in which case the credentials must not be resent automatically. */
+    /**
+     * Whether the loop has paused because the cluster denied the watch. While it is paused, the credentials must not be
+     * resent automatically.
+     */
     boolean isSuspended() {
         return isSuspended;
     }
@@ -210,8 +216,8 @@ public final class WatchLoop implements Runnable, AutoCloseable {
                         .<EtcdException>map(RolledBackException::new)
                         .orElse(failure);
             }
-            // Report a lost quorum if a member has no leader. Without a quorum, etcd may let a linearizable read time
-            // out instead of rejecting it, so the member only appears unreachable.
+            // Without a quorum, etcd may let a linearizable read time out, which makes the member look unreachable. So
+            // if any member has no leader, report the failure as a lost quorum.
             return isLeaderless && failure.is(Reason.UNREACHABLE)
                     ? new ClientException(Reason.NO_QUORUM, failure.details())
                     : failure;

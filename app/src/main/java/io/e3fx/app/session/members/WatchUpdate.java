@@ -25,7 +25,7 @@ public sealed interface WatchUpdate {
     record Live(Endpoint endpoint, long etcdIndex) implements WatchUpdate {}
 
     /**
-     * The watch has failed. It is retried, unless the cluster's revision was rolled back or
+     * The watch has failed, and is normally retried. It is not retried if the cluster's revision was rolled back, or if
      * {@link EtcdException#mayNeedLogin} is true.
      */
     record Stale(EtcdException failure, Instant since) implements WatchUpdate {}

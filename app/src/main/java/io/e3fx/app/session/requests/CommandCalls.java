@@ -40,15 +40,18 @@ public record CommandCalls(V3Calls calls) {
     public static final int MAX_KEYS = 1000;
 
     /**
-     * The maximum number of keys in a range if etcd must load all of them. etcd does so to sort or filter a range, or
-     * to return previous values.
+     * The maximum number of keys that a request may make etcd load into memory. etcd loads a whole range to sort it, to
+     * filter it, or to return its previous values.
      */
     public static final int MAX_LOADED_KEYS = 10_000;
 
     public static final int MAX_COMPLETIONS = 16;
     private static final long MAX_RANGE_BYTES = 16 << 20;
 
-    /** Parses a gateway request that can read or delete many keys; empty for an invalid request or any other method. */
+    /**
+     * Parses a gRPC gateway request for Range, DeleteRange, Txn or LeaseRevoke, the methods that can affect many keys.
+     * Returns empty for any other method and for an invalid request.
+     */
     public static Optional<Message> parse(RawRequest request) {
         return GatewayCall.of(request)
                 .map(GatewayCall::payload)
@@ -66,7 +69,7 @@ public record CommandCalls(V3Calls calls) {
         return new RawReply(reply.endpoint(), 200, Map.of(), MessageJson.text(reply.value()));
     }
 
-    /** The operations in both branches of a transaction, or else the request itself. */
+    /** Returns the operations in both branches of a transaction. Any other request is returned as the only element. */
     public static List<Message> operations(Message request) {
         return request instanceof TxnRequest txn
                 ? Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
@@ -99,9 +102,10 @@ public record CommandCalls(V3Calls calls) {
     }
 
     /**
-     * Sends a request, with each read limited to {@link #MAX_KEYS}.
+     * Sends a request, limiting each of its ranges to {@link #MAX_KEYS} keys.
      *
-     * @throws TooLargeException without sending it, if etcd would load more than {@link #MAX_LOADED_KEYS}
+     * @throws TooLargeException if etcd would have to load more than {@link #MAX_LOADED_KEYS} keys; the request is then
+     *     not sent
      */
     public <A extends Message> Reply<A> send(V3Method<A> method, Message request)
             throws EtcdException, InterruptedException {
@@ -123,8 +127,8 @@ public record CommandCalls(V3Calls calls) {
     }
 
     /**
-     * Sends a gateway range, delete or transaction within this class's limits. For any other request, sends nothing and
-     * returns empty.
+     * Sends a gRPC gateway request for Range, DeleteRange or Txn, applying the limits on the number of keys. For any
+     * other request, sends nothing and returns empty.
      */
     public Optional<RawReply> send(RawRequest request) throws EtcdException, InterruptedException {
         return switch (parse(request).orElse(null)) {
@@ -192,7 +196,10 @@ public record CommandCalls(V3Calls calls) {
         }
     }
 
-    /** The first {@link #MAX_COMPLETIONS} readable keys with this prefix, each cut after its next separator. */
+    /**
+     * Returns up to {@link #MAX_COMPLETIONS} completions of a key prefix, from the keys that the user may read. As with
+     * file names in a shell, a completion ends at the next separator.
+     */
     public List<Bytes> complete(Bytes prefix) throws EtcdException, InterruptedException {
         Set<Bytes> names = new LinkedHashSet<>();
         for (ByteRange readable : calls.readableOf(ByteRange.withPrefix(Pairs.bytes(prefix)))) {

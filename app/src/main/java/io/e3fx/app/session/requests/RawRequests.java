@@ -12,8 +12,10 @@ public interface RawRequests {
     record Response(RawReply reply, Duration duration) {}
 
     /**
-     * Sends a request, within the limits of {@link CommandCalls}, and waits for the response. It is retried at another
-     * member only if it is a read or was not sent. Interruption cancels it, and leaves the outcome of a write unknown.
+     * Sends a request and waits for the response. {@link CommandCalls} applies limits that protect the cluster.
+     *
+     * <p>A read may be retried on another member; a write only if it was not sent. An interrupt cancels the request,
+     * and leaves the outcome of a write unknown.
      */
     Response run(RawRequest request) throws EtcdException, InterruptedException;
 

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 public final class RequestLog implements RequestListener {
 
     /**
-     * The maximum length of a logged request body. Longer bodies are omitted, because a thousand entries of 1 MiB each
-     * would take a gigabyte.
+     * The maximum length of a logged request body. Longer bodies are omitted to save memory: a log of a thousand 1 MiB
+     * requests would take a gigabyte.
      */
     static final int MAX_BODY_LENGTH = 256 * 1024;
 
@@ -25,8 +25,8 @@ public final class RequestLog implements RequestListener {
     /**
      * Creates the log for one client.
      *
-     * @param origin the origin to log for the client's requests; watches and quorum checks are always logged with their
-     *     own origins
+     * @param origin the origin with which the client's requests are labelled. Watches and quorum checks are exceptions:
+     *     each has a fixed origin.
      */
     public RequestLog(LoggedRequest.Origin origin, InstantSource clock, Consumer<? super LoggedRequest> sink) {
         this.origin = origin;

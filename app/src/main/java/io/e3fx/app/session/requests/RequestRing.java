@@ -16,11 +16,14 @@ public final class RequestRing {
     /** The maximum number of retained requests other than polls; enough for about an hour of intensive use. */
     static final int MAX_ACTIONS = 1000;
 
-    /** The maximum number of retained polls; enough for about half a minute with a typical cluster. */
+    /**
+     * The maximum number of background polling requests to retain. A typical cluster gets this many in about half a
+     * minute.
+     */
     static final int MAX_POLLS = 300;
 
     /**
-     * The maximum total length of the bodies of the retained requests, not counting polls. This much memory is
+     * The maximum total length of the retained request bodies, excluding those of background polls. This much memory is
      * negligible on a desktop.
      */
     static final long MAX_BODY_CHARACTERS = 8L << 20;

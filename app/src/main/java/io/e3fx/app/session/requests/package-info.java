@@ -1,4 +1,4 @@
-/** The log of sent requests, and requests that the user writes by hand. */
+/** Logs the requests that the app sends, and supports requests that the user writes by hand. */
 @NullMarked
 package io.e3fx.app.session.requests;
 

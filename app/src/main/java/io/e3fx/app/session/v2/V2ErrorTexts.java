@@ -4,7 +4,7 @@ import io.e3fx.client.EtcdError;
 import io.e3fx.client.v2.ErrorCode;
 import java.util.Optional;
 
-/** Selects texts by the error code of a v2 response. */
+/** Maps v2 error codes to the messages and advice that the app shows. */
 public final class V2ErrorTexts {
     private V2ErrorTexts() {}
 

@@ -13,15 +13,16 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /**
- * The saved state of clusters. Immutable.
+ * What the app remembers about clusters between runs. Immutable.
  *
  * @param connections the saved connections, with unique names
- * @param open the connections of the open tabs, from left to right
+ * @param open the connections of the open cluster tabs, from left to right
  * @param recent recently used addresses, most recent first
- * @param tabs the open keys by cluster ID, most recently used cluster first
+ * @param tabs the keys that are open in tabs, by cluster ID, most recently used cluster first
  * @param production the addresses marked as production, most recently marked first
- * @param marks the marked keys and directories by cluster ID, most recently changed first
- * @param lastUsedWithV2 the first address of each cluster that the user switched to v2, most recent first
+ * @param marks the bookmarked and watched paths, by cluster ID, most recently changed first
+ * @param lastUsedWithV2 the clusters that the user switched to v2, most recent first; each is identified by its first
+ *     address
  */
 public record KnownClusters(
         List<Connection> connections,
@@ -33,7 +34,7 @@ public record KnownClusters(
         List<String> lastUsedWithV2) {
 
     /**
-     * The marked keys and directories of one cluster. Immutable.
+     * The bookmarked and watched paths of one cluster. Immutable.
      *
      * @param watched the paths for which the user is notified of changes by other clients
      */
@@ -56,8 +57,8 @@ public record KnownClusters(
     private static final int MAX_RECENT = 6;
 
     /**
-     * The maximum number of production addresses, and of clusters with bookmarked or watched keys. It is far higher
-     * than the limit on recent addresses, because the user set these marks by hand.
+     * The size limit of both {@code production} and {@code marks}. It is generous, because the user created those
+     * entries by hand and would miss an evicted one.
      */
     private static final int MAX_MARKS = 200;
 
@@ -108,7 +109,7 @@ public record KnownClusters(
                 lastUsedWithV2);
     }
 
-    /** Records a cluster's open keys, and makes it the most recently used cluster. */
+    /** Records which keys of a cluster are open in tabs, and marks that cluster as the most recently used. */
     KnownClusters with(String clusterId, OpenTabs keys) {
         Map<String, OpenTabs> next =
                 putFirst(tabs, clusterId, keys, keys.paths().isEmpty(), MAX_CLUSTERS);
@@ -137,8 +138,8 @@ public record KnownClusters(
     }
 
     /**
-     * Returns a copy of the map with the entry first, or without the entry if {@code isEmpty} is true. Drops the oldest
-     * entries beyond {@code maxSize}.
+     * Returns a copy of the map with {@code id} mapped to {@code value} as its first entry. If {@code isEmpty} is true,
+     * removes {@code id} instead. Drops the oldest entries beyond {@code maxSize}.
      */
     private static <V> Map<String, V> putFirst(Map<String, V> old, String id, V value, boolean isEmpty, int maxSize) {
         SequencedMap<String, V> next = new LinkedHashMap<>(old);

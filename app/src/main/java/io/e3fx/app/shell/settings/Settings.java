@@ -64,7 +64,7 @@ public record Settings(
      */
     public record Dividers(double tree, double details, double tools, ColumnWidths columns) {
 
-        /** Clamps the shares so that no pane is collapsed. A share that is not a number gets the lower limit. */
+        /** Clamps the divider positions so that no pane is collapsed. NaN becomes the minimum position. */
         public Dividers {
             tree = clamp(tree, 0.05, 0.6);
             details = clamp(details, tree + 0.1, 0.95);

@@ -79,8 +79,8 @@ final class SettingsJson {
     }
 
     /**
-     * Returns the format version to write: 3 if a connection uses a field that format 3 added, and otherwise 2. Older
-     * releases never overwrite a file in a newer format, so they cannot drop the added fields.
+     * Returns the format version to write: 3 if a connection uses a field that format 3 added, and otherwise 2. Writing
+     * 3 protects those fields, because older releases never overwrite a file in a newer format.
      */
     private static int version(KnownClusters clusters) {
         boolean hasNewFields = Stream.concat(clusters.connections().stream(), clusters.open().stream())

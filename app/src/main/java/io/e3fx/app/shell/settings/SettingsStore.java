@@ -120,7 +120,7 @@ public final class SettingsStore {
         return connections;
     }
 
-    /** Saves the open tabs, from left to right. */
+    /** Saves the connections of the open cluster tabs, from left to right. */
     public void rememberOpen(List<Connection> pages) {
         clusters.set(clusters.get().withOpen(pages));
     }
@@ -196,7 +196,7 @@ public final class SettingsStore {
                     stage.setWidth(Math.min(WIDTH, screen.getWidth()));
                     stage.setHeight(Math.min(HEIGHT, screen.getHeight()));
                 });
-        // Fit the window to the screen again once its frame size is known, which is only after it is shown.
+        // Fit the window to the screen again after it is shown, because the size of its frame is unknown until then.
         stage.sceneProperty()
                 .flatMap(Scene::yProperty)
                 .subscribe((_, _) -> background.mailbox().post(() -> {

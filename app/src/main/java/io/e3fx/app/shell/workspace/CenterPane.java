@@ -26,7 +26,10 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 
-/** The tabs of the open keys, above the selected key's value or the selected directory's table. */
+/**
+ * The centre of a cluster's page. It shows the tabs of the open keys and, below them, the selected key's value or the
+ * selected directory's table.
+ */
 final class CenterPane extends BorderPane implements AutoCloseable {
 
     private final ClusterViewModel cluster;
@@ -89,7 +92,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         subscriptions.onChange(() -> directory.setDenied(!canCreate.get(), !canDelete.get()), canCreate, canDelete);
     }
 
-    /** Shows why the user's roles do not allow changes here. */
+    /** Shows a banner that explains why the user's roles deny changes. Hides the banner if the reason is empty. */
     void showDenial(Optional<String> reason) {
         reason.ifPresentOrElse(text -> denial.display(Banner.Tone.INFO, text, ""), denial::hide);
     }
@@ -100,7 +103,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         editor.focus();
     }
 
-    /** Toggles between the value and the diff of its draft. */
+    /** Switches the editor between showing the value and showing the unsaved changes as a diff. */
     void toggleComparison() {
         editor.toggleComparison();
     }

@@ -136,7 +136,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         show(page == null ? open(access().with(api)) : page);
     }
 
-    /** Shows the given page. The item selected in the navigation rail stays the same. */
+    /** Switches to the given keyspace's workspace. The item selected in the navigation rail stays the same. */
     public void show(Workspace page) {
         keyspaces.show(access(page).api());
         Optional.ofNullable(shown.get()).ifPresent(page::showSameAs);
@@ -220,7 +220,10 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
                 : scoped;
     }
 
-    /** Applies new key counts, and opens the other keyspace's page in the background if the user watches keys in it. */
+    /**
+     * Shows new key counts. If the user watches keys in the keyspace that is not shown, also opens that keyspace's page
+     * in the background.
+     */
     private void accept(KeyCounts now) {
         if (isClosed) {
             return;

@@ -109,7 +109,7 @@ final class CommandRules {
                             .map(denied -> Optional.ofNullable(denied.get(command))
                                     .map(path -> page.text("readOnly.denied", path))));
         }
-        // Disable these commands at a past revision, because they would read the current keys instead.
+        // These commands always use the current keys, so disable them while a past revision is shown.
         ObservableValue<Boolean> isPresent = cluster.sourceProperty().map(source -> !source.isPast());
         require(
                 isPresent,

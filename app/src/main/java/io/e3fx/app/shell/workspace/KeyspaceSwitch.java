@@ -15,7 +15,10 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
-/** Two buttons with the key counts of v3 and v2; hidden unless the cluster serves both. */
+/**
+ * Two buttons that switch between the v3 and v2 keyspaces and show their key counts. Hidden unless the cluster serves
+ * both APIs.
+ */
 final class KeyspaceSwitch extends HBox {
 
     private static final long MIN_COMPACT_KEYS = 10_000;

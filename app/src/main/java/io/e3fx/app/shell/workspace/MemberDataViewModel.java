@@ -50,9 +50,9 @@ final class MemberDataViewModel {
     }
 
     /**
-     * Observes the connection status. If the cluster has no quorum, a page that has never connected immediately shows
-     * one member's local data. A page that was connected does so only on request, because its cached keys may be newer
-     * than the member's.
+     * Starts switching between live keys and one member's local data as the connection status changes. Without a
+     * quorum, the page switches to local data automatically only if it has never been connected. Otherwise the user
+     * must ask for the switch, because the keys already shown may be newer than the member's.
      */
     Subscription follow() {
         return cluster.statusProperty().subscribe(this::accept).and(reads::cancel);

@@ -24,16 +24,16 @@ public final class MenuItems {
     private final ObservableValue<CommandTable> table;
 
     /**
-     * Creates items for whichever page is shown.
+     * Creates a factory whose menu items use the commands of the page that is currently shown.
      *
-     * @param table the commands of that page; holds null if there is none
+     * @param table the commands of that page; holds null if no page is shown
      */
     public MenuItems(Texts texts, ObservableValue<CommandTable> table) {
         this.texts = texts;
         this.table = table;
     }
 
-    /** Creates items for the commands of a fixed table. */
+    /** Creates a factory whose menu items always use the given command table. */
     public MenuItems(Texts texts, CommandTable table) {
         this(texts, new SimpleObjectProperty<>(table));
     }

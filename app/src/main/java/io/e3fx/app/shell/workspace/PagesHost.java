@@ -8,7 +8,7 @@ import javafx.beans.value.ObservableValue;
 /** A page host that also gives access to other keyspaces and clusters. Confined to the FX thread. */
 public interface PagesHost extends PageHost {
 
-    /** Reopens the selected tab on the cluster that now responds at its endpoints. */
+    /** Reopens the selected tab after a different cluster has taken over its endpoints. */
     void showOtherCluster();
 
     /** The number of tabs that show a cluster and not a snapshot. */
@@ -20,7 +20,7 @@ public interface PagesHost extends PageHost {
     /** Switches the selected tab to its other keyspace and returns that page. */
     Workspace showOtherApi();
 
-    /** Switches to another open cluster, asking which if there are several, and runs the action on its page. */
+    /** Switches to another open cluster and runs the action on its page. If there are several, the user chooses one. */
     void onOtherCluster(Workspace page, Consumer<Workspace> action);
 
     /** Asks for a name and a size, and starts a local cluster with the data of a snapshot. */

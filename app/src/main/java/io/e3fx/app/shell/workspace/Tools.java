@@ -51,7 +51,7 @@ public final class Tools {
 
     private Tools() {}
 
-    /** The tools' commands for this place in the menu. */
+    /** Returns the commands that the tools add to the given part of the menu. */
     public static List<AppCommand> commands(AppCommand.Place place) {
         return ALL.stream()
                 .flatMap(feature -> feature.commands().stream())

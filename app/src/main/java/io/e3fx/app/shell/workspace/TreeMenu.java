@@ -25,8 +25,8 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 
 /**
- * The tree's context menu and keyboard shortcuts. The menu is not attached to a control, so it only displays the
- * shortcuts; the tree and the menu bar handle them. Confined to the FX thread.
+ * The tree's context menu and keyboard shortcuts. The tree and the menu bar handle the shortcuts. The context menu only
+ * displays them, because it is not attached to a control. Confined to the FX thread.
  */
 final class TreeMenu {
 

@@ -37,7 +37,10 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** The key tree with Find, its buttons and context menu, and a placeholder while there are no keys. */
+/**
+ * Shows the key tree, together with the Find field, buttons and a context menu. Shows a placeholder while there are no
+ * keys.
+ */
 final class TreePane extends BorderPane implements AutoCloseable {
 
     private static final int NARROW_EMS = 23;
@@ -139,7 +142,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.control().addEventHandler(KeyEvent.KEY_TYPED, this::typed);
     }
 
-    /** If this keyspace is empty and the other API's keyspace has keys, the placeholder says so. */
+    /**
+     * Updates the placeholder of an empty tree. If the other keyspace (v2 or v3) has keys, the placeholder points the
+     * user there.
+     */
     private void explainEmpty(KeyCounts counts) {
         Optional<KeyCount> other = counts.of(api.other())
                 .filter(count -> count.keys() > 0 || count.precision() == KeyCount.Precision.AT_LEAST);
@@ -177,7 +183,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.close();
     }
 
-    /** Redirects typing in the tree to Find. */
+    /** Sends a character that the user types in the tree to the Find field. */
     private void typed(KeyEvent typed) {
         String text = typed.getCharacter();
         if (Shortcuts.isText(typed) && !text.isBlank()) {

@@ -54,7 +54,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     private static final PseudoClass PRODUCTION = PseudoClass.getPseudoClass("production");
 
-    /** The commands of {@link AppCommand.Place#PAGE} that do not act on keys. */
+    /** The commands of {@link AppCommand.Place#PAGE} that run without switching to the Keys page. */
     private static final Set<AppCommand> FOR_EVERY_PAGE = Set.of(
             AppCommand.REFRESH,
             AppCommand.RECONNECT,
@@ -86,8 +86,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * Builds the page and connects to the cluster, or waits for {@link #connect} if the cluster is starting. Closing the
-     * page also closes {@code cluster}.
+     * Builds the page and connects to the cluster. If the cluster is still starting, the page does not connect until
+     * {@link #connect} is called. Closing the page also closes {@code cluster}.
      */
     public Workspace(
             ClusterViewModel cluster,
@@ -108,8 +108,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         search = new SearchTool(page, commands, operations, cluster.bookmarks());
         KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), search, permissions);
-        // Report NO_QUORUM as a login problem. Reading a member's local data needs no quorum, so only the login or the
-        // role lookup can fail for that reason.
+        // Reading a member's local data needs no quorum, but the login and the role lookup do. So report NO_QUORUM as a
+        // login problem.
         memberData = new MemberDataViewModel(
                 cluster,
                 context.background(),
@@ -300,8 +300,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     /**
-     * Recovers the connection by asking for a password or replacing this page. May remove status listeners, so do
-     * not call it from one.
+     * Recovers a failed connection. Prompts for a password if a login is needed, and replaces this page if the cluster
+     * was rolled back. Do not call this method from a status listener, because it may remove such listeners.
      */
     public void recover() {
         recovery.check(cluster.statusProperty().get());
@@ -386,8 +386,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     /**
-     * Whether the Keys page must be shown before the command runs. Returns false for undo and redo, which may target a
-     * text field and therefore decide themselves whether to switch pages.
+     * Returns whether the Keys page must be shown before the command runs. The result is false for undo and redo,
+     * because they may apply to a text field. They switch pages themselves if necessary.
      */
     private static boolean actsOnKeys(AppCommand command) {
         return switch (command.place()) {
@@ -441,7 +441,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return cluster.session().access().storageKeys();
     }
 
-    /** Focuses the drawer, or closes it if it already has the focus. */
+    /** Focuses the drawer that holds the tool panes, or closes the drawer if it already has the focus. */
     private void focusTools() {
         if (panes.drawer().hasFocus()) {
             panes.drawer().close();

@@ -76,7 +76,8 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     }
 
     /**
-     * Shows the diff of two values, decoded for reading. Secrets are masked again when the values change.
+     * Shows the diff of two values, after decoding them into readable text. If the values differ from those shown
+     * before, any secrets that the user has revealed are masked again.
      *
      * @param heading the title, which names the two values
      */

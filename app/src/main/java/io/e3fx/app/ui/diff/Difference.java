@@ -33,7 +33,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         /** Lines at the end that are not shown. */
         record Rest(int lineCount) implements Row {}
 
-        /** Indicates that the preceding line has no line terminator on this side only. */
+        /** Marks the preceding line as lacking a final line break that the other value has. */
         record NoNewline(Sign sign) implements Row {}
     }
 
@@ -77,8 +77,8 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
     }
 
     public static Difference between(String before, String after) {
-        // If neither value ends with a line break, which is the usual case, add one to both. The diff then shows no "no
-        // newline" marker.
+        // If neither value ends with a line break, add one to both. This keeps the "no newline" marker out of the diff
+        // in the usual case.
         boolean bothLackNewline = !before.endsWith("\n") && !after.endsWith("\n");
         List<String> old = ValueLines.of(bothLackNewline ? terminated(before) : before);
         List<String> now = ValueLines.of(bothLackNewline ? terminated(after) : after);

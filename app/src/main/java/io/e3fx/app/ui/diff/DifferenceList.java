@@ -23,7 +23,7 @@ final class DifferenceList extends ListView<Difference.Row> {
     /** The maximum number of rows shown. Further rows are only counted. */
     static final int MAX_ROWS = 5_000;
 
-    /** Longer lines are truncated because their layout is slow. */
+    /** The maximum number of characters shown per line. Longer lines are truncated, because laying them out is slow. */
     static final int MAX_CHARACTERS = 2_000;
 
     private static final PseudoClass ADDED = PseudoClass.getPseudoClass("added");
@@ -32,7 +32,7 @@ final class DifferenceList extends ListView<Difference.Row> {
     private final Texts texts;
     private final Numbers numbers;
 
-    /** Whether to show line numbers, which would mislead for an excerpt of a value. */
+    /** Whether line numbers are shown. They are hidden for an excerpt of a value, where they would be misleading. */
     enum Numbers {
         SHOWN,
         HIDDEN

@@ -77,7 +77,10 @@ public record Merge(List<Part> parts) {
             return next < hunks.size() ? hunks.get(next).from() : Integer.MAX_VALUE;
         }
 
-        /** Merges the overlapping and adjacent hunks that begin at {@code start}, and returns their end in the base. */
+        /**
+         * Merges one region: a chain of overlapping or adjacent hunks that begins at line {@code start} of the base
+         * text. Returns the base line at which the region ends.
+         */
         private int takeRegion(int start) {
             int myFirst = myNext;
             int theirFirst = theirNext;
@@ -119,7 +122,7 @@ public record Merge(List<Part> parts) {
             return hunk.from() <= end && hunk.to() >= start;
         }
 
-        /** Returns one side's version of a range of the base. */
+        /** Returns the lines that one side of the merge has in place of the base lines {@code [start, end)}. */
         private static List<String> side(
                 List<String> lines, List<ValueLines.Hunk> hunks, int first, int next, int start, int end) {
             int before = first > 0

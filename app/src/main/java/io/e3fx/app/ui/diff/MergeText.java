@@ -148,8 +148,8 @@ public record MergeText(String text, List<ConflictRange> ranges) {
     }
 
     /**
-     * Restores the saved text and conflict resolutions. If they belong to a different merge, the saved text is applied
-     * as a manual edit, so that it is not lost.
+     * Restores the saved text and conflict resolutions. If the saved merge had a different number of conflicts, its
+     * resolutions do not fit. The saved text is then applied as a manual edit, so that it is not lost.
      */
     MergeText resumed(MergeProgress saved) {
         if (saved.ranges().size() != ranges.size()) {

@@ -12,7 +12,7 @@ import javafx.util.Subscription;
 public final class MergeViewModel implements AutoCloseable {
 
     public sealed interface State {
-        /** The changes are being compared. */
+        /** The merge is still being computed. */
         record Working() implements State {}
 
         /**

@@ -45,14 +45,14 @@ final class RowView extends Pane {
         getChildren().addAll(found, selection, current, number, flow);
     }
 
-    /** Returns the number of text runs that must be laid out to show this content. */
+    /** Returns the number of text runs that must be laid out to show {@code next}, or 0 if the row already shows it. */
     int layoutCost(RowContent next) {
         return content.filter(next::equals).isPresent() ? 0 : next.runs().size();
     }
 
     /**
-     * Returns content that is cheaper to lay out than {@code next}, for use when a frame is over its budget. That is
-     * the current content if the text is unchanged, and otherwise {@code next} without colours.
+     * Returns content that is cheaper to lay out than {@code next}, for a frame that has used up its layout budget. If
+     * the text is unchanged, returns the row's current content. Otherwise returns {@code next} without colours.
      */
     RowContent fallback(RowContent next) {
         return content.filter(next::hasSameText).orElseGet(next::plain);

@@ -8,7 +8,10 @@ import java.util.Arrays;
  */
 final class Rows {
 
-    /** The maximum row width even with wrapping disabled, so that a row can be laid out and scanned in one piece. */
+    /**
+     * The maximum row width, which applies even if wrapping is disabled. It keeps each row short enough to lay out and
+     * scan as a whole.
+     */
     static final int MAX_COLUMNS = 2_000;
 
     private final String text;
@@ -143,8 +146,8 @@ final class Rows {
         }
 
         /**
-         * Splits a line into rows. A row ends after its last whitespace if that is in the row's second half, and
-         * otherwise at the last column.
+         * Splits a line into rows. A row breaks after its last whitespace. If the second half of the row has no
+         * whitespace, the row breaks at the last column instead.
          */
         private void wrapLine(int from, int to, int line) {
             int column = 0;

@@ -59,7 +59,10 @@ public final class Spans {
         return low;
     }
 
-    /** Shifts the spans for an edit, dropping those that it overlaps. */
+    /**
+     * Returns the spans as they are after an edit. Spans that follow the edited text are shifted, and spans that
+     * overlap it are dropped.
+     */
     public Spans after(Edit edit) {
         int end = edit.at() + edit.removed().length();
         int shift = edit.inserted().length() - edit.removed().length();

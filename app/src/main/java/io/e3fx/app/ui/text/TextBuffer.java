@@ -9,8 +9,8 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
 /**
- * An editable text with its selection and undo history. Nothing is normalized: an edit changes only its own range.
- * Confined to the FX thread.
+ * An editable text with its selection and undo history. The text is never normalized, so an edit leaves all other
+ * characters and line endings unchanged. Confined to the FX thread.
  */
 public final class TextBuffer {
 
@@ -107,7 +107,7 @@ public final class TextBuffer {
         replace(from, to, replacement, UndoHistory.Kind.OTHER);
     }
 
-    /** Replaces the text as one undoable edit, leaving the common prefix and suffix untouched. */
+    /** Changes the text to {@code text} as one undoable edit. Only the part that differs is replaced. */
     public void change(String text) {
         Edit edit = Edit.between(text(), text);
         if (edit.size() > 0) {
@@ -143,7 +143,7 @@ public final class TextBuffer {
         apply(history.redo());
     }
 
-    /** Returns the terminator for new lines, inferred from the first line. */
+    /** Returns the line ending to use for new lines: CRLF if the first line ends with CRLF, otherwise LF. */
     String lineEnd() {
         int feed = text().indexOf('\n');
         return feed > 0 && text().charAt(feed - 1) == '\r' ? "\r\n" : "\n";

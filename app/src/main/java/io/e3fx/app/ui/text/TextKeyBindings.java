@@ -15,7 +15,10 @@ final class TextKeyBindings {
     private final TextView view;
     private final TextBuffer buffer;
 
-    /** The column that vertical movement aims for, or -1 for the cursor's current column. */
+    /**
+     * The column that the cursor tries to keep while it moves up or down across shorter lines; -1 if no such movement
+     * is in progress.
+     */
     private int goalColumn = -1;
 
     TextKeyBindings(TextView view, TextBuffer buffer) {
@@ -36,7 +39,10 @@ final class TextKeyBindings {
         }
     }
 
-    /** Whether this key starts an edit in a read-only view. Tab and Undo do not, because the window handles them. */
+    /**
+     * Whether this key press should ask a read-only view to become editable. Tab and the Undo shortcut do not, because
+     * the window handles them.
+     */
     private static boolean startsEditing(KeyEvent press) {
         return switch (press.getCode()) {
             case BACK_SPACE, DELETE -> true;
@@ -127,8 +133,8 @@ final class TextKeyBindings {
     }
 
     /**
-     * Returns the text offset at the given row and column. At the end of a wrapped row, steps back one character,
-     * because the end offset is also the start of the next row.
+     * Returns the text offset at the given row and column. The end of a wrapped row has the same offset as the start of
+     * the next row. To keep the cursor in the given row, the preceding character's offset is returned in that case.
      */
     private static int offset(Rows rows, int row, int column) {
         int offset = Columns.offsetAt(rows.text(), rows.start(row), rows.end(row), column);

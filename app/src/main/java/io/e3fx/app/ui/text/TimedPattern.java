@@ -30,7 +30,10 @@ public final class TimedPattern {
 
     private final Pattern pattern;
 
-    /** The lower-case query that {@code mayMatch} looks for; empty unless the query is literal ASCII text. */
+    /**
+     * The text that {@code mayMatch} looks for: the query in lower case. It is empty, and so matches everything, if the
+     * query is a regular expression or is not ASCII.
+     */
     private final String literal;
 
     private TimedPattern(Pattern pattern, String literal) {
@@ -51,12 +54,18 @@ public final class TimedPattern {
         return new TimedPattern(Pattern.compile(query, flags), isPlain ? query.toLowerCase(Locale.ROOT) : "");
     }
 
-    /** Returns false if the text cannot match. For short texts, this check is far faster than a matcher. */
+    /**
+     * A quick check to run before matching: false means that the text cannot match, and true means that it might. For
+     * short texts, this is far faster than a matcher.
+     */
     public boolean mayMatch(String text) {
         return text.toLowerCase(Locale.ROOT).contains(literal);
     }
 
-    /** Applies the function to a matcher for the text; absent if matching was aborted. */
+    /**
+     * Calls {@code work} with a matcher for the text and returns its result. Returns empty if matching timed out, was
+     * interrupted or overflowed the stack.
+     */
     public <T> Optional<T> withMatcher(String text, Function<? super Matcher, T> work) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         try {
@@ -70,7 +79,10 @@ public final class TimedPattern {
         private static final long serialVersionUID = 1L;
     }
 
-    /** A character sequence that periodically checks the deadline as it is read. */
+    /**
+     * Wraps the searched text so that a match can be aborted. As the matcher reads characters, this class throws once
+     * the deadline has passed or the thread is interrupted.
+     */
     private static final class DeadlineText implements CharSequence {
         private static final int READS_PER_CHECK = 4_096;
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 /** The undo and redo stacks. Consecutive keystrokes of the same kind are coalesced into one change. */
 final class UndoHistory {
 
-    /** The undo limit, which is more changes than a user would undo one by one. */
+    /** The maximum number of changes in the history. No user would undo this many one by one. */
     static final int MAX_CHANGES = 10_000;
 
     /** The size limit of the history, enough to reformat the largest value a few times. Older changes are dropped. */

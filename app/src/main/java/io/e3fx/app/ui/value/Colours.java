@@ -10,7 +10,10 @@ import java.util.Locale;
 /** Computes the syntax highlighting of a value. Stateless. */
 final class Colours {
 
-    /** The length of the longest value that is highlighted. The tokens of a longer value would take about 100 MB. */
+    /**
+     * The maximum length of a value that gets syntax highlighting. Beyond this length, the tokens would take about 100
+     * MB or more.
+     */
     static final int MAX_CHARACTERS = 2_000_000;
 
     private static final List<Token.Kind> KINDS = List.of(Token.Kind.values());

@@ -108,8 +108,8 @@ final class FormatBar extends HBox implements AutoCloseable {
     }
 
     private void offer(ValueState now) {
-        // Disable the format menu while a decoded value is shown, because the selected format applies only to the
-        // stored text.
+        // Disable the format menu while a Kubernetes object or protobuf message is shown as YAML, because the selected
+        // format applies only to the stored text.
         boolean isDecoded = now.display() == Display.OBJECT || now.display() == Display.PROTOBUF;
         format.setText(texts.get("format." + (isDecoded ? Format.YAML : now.format())));
         format.setDisable(isDecoded);

@@ -59,7 +59,10 @@ record TextSearch(String query, Case caseRule, Kind kind) {
         });
     }
 
-    /** Returns the replacement for one match, or {@link Result.LimitExceeded} if the range no longer matches. */
+    /**
+     * Returns the replacement text for the match between {@code from} and {@code to}. Returns
+     * {@link Result.LimitExceeded} if the query no longer matches exactly there.
+     */
     Result replacement(String text, int from, int to, String by) {
         return guarded(text, matcher -> {
             matcher.useTransparentBounds(true).useAnchoringBounds(false);

@@ -47,7 +47,7 @@ final class ValueViewModel implements AutoCloseable {
     private TreePath key = TreePath.ROOT;
     private long modRevision;
 
-    /** The format that the last analysis detected. */
+    /** The value format that {@code analyse} detected most recently. */
     private Format lastDetected = Format.PLAIN;
 
     private boolean isShowing;
@@ -70,7 +70,10 @@ final class ValueViewModel implements AutoCloseable {
         return value.getReadOnlyProperty();
     }
 
-    /** Whether the typed text cannot be decoded. If so, the value is the last valid one. */
+    /**
+     * Whether the typed text cannot be decoded to bytes. While this is true, {@code valueProperty} keeps the last valid
+     * value.
+     */
     ReadOnlyBooleanProperty invalidInputProperty() {
         return invalidInput.getReadOnlyProperty();
     }

@@ -47,7 +47,7 @@ class ClusterAccountsIT {
             new Permission(new Keys.Prefix(Bytes.of("/app/")), Permission.Access.READ_WRITE);
     private static final Permission READING = new Permission(new Keys.Key(Bytes.of("/one")), Permission.Access.READ);
 
-    /** Creates root, and a user who may write below one directory and read one key. */
+    /** The changes that create two users: root, and a user who may write below one directory and read one key. */
     private static final List<AccountChange> SETUP = List.of(
             new AccountChange.AddUser(ROOT),
             new AccountChange.AddRole("editors"),
@@ -102,7 +102,7 @@ class ClusterAccountsIT {
 
     @ParameterizedTest
     @CsvSource({"OURS,V2", "OURS,V3", "ETCD,V2", "ETCD,V3"})
-    void rolesDetermineWhichAccountsAUserSees(Kind kind, ApiVersion api) throws Exception {
+    void rolesDetermineWhichAccountsAreVisible(Kind kind, ApiVersion api) throws Exception {
         ClusterAccounts nobody = start(kind, api);
         assertThat(nobody.read().isEnabled()).isFalse();
         nobody.apply(SETUP);
@@ -162,7 +162,10 @@ class ClusterAccountsIT {
         assertThat(accounts.read().role("r")).contains(new Role("r", List.of()));
     }
 
-    /** Deletes a role, then recreates it by running the logged requests as copied shell commands. */
+    /**
+     * Creates and deletes a role. Then converts the requests that created it into curl or etcdctl commands, and runs
+     * those in a shell.
+     */
     @ParameterizedTest
     @CsvSource({
         "OURS,V2,CURL",
@@ -172,7 +175,7 @@ class ClusterAccountsIT {
         "ETCD,V2,ETCDCTL",
         "ETCD,V3,ETCDCTL"
     })
-    void copiedCommandsRepeatTheChanges(Kind kind, ApiVersion api, Program program) throws Exception {
+    void requestsCopiedAsShellCommandsRecreateRole(Kind kind, ApiVersion api, Program program) throws Exception {
         assumeTrue(OneMember.isEtcdInstalled(), "etcdctl is not installed");
         ClusterAccounts accounts = start(kind, api);
         accounts.apply(List.of(

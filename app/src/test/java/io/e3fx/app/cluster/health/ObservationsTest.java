@@ -149,7 +149,7 @@ class ObservationsTest {
 
     @ParameterizedTest
     @EnumSource(MemberRoute.Kind.class)
-    void warnsOfUnreachableMemberOnlyIfPossiblyDown(MemberRoute.Kind route) {
+    void warnsOfUnreachableMemberUnlessPeersReportItConnected(MemberRoute.Kind route) {
         ObservedMember leader = member("a", LEADER, 10);
         List<String> advertised = List.of("http://localhost:2379");
 
@@ -169,7 +169,7 @@ class ObservationsTest {
     }
 
     @Test
-    void warnsOfUnresponsiveMemberStillConnectedToPeers() {
+    void warnsIfMemberIsUnresponsiveButConnectedToPeers() {
         ObservedMember leader = member("a", LEADER, 10);
         Optional<URI> known = Optional.of(URI.create("http://localhost:2379"));
 

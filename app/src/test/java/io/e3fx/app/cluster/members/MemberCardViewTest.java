@@ -42,7 +42,7 @@ class MemberCardViewTest {
     }
 
     @Test
-    void startingMemberDoesNotPutStopOrKillUnderPointerOrFocus(FxRobot robot) {
+    void stopAndKillButtonsDoNotTakePositionOrFocusOfStartButton(FxRobot robot) {
         robot.interact(() -> {
             show(new ProcessState.Stopped());
             card.lookup("#start-etcd1").requestFocus();

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Assertions list the links between three members in the order 1-2, 1-3, 2-3. */
+/** Tests the states of the links between three members. Assertions list the links in the order 1-2, 1-3, 2-3. */
 class MemberLinkTest {
 
     @Test
@@ -26,7 +26,7 @@ class MemberLinkTest {
     }
 
     @Test
-    void marksFaultyLinksAndPrefersPartitionOverDelay() {
+    void showsInjectedFaultsOnLinksAndPartitionOverridesDelay() {
         InjectedFault delay =
                 new InjectedFault("etcd3", Kind.DELAY, List.of(), false, Duration.ofMillis(5), Instant.MAX);
         InjectedFault cut = new InjectedFault("etcd1", Kind.PARTITION, List.of("3"), false, Duration.ZERO, Instant.MAX);

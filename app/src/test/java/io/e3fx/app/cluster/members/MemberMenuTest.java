@@ -40,7 +40,7 @@ class MemberMenuTest {
     }
 
     @Test
-    void replacesItemsOnlyWhenReopened(FxRobot robot) {
+    void openMenuKeepsItsItemsUntilReopened(FxRobot robot) {
         robot.interact(() -> menu.show(List.of(MemberCommand.START, MemberCommand.WIPE), _ -> Optional.empty()));
         robot.clickOn(menu);
         robot.interact(() -> menu.show(List.of(MemberCommand.STOP, MemberCommand.WIPE), _ -> Optional.empty()));

@@ -35,7 +35,7 @@ class HistoryTest {
     private String idSuffix = "";
 
     @Test
-    void listsFailoverOnceAndNoEventsForFirstPoll() {
+    void listsEachFailoverEventOnceAndNoEventsForFirstPoll() {
         assertThat(poll(0, 2, 1, LEADER, FOLLOWER, FOLLOWER)).isFalse();
         assertThat(poll(1_000, 2, 1, DOWN, LEADERLESS, FOLLOWER)).isTrue();
         assertThat(poll(2_000, 3, 1, DOWN, LEADER, FOLLOWER)).isTrue();
@@ -62,7 +62,7 @@ class HistoryTest {
     }
 
     @Test
-    void recordsKillAtCommandTimeSoThatItPrecedesWriteGap() {
+    void recordsKillAtCommandTimeSoThatItPrecedesWriteOutage() {
         poll(0, 2, 1, LEADER, FOLLOWER);
         acknowledge(100);
         commands.put("m0", new IssuedCommand(new ClusterCommand.Kill("m0"), at(200)));
@@ -79,7 +79,7 @@ class HistoryTest {
     }
 
     @Test
-    void writeGapStartsAtKillEvenIfProbeWasSentEarlier() {
+    void writeOutageStartsWhenMemberIsKilledEvenIfProbeWasSentEarlier() {
         poll(0, 2, 1, LEADER, FOLLOWER);
         acknowledge(100);
         send(300, 1_800);
@@ -197,7 +197,7 @@ class HistoryTest {
     }
 
     @Test
-    void reportsLowerAndUpperBoundOfWriteGap() {
+    void reportsLowerAndUpperBoundOfWriteOutage() {
         acknowledge(0);
         send(250, 1_750);
         assertThat(events()).containsExactly("No writes for at least 1.2 s");
@@ -208,7 +208,7 @@ class HistoryTest {
     }
 
     @Test
-    void gapIsLessPreciseAfterALongProbeInterval() {
+    void longProbeIntervalWidensBoundsOfWriteOutage() {
         acknowledge(0);
         send(5_000, 6_000);
         acknowledge(6_010);
@@ -217,7 +217,7 @@ class HistoryTest {
     }
 
     @Test
-    void reportsNoGapIfProbesAreInconclusive() {
+    void reportsNoWriteOutageIfProbesAreInconclusive() {
         send(0, 3_000);
         acknowledge(3_010);
         send(8_000, 8_200);
@@ -230,7 +230,7 @@ class HistoryTest {
     }
 
     @Test
-    void gapWithUnobservedEndHasNoUpperBound() {
+    void writeOutageHasNoUpperBoundIfItsEndWasNotObserved() {
         acknowledge(0);
         send(100, 1_100);
         history.record(new ProbeEvent.Interrupted());

@@ -52,7 +52,7 @@ class KubernetesObjectTest {
     }
 
     @Test
-    void decodesCborLikeJson() {
+    void cborObjectDecodesToSameTextAsJsonObject() {
         // The last entry is a list: 3, 1.5, true, null and binary data.
         Bytes cbor = Bytes.of(HexFormat.of()
                 .parseHex("d9d9f7a4446b696e6441574a61706956657273696f6e427631486d65746164617461a1437569644175"
@@ -91,13 +91,13 @@ class KubernetesObjectTest {
     }
 
     @Test
-    void omitsFieldRemovedFromSchemaOnlyIfEmpty() {
+    void omitsObsoleteFieldOnlyIfItIsEmpty() {
         assertThat(ByteKind.readable(object("v1", "ConfigMap", message(1, message(15, "", 16, "a", 900, "")))))
                 .endsWith("metadata:\n  16: a\n  900: \"\"\n");
     }
 
     @Test
-    void keepsEmptyStorageClass() {
+    void showsStorageClassNameEvenIfEmpty() {
         assertThat(ByteKind.readable(object("v1", "PersistentVolumeClaim", message(2, message(3, "", 5, "")))))
                 .endsWith("spec:\n  storageClassName: \"\"\n");
     }
@@ -171,7 +171,7 @@ class KubernetesObjectTest {
     }
 
     @Test
-    void otherProtobufIsDecodedWithoutASchema() {
+    void decodesNonKubernetesProtobufWithoutSchema() {
         Bytes value = Bytes.of(message(1, "a", 2, message(1, 5), 3, 1, 3, 2, 4, ByteString.fromHex("ff00"))
                 .toByteArray());
 

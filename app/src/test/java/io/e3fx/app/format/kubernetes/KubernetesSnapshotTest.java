@@ -106,7 +106,7 @@ class KubernetesSnapshotTest {
     }
 
     @Test
-    void everyFieldOfEveryObjectHasAName() {
+    void decodedObjectsShowFieldNamesInsteadOfNumbers() {
         assertThat(STORED).hasSizeGreaterThan(200).allSatisfy((key, stored) -> {
             assertThat(load(stored.yaml())).as(key).isInstanceOf(Map.class);
             assertThat(stored.yaml()).as(key).doesNotContainPattern("(?m)^[ -]*\\d+:( |$)");

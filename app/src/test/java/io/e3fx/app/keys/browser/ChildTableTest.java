@@ -80,7 +80,10 @@ class ChildTableTest {
         assertThat(row.queryAccessibleAttribute(AccessibleAttribute.SELECTED)).isEqualTo(true);
     }
 
-    /** Covers both a directory from a listing and a directory from a watch event. */
+    /**
+     * A v3 directory has mod revision 0 if it comes from a listing, and a non-zero one if it comes from a watch event.
+     * Neither may be shown.
+     */
     @Test
     void showsNoRevisionForV3Directory(FxRobot robot) {
         robot.interact(() -> table.show(Children.of(List.of(v3Directory("/d/a", 0), v3Directory("/d/b", 9)))));

@@ -35,7 +35,7 @@ class ClipboardKeysTest {
     }
 
     @Test
-    void rejectsDroppingDirectoryIntoItselfOrMovingKeyToItsCurrentDirectory() {
+    void rejectsDropOfDirectoryIntoItselfAndNoOpMove() {
         assertThat(new ClipboardKeys(List.of(TreePath.of("/d")), TreeDrops.Kind.COPY).target(KEY))
                 .isEmpty();
         assertThat(new ClipboardKeys(List.of(TreePath.of("/a")), TreeDrops.Kind.MOVE).target(ROOT))

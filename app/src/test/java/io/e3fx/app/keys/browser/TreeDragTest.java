@@ -31,7 +31,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Tests when files are prepared for dragged keys. The drag itself needs a display. */
+/**
+ * Tests which mouse gestures make the app prepare files for dragged keys. The native drag is not tested, because it
+ * needs a display.
+ */
 @ExtendWith(FxExtension.class)
 class TreeDragTest implements TreeDrops {
 
@@ -74,7 +77,7 @@ class TreeDragTest implements TreeDrops {
     }
 
     @Test
-    void clickPreparesNoFiles(FxRobot robot) {
+    void clickWithoutDragPreparesNoFiles(FxRobot robot) {
         press(robot);
         robot.moveBy(1, 0).release(MouseButton.PRIMARY);
         assertThat(prepared).isEmpty();
@@ -90,7 +93,7 @@ class TreeDragTest implements TreeDrops {
     }
 
     @Test
-    void dragStartsWithoutFilesAfterTimeout(FxRobot robot) {
+    void dragStartsWithoutFilesIfPreparingThemTakesTooLong(FxRobot robot) {
         isPreparing = true;
         press(robot);
         move(robot);
@@ -102,7 +105,7 @@ class TreeDragTest implements TreeDrops {
         assertThat(prepared).hasSize(1);
     }
 
-    /** Presses the mouse on the first key, which is the second line. */
+    /** Presses the mouse button on the line of the key {@code /a}. */
     private void press(FxRobot robot) {
         Point2D root = FxExtension.onFx(() -> view.localToScreen(0, 0));
         Point2D place = IntStream.range(0, 40)

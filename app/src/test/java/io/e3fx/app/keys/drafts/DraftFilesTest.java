@@ -104,7 +104,7 @@ class DraftFilesTest {
     }
 
     @Test
-    void persistsMergeWithDraft() throws IOException {
+    void savesMergeStateWithDraft() throws IOException {
         Draft merging = withMerge("a\nb\n", "0-2 2-4-BY_HAND");
         files().save(merging);
         assertThat(files().load().drafts()).isEqualTo(List.of(merging));
@@ -115,7 +115,7 @@ class DraftFilesTest {
     }
 
     @Test
-    void omitsOversizedMergeWhenSavingDraft() throws IOException {
+    void savesDraftWithoutItsMergeStateIfThatIsTooLarge() throws IOException {
         int maximum = (int) (DraftFiles.MAX_FILE_BYTES / 6);
         Draft merging = withMerge("x".repeat(maximum), "");
         files().save(merging);
@@ -126,7 +126,7 @@ class DraftFilesTest {
     }
 
     @Test
-    void rejectsConflictRangesOutsideText() {
+    void rejectsInvalidMergeConflictRanges() {
         for (String wrong : List.of("0-9", "2-1", "0-2 1-3", "x", "0-1-PERHAPS", "0")) {
             assertThatThrownBy(() -> MergeProgress.parse("abcd", wrong))
                     .as(wrong)

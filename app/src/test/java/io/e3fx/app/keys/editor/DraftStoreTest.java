@@ -182,7 +182,7 @@ class DraftStoreTest {
     }
 
     @Test
-    void closingTabPassesItsDraftsToAnotherOpenOrFutureTab() {
+    void draftsOfClosedTabMoveToAnotherTabEvenIfOpenedLater() {
         Drafts drafts = new Drafts(home, background);
         EditorViewModel first = new EditorViewModel(keys, background, kit.clock());
         Subscription page = drafts.join("one", first, listener);

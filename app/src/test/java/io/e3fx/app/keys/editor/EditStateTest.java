@@ -49,7 +49,7 @@ class EditStateTest {
     private final EditState saving = typed.next(new Input.Save());
 
     @Test
-    void hidesValueWhenPermissionIsRevokedButNotWhenUnreachable() {
+    void hidesValueIfReadIsDeniedButNotIfClusterIsUnreachable() {
         EditState viewing = new EditState.Viewing(BASE);
         EtcdException denied = new RejectedException(EtcdError.of(Reason.PERMISSION_DENIED, 401, "permission denied"));
         assertThat(viewing.next(new Input.NotRead(BASE.path(), denied)))
@@ -81,7 +81,7 @@ class EditStateTest {
     }
 
     @Test
-    void revertAfterKeepMineShowsDirectoryThatReplacedKey() {
+    void revertShowsDirectoryThatReplacedKeyEvenAfterChoosingKeepMine() {
         KeyNode directory = directory("/k", 8);
         EditState kept = typed.next(new Input.ServerChanged(directory)).next(new Input.KeepMine());
 
@@ -104,7 +104,7 @@ class EditStateTest {
     }
 
     @Test
-    void showsNewerChangeThatArrivedBeforeSaveResponse() {
+    void saveResponseDoesNotReplaceNewerValueFromWatch() {
         EditState overtaken = saving.next(new Input.ServerChanged(NEWER));
         assertThat(overtaken.next(applied(key("/k", "mine", 6)))).isEqualTo(new EditState.Viewing(NEWER));
     }
@@ -238,7 +238,7 @@ class EditStateTest {
     }
 
     @Test
-    void warnsBeforeRecreatingKeyWithReplacementCharacters() {
+    void warnsBeforeRecreatingKeyIfValueHasReplacementCharacters() {
         EditState removed = viewing.next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("\uFFFD")))
                 .next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED));
@@ -292,7 +292,7 @@ class EditStateTest {
     }
 
     @Test
-    void savesMergeResultGuardedByRevisionOfMergedServerValue() {
+    void mergeRebasesDraftOnServerVersion() {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         EditState merged = conflict.next(new Input.Merged(Bytes.of("both"), NEWER));
         assertThat(merged).isEqualTo(new Editing(NEWER, Bytes.of("both"), SAME, NONE));
@@ -300,7 +300,7 @@ class EditStateTest {
     }
 
     @Test
-    void changeDuringMergeRemainsAConflict() {
+    void secondServerChangeDuringMergeCausesNewConflict() {
         KeyRow newest = key("/k", "newest", 9);
         EditState conflict = typed.next(new Input.ServerChanged(NEWER));
         assertThat(conflict.next(new Input.ServerChanged(newest)).next(new Input.Merged(Bytes.of("both"), NEWER)))
@@ -314,7 +314,7 @@ class EditStateTest {
     }
 
     @Test
-    void conflictOnUnleasedKeyNeedsNoExtraRead() {
+    void doesNotRereadKeyWithoutLeaseAfterConflict() {
         EditState comparing = saving.next(LEASED_CONFLICT);
         for (KeyRow current : List.of(NEWER, key("/k", "old", 8), key("/k", "mine", 8))) {
             assertThat(saving.next(conflict(current))).isEqualTo(comparing.next(new Input.Read(current)));

@@ -60,7 +60,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void doesNotReadKnownDirectory() {
+    void selectingAlreadyKnownDirectorySendsNoRead() {
         KeyNode directory = KeyNodes.directory("/large", 3);
         EditorViewModel withKnownDirectory = new EditorViewModel(
                 keys,
@@ -91,7 +91,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void restoredDraftDoesNotOverwriteOtherValueWithSameRevision() {
+    void restoredDraftConflictsIfServerHasDifferentValueAtSameRevision() {
         editor.restore(List.of(draftOfAnotherHistory()));
         keys.put("/k", "theirs");
         editor.select(Optional.of(TreePath.of("/k")));
@@ -106,7 +106,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void revertingRestoredDraftShowsServerValueEvenIfItsRevisionIsLower() {
+    void revertShowsServerValueEvenIfRestoredDraftHasHigherRevision() {
         editor.restore(List.of(new Draft(KeyNodes.key("/k", "lost", 101), Bytes.of("mine"))));
         KeyNode now = keys.put("/k", "from the snapshot").node();
 
@@ -179,7 +179,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void saveAnywayDoesNotOverwriteConcurrentChange() {
+    void ignoringCorruptionWarningDoesNotOverwriteConcurrentChange() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "a\uFFFD");
         editor.select(Optional.of(TreePath.of("/k")));
@@ -235,7 +235,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void reloadsClosedKeyUnlessItHasADraft() {
+    void reopeningKeyReloadsItUnlessItHasADraft() {
         keys.put("/k", "old");
         keys.put("/d", "old");
         keys.put("/other", "x");
@@ -256,7 +256,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void saveAfterMergeIsGuardedByMergedRevision() {
+    void saveSucceedsAfterMergingConcurrentChange() {
         keys.put("/k", "a\nb\nc\n");
         editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
@@ -304,7 +304,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void v2RecreateReportsExistingKey() {
+    void recreatingV2KeyReportsThatAnotherClientAlreadyCreatedIt() {
         keys.use(ApiVersion.V2);
         draft("/k");
         editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));

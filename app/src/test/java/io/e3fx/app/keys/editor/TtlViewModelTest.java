@@ -105,7 +105,7 @@ class TtlViewModelTest {
 
     @ParameterizedTest
     @EnumSource
-    void reportsMissingKeyAsNotFoundOnlyInV2(ApiVersion api) {
+    void missingKeyIsConflictAndOnlyV2AddsNotFoundMessage(ApiVersion api) {
         keys.use(api);
         show("/k", Ttl.NONE);
         keys.delete("/k");
@@ -118,7 +118,7 @@ class TtlViewModelTest {
     }
 
     @Test
-    void doesNotRewriteV2ValueWithReplacementCharacter() {
+    void doesNotResendV2ValueThatContainsReplacementCharacter() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "\uFFFD");
         model.show(keys.node("/k").orElseThrow());
@@ -139,7 +139,7 @@ class TtlViewModelTest {
     }
 
     @Test
-    void extendingLeasedKeyNeedsConfirmationAndAddsToRenewedTtl() {
+    void changingLeasedKeyNeedsConfirmationAndExtendingAddsToRemainingTtl() {
         show("/k", new Ttl.Seconds(60));
         keys.takeWrites();
         model.renewed(kit.clock().instant().plusSeconds(120));

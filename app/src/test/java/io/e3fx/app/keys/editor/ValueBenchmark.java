@@ -48,8 +48,8 @@ import org.testfx.util.WaitForAsyncUtils;
 class ValueBenchmark {
 
     /**
-     * The number of frames in half a second. This is long enough to include the highlighting and validation that run
-     * after a pause in typing.
+     * The number of frames to wait for the editor to settle (half a second). This covers the highlighting and
+     * validation that run after a pause in typing.
      */
     private static final int SETTLE_FRAMES = 30;
 

@@ -58,7 +58,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void reusesReceivedEventsAfterPathChangeIfHistoryIsUnavailable() {
+    void withoutHistoryShowsAlreadyReceivedEventsForNewPath() {
         EventsViewModel model = new EventsViewModel(TreePath.ROOT, Optional.empty(), background, kit.clock());
         model.visibleProperty().set(true);
         kit.clock().advance(Duration.ofSeconds(10));

@@ -94,7 +94,7 @@ class WatchedKeysViewModelTest {
     }
 
     @Test
-    void limitsReportedChanges() {
+    void keepsOnlyNewestChangesIfThereAreTooMany() {
         marked.toggle(TreePath.of("/many"));
         accept(IntStream.rangeClosed(0, EventRing.MAX_EVENTS)
                 .mapToObj(number -> keys.put("/many/" + number, ""))

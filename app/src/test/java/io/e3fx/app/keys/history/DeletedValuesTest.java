@@ -53,7 +53,7 @@ class DeletedValuesTest {
     }
 
     @Test
-    void returnsNothingIfAKeyIsMissingAndFailsAfterCompaction() throws Exception {
+    void returnsEmptyForMissingKeyAndThrowsForCompactedRevision() throws Exception {
         keys.putAll(Map.of("/a", "1", "/b", "1"));
         keys.delete("/a");
         keys.delete("/b");

@@ -123,7 +123,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void exportsWithoutKeyLimitAndReportsProgress() throws Exception {
+    void exportsMoreKeysThanImportAllowsAndReportsProgress() throws Exception {
         int count = FileLimits.MAX_KEYS + 2000;
         keys.putMany(count, i -> "/app/a/" + i, "");
         List<State> states = new ArrayList<>();

@@ -68,7 +68,7 @@ class DialogsTest {
     }
 
     @Test
-    void tabGoesFromTheValueToTheNextField(FxRobot robot) {
+    void tabKeyMovesFocusFromValueToNextControl(FxRobot robot) {
         robot.interact(() -> new NewNodeDialog(
                         stage,
                         NewNodeDialog.Kind.KEY,

@@ -58,7 +58,7 @@ class DraggedFilesTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX file permissions")
-    void draggedOutFileIsOwnerOnlyAndDeletedOnClose() throws Exception {
+    void draggedFileIsReadableOnlyByOwnerAndIsDeletedOnClose() throws Exception {
         files.write();
         files.release(false);
         assertThat(file).hasContent("password");

@@ -66,7 +66,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Operations on a real member, through both APIs. Tests without a parameter cover v2-only features. */
+/** Tests key operations on a real member. Parameterized tests run with both APIs; the other tests use only v2. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class OperationsIT {
 
@@ -78,7 +78,7 @@ abstract class OperationsIT {
     private V2Client other;
     private KeyAccess keys;
 
-    /** Starts a member without keys. */
+    /** Starts a member with an empty store. */
     abstract OneMember startMember(Path folder) throws Exception;
 
     @BeforeAll
@@ -133,7 +133,7 @@ abstract class OperationsIT {
 
     @ParameterizedTest
     @EnumSource
-    void moveKeepsKeysThatChangedAfterPlanning(ApiVersion api) {
+    void moveNeitherDeletesNorOverwritesKeysChangedAfterPlanning(ApiVersion api) {
         use(api);
         set("/a/k", "1");
         set("/a/l", "1");

@@ -73,7 +73,7 @@ class OutgoingFilesTest {
     }
 
     @Test
-    void writesNothingForTooManyKeysMissingKeyOrLossyV2Value() throws Exception {
+    void writesNothingIfSelectionIsTooLargeOrMissingOrHasLostBytes() throws Exception {
         cluster.use(ApiVersion.V2);
         cluster.putMany(OutgoingFiles.BOUNDS.maxNodes() + 1, number -> "/many/" + number, "1");
         cluster.put("/lost", "\ufffd");

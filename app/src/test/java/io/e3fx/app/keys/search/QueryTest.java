@@ -55,7 +55,7 @@ class QueryTest {
     }
 
     @Test
-    void keysBelowMatchingDirectoryAreNotHits() {
+    void keyDoesNotMatchJustBecauseItsDirectoryDoes() {
         Query config = words("CONFIG", Place.NAMES);
         assertThat(config.hit(directory("/app/config"))).isPresent();
         assertThat(config.hit(key("/app/config/url", "config"))).isEmpty();

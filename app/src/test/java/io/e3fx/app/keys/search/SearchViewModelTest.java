@@ -139,7 +139,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void findsSiblingsOfDirectoryThatFillsTheFirstPage() {
+    void findsSiblingDirectoriesEvenIfOneDirectoryFillsFirstPage() {
         keys.putMany(Search.FIRST_KEYS + 50, number -> "/tenants/t430/" + number, "");
         keys.putMany(9 * 20, number -> "/tenants/t43" + (1 + number % 9) + "/" + number, "");
         AtomicInteger reads = countReads();
@@ -157,7 +157,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void offersNoCompletionWhenSiblingsRemainUnread() {
+    void offersNoCompletionIfSomeSiblingDirectoriesWereNotRead() {
         keys.putMany(Search.FIRST_KEYS, number -> "/aa/" + number, "");
         keys.putMany(20 * Search.MAX_SKIPS, number -> "/aa" + number / 20 + "/" + number, "");
         keys.put("/ab", "");
@@ -177,7 +177,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void typedPathSendsOneRequestAfterTypingPauses() {
+    void typingPathSendsOneDebouncedRequest() {
         keys.putMany(2 * Search.FIRST_KEYS, number -> "/many/" + number, "");
         AtomicInteger reads = countReads();
         model.search(names("/m"), Trigger.TYPING);
@@ -247,7 +247,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void listsHitInsideDirectoryOfSameNameEvenIfNoChildMatches() {
+    void keyNamedLikeDirectoryIsListedInsideItEvenIfNoChildMatches() {
         keys.put("/app/a", "");
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         keys.put("/app", "");
@@ -302,7 +302,7 @@ class SearchViewModelTest {
     }
 
     @Test
-    void limitsHits() {
+    void stopsSearchAtMaximumNumberOfHits() {
         keys.putMany(Search.MAX_HITS + 1, number -> "/many/k" + number, "");
         search(form("/many", "k"));
         deliverHits();

@@ -41,7 +41,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     @Test
-    void mouseSelectsPinsAndClosesTabs(FxRobot robot) {
+    void tabsCanBeSelectedPinnedAndClosedWithMouse(FxRobot robot) {
         robot.interact(() -> {
             model.open(TreePath.of("/a/one"));
             model.show(TreePath.of("/a/two"));
@@ -81,7 +81,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     @Test
-    void overflowKeepsActiveTabVisibleAndShowsTabMenu(FxRobot robot) throws Exception {
+    void whenTabsOverflowActiveTabStaysVisibleAndMenuAppears(FxRobot robot) throws Exception {
         robot.interact(
                 () -> IntStream.range(0, 20).forEach(number -> model.open(TreePath.of("/directory/key" + number))));
         assertVisible("/directory/key19");

@@ -51,7 +51,7 @@ class RestoredTabsTest {
     }
 
     @Test
-    void keepsTabSelectedByUserBeforeRestore() {
+    void restoringTabsKeepsTabThatUserAlreadySelected() {
         tabs.show(TreePath.of("/d/two"));
         open(List.of("/a", "/d/two"), "/a");
         assertThat(tabs.paths()).isEqualTo(List.of(TreePath.of("/a"), TreePath.of("/d/two")));

@@ -45,7 +45,7 @@ public final class KeyNodes {
         return LineId.of(TreePath.of(key));
     }
 
-    /** Formats a line ID for assertions. */
+    /** Formats the ID of a tree line for assertions. */
     public static String text(LineId id) {
         return id.key() + (id.isPlaceholder() ? "//remark" : "");
     }

@@ -191,7 +191,10 @@ class KeyTreeBenchmark {
         return moving;
     }
 
-    /** Selects as many keys as possible and immediately queries the selection, as the menu does. */
+    /**
+     * Measures the UI stalls caused by selecting all keys. Reads the selection right afterwards, because the app's menu
+     * does so too.
+     */
     private Stalls selecting(FxRobot robot) {
         StallMeter meter = StallMeter.start();
         robot.push(KeyCode.SHORTCUT, KeyCode.A);

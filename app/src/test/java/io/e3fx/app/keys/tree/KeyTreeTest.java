@@ -61,7 +61,7 @@ class KeyTreeTest {
     }
 
     @Test
-    void ignoresEventAlreadyInListing() {
+    void ignoresEventThatListingAlreadyReflects() {
         KeyTree.Step step = loaded.apply(set(key("/a", "old", 9)));
         assertThat(step.tree().entry(TreePath.of("/a")).orElseThrow().valuePreview())
                 .isEqualTo("1");
@@ -131,7 +131,7 @@ class KeyTreeTest {
     }
 
     @Test
-    void rereadReplacesEntry() {
+    void rereadingKeyReplacesItsEntryAndOverridesOlderEvents() {
         KeyTree tree = loaded.reread(TreeEntry.of(key("/d/x", "new", 12)), 12);
         assertThat(tree.entry(TreePath.of("/d/x")).orElseThrow().valuePreview()).isEqualTo("new");
         assertThat(tree.apply(set(key("/d/x", "old", 11))).keys()).isEmpty();

@@ -107,7 +107,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void watchGapReloadsDirectoriesAndKeepsExpansionAndSelection() {
+    void missedWatchEventsCauseReloadThatKeepsExpansionAndSelection() {
         keys.put("/d/e/a", "1");
         model.reveal(TreePath.of("/d/e/a"));
         keys.takeReads();
@@ -120,7 +120,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void treeIsNotCurrentAfterWatchGapUntilAllDirectoriesAreReloaded() {
+    void treeIsStaleAfterMissedWatchEventsUntilAllDirectoriesAreReloaded() {
         keys.put("/d/a", "1");
         model.open(TreePath.ROOT);
         model.open(TreePath.of("/d"));
@@ -150,7 +150,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void watchGapRestartsReadInProgress() {
+    void restartsPendingReadWhenWatchMissesEvents() {
         Deque<Runnable> responses = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(responses);
         keys.put("/a", "1");
@@ -165,7 +165,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void watchGapRestartsFirstReadOfSubdirectory() {
+    void restartsFirstReadOfSubdirectoryWhenWatchMissesEvents() {
         Deque<Runnable> responses = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(responses);
         keys.put("/d/a", "1");
@@ -181,7 +181,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void deletedDirectoryIsCollapsed() {
+    void deletingDirectoryClearsItsExpandedState() {
         keys.use(ApiVersion.V2);
         keys.put("/d/a", "1");
         model.open(TreePath.ROOT);
@@ -221,7 +221,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void underscoreKeyIsOrdinaryInV3() {
+    void underscoreKeyIsNotTreatedAsHiddenInV3() {
         List<Runnable> reads = new ArrayList<>();
         Background background = new Background(reads::add, new FxMailbox(kit.clock(), Runnable::run));
         KeyTreeViewModel plain =
@@ -264,7 +264,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void rereadsKeyAtEachExpirationIfTtlIsRefreshedWithoutEvent() {
+    void rereadsSilentlyRefreshedKeyEachTimeItsTtlElapses() {
         keys.use(ApiVersion.V2);
         keys.write(Write.put(Key.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
         model.open(TreePath.ROOT);

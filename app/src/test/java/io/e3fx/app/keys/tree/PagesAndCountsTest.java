@@ -129,7 +129,7 @@ class PagesAndCountsTest {
 
     @ParameterizedTest
     @EnumSource(ApiVersion.class)
-    void recountsOnlyAfterCreateOrDeleteAndNotWhileHidden(ApiVersion api) {
+    void recountsOnlyWhileVisibleAndOnlyAfterCreateOrDelete(ApiVersion api) {
         keys.use(api);
         startCounting();
         assertThat(count(BIG)).contains(new KeyCount(2, Precision.EXACT));

@@ -107,7 +107,7 @@ class RowPreviewsTest {
     }
 
     @Test
-    void limitsTtlRequestRateWhenEachPutHasNewLease() {
+    void throttlesTtlRequestsWhenEveryPutUsesANewLease() {
         int seconds = 30;
         for (int put = 1; put <= 100 * seconds; put++) {
             show(List.of(TreeEntry.of(node(TreePath.of("/a"), Optional.of("v"), put, put))));
@@ -161,7 +161,7 @@ class RowPreviewsTest {
     }
 
     @Test
-    void reportsKeyWithDirectoryMarkerValueAsDirectory() {
+    void treatsKeyAsDirectoryIfItsValueIsTheDirectoryMarker() {
         stored = key -> node(key, Optional.of(KeyEntry.MARKER.text()), LISTED, 0);
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();

@@ -62,7 +62,7 @@ class ActivityMeterTest {
     }
 
     @Test
-    void countsEightLevelsBelowTheWatchedPrefixAndNoneAbove() {
+    void countsWritesForWatchedPrefixAndUpToEightLevelsBelowIt() {
         meter = new ActivityMeter(Bytes.of("a:b:"), ':', false);
         assertThat(put("a:b:1:2:3:4:5:6:7:8:9:key", 1)).isEmpty();
 

@@ -242,8 +242,8 @@ class ConnectionCheckTest {
     }
 
     /**
-     * Simulates a network with a round trip of 500 ms, without actually waiting: a read with a shorter timeout fails at
-     * once. Later writes are dropped, as if the server had rejected the connection before they arrived.
+     * Simulates a 500 ms round trip without actually waiting. A read whose timeout is below 500 ms times out at once.
+     * After such a timeout, writes are dropped, as if the server had rejected the connection before they arrived.
      */
     private static final class SlowNetwork implements Environment.Network {
         @Override

@@ -33,7 +33,7 @@ class DeletionCollectorTest {
     }
 
     @Test
-    void dropsOldestDeletedKeysAtLimitAndCountsOmittedKeys() {
+    void fullCollectorDropsOldestKeysAndCountsThem() {
         delete(2, "/old");
         delete(3, "/a", "/b", "/c");
         delete(4, "/x", "/y", "/z");
@@ -43,7 +43,7 @@ class DeletionCollectorTest {
     }
 
     @Test
-    void truncatesWhenTotalKeyLengthExceedsLimit() {
+    void omitsKeysOnceTheirTotalLengthExceedsLimit() {
         collector = new DeletionCollector(100, 4);
         delete(2, "/a", "/b");
         assertThat(collector.isTruncated()).isFalse();

@@ -28,7 +28,7 @@ class RecentVersionsTest {
     }
 
     @Test
-    void startsOverAfterMissedWriteOrForAnotherKey() {
+    void discardsKnownVersionsIfVersionWasMissedOrKeyDiffers() {
         RecentVersions first = RecentVersions.of(past.version("/a", 1));
         assertThat(first.withCurrent(past.version("/a", 3))).isEqualTo(RecentVersions.of(past.version("/a", 3)));
         assertThat(first.withCurrent(past.version("/b", 2))).isEqualTo(RecentVersions.of(past.version("/b", 2)));
@@ -43,7 +43,7 @@ class RecentVersionsTest {
     }
 
     @Test
-    void stopsEarlyForLargeValues() throws InterruptedException {
+    void readsFewerVersionsIfValuesAreLarge() throws InterruptedException {
         FakeVersions large = new FakeVersions(600_000);
         assertThat(RecentVersions.of(large.version("/a", 9)).complete(large).end())
                 .isEqualTo(RecentVersions.End.LIMIT);

@@ -41,7 +41,7 @@ class ClusterMaintenanceTest {
     private final List<Defragmented> done = new ArrayList<>();
 
     @Test
-    void reclaimCompactsAndDefragmentsEachMemberThenDisarmsOnlyNospace() throws Exception {
+    void reclaimCompactsAndDefragmentsEachMemberThenDisarmsOnlyNospaceAlarm() throws Exception {
         members.quotaBytes = OptionalLong.of(500_001);
         members.alarms = List.of(new Alarm("1", Alarm.Kind.NOSPACE), new Alarm("3", Alarm.Kind.CORRUPT));
 
@@ -138,7 +138,7 @@ class ClusterMaintenanceTest {
     }
 
     @Test
-    void snapshotWithoutQuorumUsesMostCurrentVoterAndIsMarkedPossiblyStale(@TempDir Path folder) throws Exception {
+    void snapshotWithoutQuorumComesFromMostCurrentVoterAndIsMarkedPossiblyStale(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("a.db");
         members.revision = OptionalLong.empty();
         members.revisions.put(2, 19L);

@@ -47,7 +47,7 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     /** The ports of the members that serve no linearizable read. */
     public Set<Integer> partitioned = Set.of();
 
-    /** Modifies a snapshot in transit. */
+    /** The function that is applied to a snapshot's bytes on download. A test can set it to corrupt the snapshot. */
     public UnaryOperator<byte[]> transfer = bytes -> bytes;
 
     public static ObservedMember learner(int number, ObservedMember.ObservedState observedState) {

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Rollback detection must be correct in whichever order events, responses and a restore reach the client. */
+/**
+ * Tests the detection of a rollback, which happens when a cluster is restored to an older revision. Detection must work
+ * regardless of the order in which the client sees events, responses and the restore.
+ */
 class RollbackDetectionTest {
 
     private static final Write PUT = Write.put(Key.of("/k"), Bytes.of("v"), Ttl.NONE);

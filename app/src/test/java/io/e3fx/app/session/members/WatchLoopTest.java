@@ -87,7 +87,7 @@ class WatchLoopTest {
     }
 
     @Test
-    void reloadsWhenHistoryIsCleared() throws InterruptedException {
+    void reloadsIfMissedEventsAreNoLongerInHistory() throws InterruptedException {
         awaitLive();
         etcdIndex.set(20);
         history.add("401");
@@ -107,7 +107,7 @@ class WatchLoopTest {
     }
 
     @Test
-    void reportsEveryDisconnectEvenWithoutChanges() throws InterruptedException {
+    void reportsEveryDisconnectEvenIfNoKeyChanged() throws InterruptedException {
         awaitLive();
         for (int loss = 0; loss < 2; loss++) {
             loop.restart();

@@ -176,7 +176,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void readsProductionAddressesFromSettingsOfNewerFormat() throws IOException {
+    void readsProductionAddressesEvenIfFileFormatIsNewer() throws IOException {
         Files.writeString(folder.resolve("settings.json"), "{\"version\":4,\"production\":[\"a\"]}");
         assertThat(new SettingsFile(folder).load().settings().clusters().production())
                 .containsExactly("a");

@@ -23,7 +23,7 @@ class SettingsStoreTest {
     private final List<String> warnings = new ArrayList<>();
 
     @Test
-    void repeatsSaveFailureWarningOnlyIfConnectionsChange(@TempDir Path folder)
+    void warnsAgainAboutFailedSaveOnlyIfConnectionsChanged(@TempDir Path folder)
             throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("settings.json"), "{\"version\":99}");
         SettingsStore store = new SettingsStore(

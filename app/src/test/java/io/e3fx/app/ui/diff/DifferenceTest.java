@@ -23,7 +23,7 @@ class DifferenceTest {
     }
 
     @Test
-    void ignoresFinalNewlineMissingOnBothSides() {
+    void showsNoMarkerIfBothValuesLackFinalNewline() {
         assertThat(Difference.between("EUR", "CHF").rows().stream().map(DifferenceTest::shown))
                 .isEqualTo(List.of("- 1 _ EUR", "+ _ 1 CHF"));
         assertThat(Difference.between("a", "a\nb").rows().stream().map(DifferenceTest::shown))

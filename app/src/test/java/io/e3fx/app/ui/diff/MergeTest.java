@@ -68,7 +68,7 @@ class MergeTest {
     }
 
     @Test
-    void draftSideOfEachConflictIsTakenFromTheDraft() {
+    void ourSideOfEachConflictIsASubstringOfOurText() {
         Random random = new Random(8);
         for (int round = 0; round < 300; round++) {
             String base = lines(random);

@@ -14,7 +14,7 @@ class MergeTextTest {
             MergeText.of(Merge.of("a\nb\nc\nd\ne\n", "mine a\nb\nc\nd\nmine e\n", "their a\nb\nC\nd\ntheir e\n"));
 
     @Test
-    void keepsBaseTextInConflictsAndMergesTheRest() {
+    void conflictsInitiallyShowBaseTextWhileOtherChangesAreMerged() {
         assertThat(two.text()).isEqualTo("a\nb\nC\nd\ne\n");
         assertThat(two.unresolvedCount()).isEqualTo(2);
     }
@@ -38,7 +38,7 @@ class MergeTextTest {
     }
 
     @Test
-    void treatsProgressOfDifferentMergeAsTypedText() {
+    void resumingProgressOfAnotherMergeTreatsItsTextAsManualEdit() {
         MergeText back = two.resumed(MergeProgress.parse("all by hand\n", "0-3"));
         assertThat(back.text()).isEqualTo("all by hand\n");
         assertThat(back.unresolvedCount()).isZero();
@@ -72,7 +72,7 @@ class MergeTextTest {
     }
 
     @Test
-    void typingBetweenConflictsResolvesNone() {
+    void typingBetweenConflictsLeavesThemUnresolved() {
         MergeText typed = two.withEditedText("a\nb\nX\nC\nd\ne\n");
         assertThat(typed.unresolvedCount()).isEqualTo(2);
         assertThat(typed.resolveRemaining(Resolution.MINE).text()).isEqualTo("mine a\nb\nX\nC\nd\nmine e\n");
@@ -94,7 +94,7 @@ class MergeTextTest {
     }
 
     @Test
-    void choosingOneSideEverywhereMatchesMergeResult() {
+    void resolvingAllConflictsToOneSideGivesSameTextAsResolvedMerge() {
         Random random = new Random(9);
         for (int round = 0; round < 300; round++) {
             Merge merge = Merge.of(lines(random), lines(random), lines(random));

@@ -66,7 +66,7 @@ class RowsTest {
     }
 
     @Test
-    void limitsRowLengthWithoutWrapping() {
+    void splitsVeryLongLineEvenIfWrappingIsOff() {
         assertThat(Rows.of("x".repeat(5_000), Integer.MAX_VALUE).count()).isEqualTo(3);
     }
 }

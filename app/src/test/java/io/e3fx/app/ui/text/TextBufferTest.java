@@ -132,7 +132,7 @@ class TextBufferTest {
     }
 
     @Test
-    void editShiftsSpansAndDropsOverlappingOnes() {
+    void editShiftsLaterHighlightSpansAndDropsThoseItOverlaps() {
         Spans spans =
                 new Spans.Builder(3).add(0, 2, 0).add(4, 6, 1).add(8, 9, 2).build();
         Spans after = spans.after(new Edit(5, "", "xy"));

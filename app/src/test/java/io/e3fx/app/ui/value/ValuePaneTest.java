@@ -153,7 +153,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void labelsDecodedObjectAsYaml(FxRobot robot) {
+    void showsFormatOfKubernetesObjectAsYaml(FxRobot robot) {
         robot.interact(() -> pane.show(TreePath.of("/a"), Samples.secret("hunter2"), 7));
         assertThat(text(robot, "#value-format")).isEqualTo("YAML");
         assertThat(robot.lookup("#value-format").query().isDisabled()).isTrue();
@@ -164,7 +164,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void revealsSecretForOneKeyOnly(FxRobot robot) {
+    void hidesSecretAgainWhenAnotherKeyIsShown(FxRobot robot) {
         robot.interact(() -> pane.show(TreePath.of("/a"), Samples.secret("hunter2"), 7));
         robot.clickOn(".reveal-secret");
         robot.interact(pane.finder()::find);

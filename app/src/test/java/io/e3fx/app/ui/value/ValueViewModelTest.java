@@ -171,7 +171,7 @@ class ValueViewModelTest {
     }
 
     @Test
-    void limitsRememberedFormats() {
+    void forgetsOldestFormatChoiceWhenLimitIsExceeded() {
         for (int number = 0; number <= ValueChoices.MAX_KEYS; number++) {
             context.choices().selectFormat(TreePath.of("/" + number), Optional.of(Format.XML));
         }

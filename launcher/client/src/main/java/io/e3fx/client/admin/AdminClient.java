@@ -94,7 +94,9 @@ public final class AdminClient implements AutoCloseable {
                 raft.texts("learners"));
     }
 
-    /** Sets root's password and closes both keyspaces to guests. Requires the admin token; safe to repeat. */
+    /**
+     * Sets root's password and makes both the v2 and the v3 API require a login. Requires the admin token. Idempotent.
+     */
     public void enableAuth(String rootPassword) throws EtcdException, InterruptedException {
         var _ = failover.execute(
                 Request.of(Request.Method.PUT, PATH + "root")
@@ -156,8 +158,8 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Injects a fault that affects clients. For a one-time fault, ignores the duration and returns the member's
-     * description of the effect.
+     * Injects a fault that affects clients. If the fault is a one-time event, such as a compaction, {@code duration} is
+     * ignored and the result is the member's message about what it did.
      */
     public Optional<String> inject(ClientFault fault, Duration duration) throws EtcdException, InterruptedException {
         SortedMap<String, String> query = new TreeMap<>(Map.of(

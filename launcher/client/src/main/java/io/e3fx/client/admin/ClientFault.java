@@ -25,7 +25,7 @@ public record ClientFault(Kind kind, String prefix, Duration delay, String lease
         COMPACT,
         EXPIRE_LEASES;
 
-        /** Whether the fault has a duration; otherwise it happens once. */
+        /** Whether the fault stays active for some time, as opposed to being a one-time event. */
         public boolean hasDuration() {
             return this != DISCONNECT && !destroysData();
         }

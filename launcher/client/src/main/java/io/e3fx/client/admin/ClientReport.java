@@ -79,12 +79,12 @@ public record ClientReport(
         leases = leases.stream().distinct().sorted().toList();
     }
 
-    /** The sum of all methods. */
+    /** Returns the statistics summed over all API methods. */
     public Method total() {
         return methods.stream().reduce(Method.NONE, Method::plus);
     }
 
-    /** Adds another member's report on the same client. */
+    /** Merges this report with another member's report about the same client. */
     public ClientReport plus(ClientReport other) {
         return new ClientReport(
                 id,

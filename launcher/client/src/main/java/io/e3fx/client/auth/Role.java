@@ -10,7 +10,10 @@ import java.util.List;
  */
 public record Role(String name, List<Permission> permissions) {
 
-    /** The name of both the superuser and its role. The user must have the role while authentication is enabled. */
+    /**
+     * The name of the root user and of the root role. While authentication is enabled, the root user must have the root
+     * role.
+     */
     public static final String ROOT = "root";
 
     public Role {

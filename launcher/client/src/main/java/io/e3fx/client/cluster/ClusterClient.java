@@ -44,8 +44,8 @@ public interface ClusterClient extends AutoCloseable {
     KeyAccess keys();
 
     /**
-     * Finds a member with quorum by a linearizable read. The reply's {@code etcdIndex} is current, and later responses
-     * from that member are at least as recent.
+     * Sends a linearizable read to find a member that has a quorum. The reply's {@code etcdIndex} is current, and later
+     * responses from that member are at least as recent.
      *
      * @throws UnavailableException if there is no such member
      */
@@ -58,10 +58,10 @@ public interface ClusterClient extends AutoCloseable {
     Reply<MemberStats> stats() throws EtcdException, InterruptedException;
 
     /**
-     * Tests, without a quorum, whether a prefix range contains any key; always true for {@link KeyRange#ALL}. The v2
-     * API instead tests whether the directory or key named by the prefix exists.
+     * Returns whether a prefix range contains any key. Needs no quorum. The result is always true for
+     * {@link KeyRange#ALL}. The v2 API instead tests whether the prefix names an existing directory or key.
      *
-     * <p>The cheapest way to get a member's indexes is to call this method for the directory configured for the
+     * <p>This method is also the cheapest way to get a member's indexes: pass the directory that is configured for the
      * connection. If the result is false, the reply may lack the Raft index and term.
      */
     Reply<Boolean> exists(KeyRange range) throws EtcdException, InterruptedException;

@@ -66,7 +66,7 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
     public Optional<Response> poll(Endpoint address) throws InterruptedException {
         try {
             Instant start = scheduler.instant();
-            // Use Status, because a learner does not serve MemberList.
+            // Poll with the Status call rather than MemberList, which a learner rejects.
             Reply<MemberStats> stats = client.via(address).stats();
             return Optional.of(new Response(stats, Duration.between(start, scheduler.instant())));
         } catch (EtcdException _) {

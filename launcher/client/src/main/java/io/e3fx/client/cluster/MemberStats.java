@@ -39,7 +39,7 @@ public record MemberStats(
         FOLLOWER,
         /** A candidate or pre-candidate. In the v3 API, any member that knows no leader. */
         CANDIDATE,
-        /** The role is unknown, because etcd 3.5.28 to 3.5.30 and some 3.6 releases reveal it only to root. */
+        /** The member did not reveal its role. etcd 3.5.28 to 3.5.30 and some 3.6 releases reveal it only to root. */
         UNKNOWN
     }
 }

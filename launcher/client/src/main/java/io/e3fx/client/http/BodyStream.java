@@ -22,9 +22,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A streaming response body with a read timeout, which the JDK's stream lacks. Read by one thread, which is unblocked
- * by interruption or when another thread closes the stream. Buffers at most one chunk and applies backpressure to the
- * connection.
+ * A streaming response body with a read timeout, which the JDK's stream lacks. Only one thread may read it. To unblock
+ * that thread, interrupt it or close the stream. Buffers at most one chunk and applies backpressure to the connection.
  */
 public final class BodyStream extends InputStream implements BodySubscriber<BodyStream> {
 
@@ -70,8 +69,8 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
 
     @Override
     public void onSubscribe(Flow.Subscription given) {
-        // Set the subscription before reading the closed flag, so that either a concurrent close() sees the
-        // subscription or this code sees the flag.
+        // Set the subscription before reading the closed flag, so that a concurrent close() cannot leave it
+        // uncancelled. Either close() sees the subscription, or this code sees the flag.
         if (!subscription.compareAndSet(null, given) || closed) {
             given.cancel();
         } else {

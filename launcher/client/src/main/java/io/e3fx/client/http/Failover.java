@@ -30,7 +30,10 @@ public final class Failover {
     /** Decodes the error responses of one API. */
     @FunctionalInterface
     public interface ErrorDecoder {
-        /** Returns empty, without reading the body, if the response is not an error of the API. */
+        /**
+         * Decodes the etcd error in the response. If the response is not an etcd error, returns empty without reading
+         * the body.
+         */
         Optional<EtcdError> decode(Request request, Response response) throws IOException;
     }
 
@@ -111,7 +114,9 @@ public final class Failover {
         });
     }
 
-    /** Sends a request, and fails if another cluster responds. */
+    /**
+     * Sends a request. Fails if the response comes from a cluster other than the one that the connection is pinned to.
+     */
     private Response send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
         Optional<ClusterIdentity> cluster = transport.cluster();
         long newestIndex = cluster.map(ClusterIdentity::newestIndex).orElse(0L);
@@ -140,8 +145,8 @@ public final class Failover {
     }
 
     /**
-     * Verifies before a write that the endpoint belongs to this cluster, since a new connection may reach another
-     * server.
+     * Verifies that the endpoint belongs to the expected cluster. Called before a write, because a different server may
+     * now be listening at that address.
      *
      * @throws NotSentException if the verification fails
      */
@@ -171,8 +176,8 @@ public final class Failover {
     /**
      * Converts an error response to an exception.
      *
-     * @return the exception to throw to the client's caller
-     * @throws IOException if another endpoint might succeed
+     * @return the exception to throw without trying another endpoint
+     * @throws IOException if the error is a server fault that another endpoint might not have
      */
     private EtcdException failure(Request request, Response response) throws IOException {
         try (response) {

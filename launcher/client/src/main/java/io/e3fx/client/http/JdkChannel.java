@@ -43,7 +43,7 @@ final class JdkChannel implements HttpChannel {
     private final Optional<TunnelProxy> proxy;
 
     /**
-     * The clients for https (key {@code true}) and http. Each is built on first use, because loading TLS and the trust
+     * The HTTP clients, keyed by whether they use https. Each is built on first use, because loading TLS and the trust
      * store is slow.
      */
     private final Map<Boolean, HttpClient> clients = new HashMap<>();

@@ -12,8 +12,8 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /**
- * A TLS context that supports no protocol. It keeps the JDK's client from loading the default context, which is slow
- * and not needed for plain HTTP.
+ * A dummy TLS context for plain HTTP connections. Without it, the JDK's HTTP client would load the default context,
+ * which is slow.
  */
 final class NoTls extends SSLContextSpi {
 

@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
  */
 public record RawRequest(String method, String path, SortedMap<String, String> query, Optional<Body> body) {
 
-    /** The character that replaces invalid UTF-8 during decoding. A valid request may also contain it literally. */
+    /**
+     * The character that decoding substitutes for invalid UTF-8. It indicates an error only if the request did not
+     * already contain this character.
+     */
     private static final char REPLACEMENT = '\uFFFD';
 
     private static final String ENCODED = "%EF%BF%BD";

@@ -16,8 +16,8 @@ public final class Relay {
     private Relay() {}
 
     /**
-     * Connects to a member, and returns a loopback address that forwards a single connection to that member. The
-     * address carries the member's host name, which TLS verifies.
+     * Connects to a member through the tunnel, and returns a loopback address that forwards one connection to that
+     * member. The address has the member's host name, so that TLS host name verification still succeeds.
      */
     public static InetSocketAddress once(Tunnel tunnel, Endpoint member, Duration timeout) throws ConnectException {
         try {
@@ -71,12 +71,15 @@ public final class Relay {
         copy(remote, local);
     }
 
-    /** Copies one direction. Leaves {@code from} open, because a response may still have to be written to it. */
+    /**
+     * Copies data from one socket to the other. Leaves {@code from} open, because a response may still have to be
+     * written to it.
+     */
     private static void copy(Socket from, Socket to) {
         try {
             from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException _) {
-            // The HTTP client notices the failure as a closed connection.
+            // No need to report the failure: the HTTP client sees its connection close.
         }
         try {
             to.shutdownOutput();

@@ -18,7 +18,7 @@ public record Request(Method method, String path, SortedMap<String, String> quer
     /** The name of the key that a quorum check reads. The key is not expected to exist. */
     static final String NO_KEY = "/_e3fx";
 
-    /** The paths of the JSON gateway that change nothing, although they take a POST. */
+    /** The JSON gateway's read-only paths. They must be listed because the gateway uses POST even for reads. */
     private static final Set<String> GATEWAY_READS = Set.of(
             "/v3/kv/range",
             "/v3/watch",
@@ -40,7 +40,9 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         POST,
         DELETE;
 
-        /** Whether a request may be retried even if it might have been executed. */
+        /**
+         * Whether this HTTP method changes nothing, so that a request is safe to retry even if it was already executed.
+         */
         boolean isRead() {
             return switch (this) {
                 case GET, HEAD -> true;
@@ -129,7 +131,7 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         return method == Method.GET && "true".equals(query.get("quorum"));
     }
 
-    /** Whether the request may be retried even if it might have been executed. */
+    /** Whether the request changes nothing, so that it is safe to retry even if it was already executed. */
     public boolean isRead() {
         return method.isRead() || GATEWAY_READS.contains(path);
     }

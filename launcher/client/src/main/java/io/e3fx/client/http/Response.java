@@ -92,7 +92,7 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
         return headers.firstValue("Content-Type").orElse("").startsWith("application/json");
     }
 
-    /** Wraps the value in a reply that has this response's headers. */
+    /** Wraps {@code value} in a {@code Reply}, together with the metadata from this response's headers. */
     public <T> Reply<T> reply(T value) {
         return new Reply<>(
                 value,

@@ -63,7 +63,10 @@ public final class Transport implements AutoCloseable {
         return options.writeRule();
     }
 
-    /** Returns a v2 directory that the user may read, so that probe requests to it are not denied. */
+    /**
+     * Returns the v2 directory to which probe requests are sent. It is one that the user may read, so that the probes
+     * are not denied.
+     */
     public String directory() {
         return options.cluster().map(ClusterIdentity::directory).orElse("/");
     }

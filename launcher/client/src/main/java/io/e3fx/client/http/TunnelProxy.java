@@ -24,8 +24,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A loopback HTTP proxy that routes the JDK's client, which lacks SOCKS support, through a {@link Tunnel}. Each member
- * gets its own port, because the client reuses a proxy connection for any http URL. Thread-safe.
+ * A loopback HTTP proxy that routes the JDK's HTTP client through a {@link Tunnel}, because that client lacks SOCKS
+ * support. Thread-safe.
+ *
+ * <p>Each member gets its own proxy port. With a shared port, the client would reuse a connection that leads to one
+ * member for plain HTTP requests to another.
  */
 final class TunnelProxy extends ProxySelector implements AutoCloseable {
 
@@ -35,8 +38,8 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
     private final Duration timeout;
 
     /**
-     * The header that marks the proxy's own error responses. Its name is random, so that a server's response cannot be
-     * mistaken for a "not sent" error.
+     * The header that marks the proxy's own error responses, which mean that the request was not sent. The name is
+     * random, so that no server's response can contain it.
      */
     private final String failureHeader = "Tunnel-" + UUID.randomUUID();
 
@@ -72,7 +75,10 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
         return response.headers().firstValue(failureHeader);
     }
 
-    /** Whether the proxy has rejected the CONNECT of an https request; the JDK has no exception type for that. */
+    /**
+     * Whether the failure means that the proxy rejected the CONNECT for an https request. Checks the message, because
+     * the JDK has no exception type for this.
+     */
     static boolean isRejectedConnect(Throwable failure) {
         return String.valueOf(failure.getMessage()).startsWith("Tunnel failed, got: ");
     }
@@ -118,8 +124,9 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
     }
 
     /**
-     * Relays one connection to the member. Plain HTTP requests are forwarded unchanged, because servers accept an
-     * absolute URL as the target (RFC 9112 section 3.2.2).
+     * Relays one connection to the member. For plain HTTP, the client puts an absolute URL in the request line, as it
+     * does for any proxy. The request is still forwarded unchanged, because servers must accept that form (RFC 9112
+     * section 3.2.2).
      */
     private void serve(Socket local, Endpoint member) {
         try (local) {

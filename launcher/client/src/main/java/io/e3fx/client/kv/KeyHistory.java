@@ -12,8 +12,9 @@ import java.util.function.Consumer;
 public interface KeyHistory {
 
     /**
-     * The number of revisions that a read covers by default. It is limited because etcd blocks writes while it scans
-     * all revisions since a watch's start, however small the watched range is.
+     * The number of revisions that a read covers by default. History is read with a watch, for which etcd scans every
+     * revision since the start revision, even for a single key. The number is limited because etcd blocks writes during
+     * that scan.
      */
     long DEFAULT_REVISIONS = 10_000;
 
@@ -31,7 +32,7 @@ public interface KeyHistory {
             return firstRevision > 1 && !isCompacted;
         }
 
-        /** Whether another read would find nothing more. */
+        /** Whether the read is known to have found every change that the cluster still retains. */
         public boolean isExhaustive() {
             return isConfirmed && !hasOlder();
         }

@@ -25,20 +25,20 @@ public interface KeyValues {
     Scan.Coverage scan(Scan scan, Scan.Sink<KeyEntry> sink) throws EtcdException, InterruptedException;
 
     /**
-     * Counts the keys in disjoint ranges. The cost for the member grows with the number of keys. The result is a lower
-     * bound for a large v2 directory, or if the user may not read all of a range. An unreadable single-key range is
-     * ignored.
+     * Counts the keys in disjoint ranges. The cost for the member grows with the number of keys. The result is only a
+     * lower bound if a v2 directory is large, or if the user may not read all of a range. A range that consists of one
+     * unreadable key is ignored.
      */
     Counted count(List<KeyRange> ranges) throws EtcdException, InterruptedException;
 
     /**
-     * Reads the values that a listing has omitted, without TTLs. Missing and unreadable keys are omitted. A v2 store
-     * returns nothing, because its listings always include the values.
+     * Reads the values of keys that were listed without values. The result has no TTLs, and omits missing and
+     * unreadable keys. A v2 store returns an empty list, because its listings always include the values.
      */
     List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException;
 
     /**
-     * Returns when a lease expires. The result is empty if the user may not read the lease, and always for a past
+     * Returns when a lease expires, or empty if the user may not read the lease. Always returns empty for a past
      * revision, a snapshot file or a v2 store.
      */
     Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException;
@@ -53,7 +53,7 @@ public interface KeyValues {
      */
     void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener);
 
-    /** Returns the revision-based reads; empty if the store has no revisions or transactions (v2). */
+    /** Returns the read operations that need revisions or transactions; empty for v2, which has neither. */
     Optional<Revisions> revisions();
 
     /** Replaces the value if the key still has this mod revision. */
@@ -66,8 +66,8 @@ public interface KeyValues {
     }
 
     /**
-     * Recreates a deleted key and attaches it to its former lease. The key gets no TTL if the lease is 0 or no longer
-     * exists.
+     * Recreates a deleted key and attaches it to its former lease. If {@code lease} is 0 or that lease no longer
+     * exists, the key is created without a lease.
      */
     default WriteOutcome restore(Key key, Bytes value, long lease) {
         return create(key, value, lease == 0 ? Ttl.NONE : new Ttl.FormerLease(lease));

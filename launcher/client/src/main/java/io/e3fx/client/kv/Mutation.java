@@ -50,7 +50,8 @@ public record Mutation(List<Group> groups) {
         void completed(List<Step> steps);
 
         /**
-         * Called before each write if the store has no revisions (v2), because the old value cannot be read afterwards.
+         * Called before each v2 write, so that the listener can read the old value. v2 has no revisions from which to
+         * read it afterwards.
          */
         default void beforeWrite(Write write) {}
     }

@@ -10,10 +10,10 @@ import java.util.List;
 public interface Revisions {
     /** The keys that one revision changed. */
     sealed interface Changes {
-        /** All changes, with previous values and leases. */
+        /** All changes of the revision, each with the key's previous value and lease. */
         record Complete(List<WriteEvent> events) implements Changes {}
 
-        /** The changes are too large or could not be read; only the first key or range is known. */
+        /** The changes exceed the {@code ReadBounds} or could not be read; only the first key or range is known. */
         record Incomplete(EventType type, Key key, boolean isTooLarge) implements Changes {}
     }
 

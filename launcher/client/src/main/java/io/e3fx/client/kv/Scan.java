@@ -8,9 +8,9 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * A read of a range, streamed page by page. In v3, the entries arrive in key order.
+ * The parameters for reading a range page by page. In v3, the entries arrive in key order.
  *
- * @param hasSmallPages whether to spend more requests to keep each one cheap for the member
+ * @param hasSmallPages whether to use small pages, which takes more requests but keeps each one cheap for the member
  * @param wantsValues if false, entries may lack their values, TTLs and leases
  * @param after the key after which the scan starts; empty to start at the beginning
  */
@@ -61,9 +61,10 @@ public record Scan(KeyRange range, boolean hasSmallPages, boolean wantsValues, B
     }
 
     /**
-     * The progress of a scan after one page. The numbers are zero for v2, and when key names are read from a cache.
+     * The progress of a scan after one page. All counts and times are zero if the page came from v2 or from a cache of
+     * key names.
      *
-     * @param knownKeys the total number of keys in the ranges that the scan has reached so far
+     * @param knownKeys the number of keys in all ranges that the scan has started, including keys not yet read
      * @param bytes the size of the response
      * @param latency how long the member took for this page
      * @param isLast whether this is the last page of the scanned range or path
@@ -71,10 +72,10 @@ public record Scan(KeyRange range, boolean hasSmallPages, boolean wantsValues, B
     public record Page(long knownKeys, int bytes, Duration latency, boolean isLast) {}
 
     /**
-     * What a complete scan has seen.
+     * Describes what a finished scan has covered and what it may have missed.
      *
      * @param revision the revision of the last page; absent for a store without revisions
-     * @param unreadable the ranges that the user may not read, which may contain more keys
+     * @param unreadable the ranges that were skipped because the user may not read them
      * @param omitsHiddenKeys whether the store omits some keys from its listings, as v2 does for names that start with
      *     an underscore
      */

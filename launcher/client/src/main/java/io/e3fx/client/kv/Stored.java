@@ -3,8 +3,8 @@ package io.e3fx.client.kv;
 import io.e3fx.client.Key;
 
 /**
- * What is stored under a key: a {@link KeyEntry} or a directory. Code that treats keys as a flat map does not inspect a
- * directory; it only passes it to the v2 packages.
+ * What is stored under a key: a {@link KeyEntry} or a directory. Code that knows only flat keys treats a directory as
+ * an opaque value, which it passes on to the v2 packages.
  */
 public interface Stored extends Versioned {
 

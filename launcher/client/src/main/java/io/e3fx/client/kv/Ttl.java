@@ -9,15 +9,15 @@ public sealed interface Ttl {
     /** No expiry. Removes any existing TTL. */
     Ttl NONE = new NoExpiry();
 
-    /** Returns a TTL, rounded up to seconds, that starts when a member accepts the request. */
+    /** Converts a duration to a TTL, rounding up to seconds. The TTL starts when a member accepts the request. */
     static Ttl of(Duration duration) {
         Duration roundedUp = duration.plusNanos(999_999_999);
         return new Seconds(roundedUp.toSeconds());
     }
 
     /**
-     * Returns this TTL in seconds; absent for no expiry or an existing lease. For {@code Unchanged}, returns the
-     * remaining TTL, which is sent if the API cannot preserve a TTL.
+     * Returns this TTL in seconds. The result is empty if the key does not expire or uses an existing lease.
+     * {@code Unchanged} returns the key's remaining TTL, as a fallback for an API that cannot preserve a TTL.
      */
     Optional<Seconds> toSeconds();
 

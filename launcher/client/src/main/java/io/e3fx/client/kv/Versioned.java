@@ -43,8 +43,8 @@ public interface Versioned {
     }
 
     /**
-     * Returns the {@link Ttl} for writing a key with the same lease or remaining TTL as this node. It is valid only in
-     * the same cluster.
+     * Returns a {@link Ttl} that gives another key the same lease or remaining TTL as this one. The result may hold a
+     * lease ID, so use it only in the same cluster.
      */
     default Ttl sameTtl() {
         return lease() != 0

@@ -21,7 +21,10 @@ public sealed interface Write {
         return Guard.NONE;
     }
 
-    /** Whether this write is safe to send twice, because the second request would be rejected or have no effect. */
+    /**
+     * Whether the guard makes this write safe to send twice. If so, the second request would be rejected or have no
+     * effect.
+     */
     default boolean isGuarded() {
         return guard() instanceof Guard.Matches || guard().equals(Guard.ABSENT);
     }

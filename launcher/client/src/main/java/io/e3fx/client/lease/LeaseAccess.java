@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The leases of a cluster. Thread-safe; blocks as {@code ClusterClient} does. */
+/**
+ * Reads and changes the leases of a cluster. Thread-safe. All methods block and can be interrupted, like those of
+ * {@code ClusterClient}.
+ */
 public interface LeaseAccess {
 
     /**

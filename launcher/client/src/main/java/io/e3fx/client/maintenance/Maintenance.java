@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Maintenance operations on members. Thread-safe; blocks as {@code ClusterClient} does. While authentication is
- * enabled, most operations reject users without the root role with {@link Reason#PERMISSION_DENIED}.
+ * Maintenance operations on members. Thread-safe. Calls block, like those of {@code ClusterClient}. While
+ * authentication is enabled, most operations require the root role, and fail with {@link Reason#PERMISSION_DENIED}
+ * without it.
  */
 public interface Maintenance {
 
@@ -52,8 +53,8 @@ public interface Maintenance {
     }
 
     /**
-     * A hash of a member's keys and their history. Hashes are comparable only if they agree in {@code revision} and
-     * {@code compactRevision}.
+     * A hash of a member's keys and their history. Two hashes can be compared only if they have the same
+     * {@code revision} and the same {@code compactRevision}.
      */
     record KeysHash(long revision, long compactRevision, int hash) {}
 
@@ -89,13 +90,15 @@ public interface Maintenance {
 
     /**
      * Compacts, and waits until the member has removed the history from its database, so that {@link #defragment} can
-     * free the space. An already compacted revision is rejected as in {@link #compact}, but only after the same wait.
+     * free the space. If the revision is already compacted, this method still waits, and then fails as {@link #compact}
+     * does.
      */
     void compactPhysically(Endpoint member, long revision) throws EtcdException, InterruptedException;
 
     /**
-     * Fails if auth is enabled and the user lacks the root role. Call this before compacting in order to defragment,
-     * because etcd lets any user compact but allows only root to defragment.
+     * Fails if auth is enabled and the user lacks the root role. Call this first if you will compact and then
+     * defragment. etcd lets any user compact, so a non-root user would otherwise lose the history and then fail to
+     * defragment.
      */
     void requireRoot() throws EtcdException, InterruptedException;
 

@@ -11,7 +11,10 @@ import java.util.Map;
  */
 public record EnteredAddresses(List<Endpoint> endpoints, Map<Endpoint, Endpoint> mapped) {
 
-    /** Whether requests may be sent to this endpoint. A TLS connection is never downgraded to an advertised http URL. */
+    /**
+     * Returns whether requests may be sent to this endpoint. If the user entered only https addresses, an http URL that
+     * a member advertises is not allowed.
+     */
     public boolean allows(Endpoint member) {
         return member.isSecure() || !endpoints.stream().allMatch(Endpoint::isSecure);
     }

@@ -70,8 +70,8 @@ public record MaintenanceMembers(ObservedCluster cluster) {
     }
 
     /**
-     * The members to request a snapshot from, best first. Without a quorum, returns all responding voters, highest
-     * revision first.
+     * Returns the members from which a snapshot can be requested, in order of preference. Without a quorum, these are
+     * all responding voters, highest revision first.
      */
     public List<ObservedMember> snapshotSources(boolean hasQuorum) {
         if (hasQuorum && !ready().isEmpty()) {

@@ -69,7 +69,7 @@ public final class MemberLocator {
     /** The member that most recently responded at each user-entered address. */
     private final Map<Endpoint, Member> anchors = new HashMap<>();
 
-    /** Entered addresses at which several members have responded, such as that of a load balancer. */
+    /** The user-entered addresses at which different members have responded, as happens behind a load balancer. */
     private final Set<Endpoint> shared = new HashSet<>();
 
     private final Map<String, Endpoint> lastAddresses = new HashMap<>();
@@ -92,8 +92,8 @@ public final class MemberLocator {
     }
 
     /**
-     * Finds the address of each member. First probes the user-entered addresses and each member's last known address.
-     * For members that are still not found, then probes their remaining addresses. Blocks.
+     * Finds the address of each member. The user-entered addresses and each member's last known address are probed
+     * first. A member's other addresses are probed only if it was not found there. Blocks.
      */
     public Round locate(List<Member> members) throws InterruptedException {
         Map<Endpoint, Optional<Response>> responses = new HashMap<>();
@@ -130,8 +130,8 @@ public final class MemberLocator {
     }
 
     /**
-     * Returns the addresses that may be probed now. Each must first pass the {@link TwinCheck}, unless the user entered
-     * an address that a member also advertises.
+     * Returns those addresses that are safe to probe. If the user entered a member's advertised address, all are
+     * assumed to lead to this cluster. Otherwise each must have been mapped by the user or pass the {@link TwinCheck}.
      */
     private Stream<Endpoint> admit(List<Endpoint> addresses, Optional<Endpoint> reference) throws InterruptedException {
         if (enteredAddresses.endpoints().stream().anyMatch(this::isAdvertised)) {
@@ -198,8 +198,8 @@ public final class MemberLocator {
         }
 
         /**
-         * Whether the response may be from this member. A response without a member ID is accepted, because a learner's
-         * ID is missing if the user may not call Status.
+         * Whether the response may be from this member. A response without a member ID is accepted: it comes from a
+         * learner, whose ID cannot be read if the user lacks permission to call Status.
          */
         private boolean isOwn(Response response) {
             return response.memberId().equals(member.id())
@@ -210,8 +210,8 @@ public final class MemberLocator {
 
     private Location locate(Candidates candidates, Round round) {
         Member member = candidates.member();
-        // Use a shared address, such as a load balancer, only as a last resort: the next request may reach a different
-        // member.
+        // Prefer an address that leads only to this member. Behind a shared address, such as a load balancer, the next
+        // request may reach a different member.
         Optional<Endpoint> found = candidates.find(round).or(() -> new Candidates(member, entered(member)).find(round));
         Optional<Endpoint> address =
                 found.or(() -> Stream.concat(lastAddress(member), enteredAddresses.endpoints().stream())
@@ -287,7 +287,11 @@ public final class MemberLocator {
                         .map(_ -> url);
     }
 
-    /** Whether the user-entered address reaches the member's machine without port remapping. */
+    /**
+     * Whether {@code entered} leads to the machine on which {@code member} runs, with no port remapping in between.
+     * That is assumed if the member at {@code entered} advertises that address and has the same peer host as
+     * {@code member}.
+     */
     private boolean isOnMachineOf(Member member, Endpoint entered) {
         Member anchor = anchors.get(entered);
         return anchor != null
@@ -295,7 +299,10 @@ public final class MemberLocator {
                 && peerHosts(anchor).anyMatch(host -> peerHosts(member).anyMatch(host::equals));
     }
 
-    /** Whether the member at an entered address advertises that host and port. */
+    /**
+     * Whether the member that responded at {@code entered} advertises that host and port. An advertised wildcard host
+     * matches any host. Always false for an address that several members share.
+     */
     private boolean isAdvertised(Endpoint entered) {
         Member anchor = anchors.get(entered);
         return anchor != null

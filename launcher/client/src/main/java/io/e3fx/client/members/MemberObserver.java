@@ -27,7 +27,9 @@ import java.util.stream.Stream;
 /** Reads the member list and the state of each member. Used by one thread at a time. */
 public final class MemberObserver {
 
-    /** Limits the discovered endpoints, because each read may try all of them in turn. */
+    /**
+     * The maximum number of endpoints to use. There is a limit because a failing read may try each endpoint in turn.
+     */
     private static final int MAX_ENDPOINTS = 32;
 
     private final ClusterClient client;
@@ -55,9 +57,9 @@ public final class MemberObserver {
     /**
      * Polls all members concurrently. Blocks.
      *
-     * @param withIndexes completes a member's status response with any indexes that it lacks
-     * @param stateListener receives each usable endpoint with the state of its member; the endpoints that the user entered come
-     *     first
+     * @param withIndexes adds any missing Raft or etcd index to a member's status response
+     * @param stateListener receives a map from each usable endpoint to the state of its member; the endpoints that the
+     *     user entered come first
      */
     public ObservedCluster poll(
             ExecutorService executor,
@@ -89,7 +91,10 @@ public final class MemberObserver {
         return view;
     }
 
-    /** Returns the state at each user-entered address, and at each discovered address of a current member. */
+    /**
+     * Maps each endpoint to the state of the member that it reaches. Covers the addresses that the user entered and the
+     * discovered addresses of current members.
+     */
     private Map<Endpoint, ObservedState> observedStates(ObservedCluster view, Round round) {
         Map<Endpoint, ObservedState> observedStates = new LinkedHashMap<>();
         Stream.concat(
@@ -106,8 +111,9 @@ public final class MemberObserver {
     }
 
     /**
-     * Returns the state of the member that responded at an address. Falls back to a lookup by member ID, because
-     * several addresses may reach one member. For a member that is not in the member list, uses only the response.
+     * Returns the state of the member that responded at an address. The member is looked up by address and then by ID,
+     * because several addresses may reach one member. If the member is not in the member list, its state is derived
+     * from the response.
      */
     private static ObservedState observedState(Endpoint address, Response response, ObservedCluster view) {
         return view.at(address)

@@ -24,7 +24,10 @@ public record MemberRoute(Kind kind, List<URI> advertised, List<URI> peerUrls, R
          * The member is reached only at an address that the user entered. The member does not advertise that address.
          */
         ENTERED,
-        /** No address is used, because the advertised URLs (loopback, for example) may lead to another server. */
+        /**
+         * The member is not contacted. When used on this computer, its advertised URLs (loopback URLs, for example) may
+         * lead to another server.
+         */
         AMBIGUOUS,
         /** No address is usable: the member advertises only Unix sockets, or only http URLs on a TLS connection. */
         UNSUPPORTED

@@ -97,8 +97,8 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
     }
 
     /**
-     * Whether a majority of the voters is connected to the leader. Voters that the app cannot reach are assumed to be
-     * connected if at least one other voter is.
+     * Whether a majority of the voters is connected to the leader. At least one voter must be known to be connected.
+     * Voters that the app cannot reach then count as connected too.
      */
     public boolean hasQuorum() {
         long connected = voters().stream()
@@ -111,8 +111,8 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
     }
 
     /**
-     * Marks the named members as partitioned if they report no leader. The caller must supply the names, because the
-     * members' responses do not reveal a partition while the cluster has no leader.
+     * Marks each named member as isolated if it reports no leader. The caller supplies the names, because a partition
+     * cannot be inferred from the members' responses while the whole cluster has no leader.
      */
     public ObservedCluster withPartitioned(Set<String> names) {
         return new ObservedCluster(

@@ -77,8 +77,8 @@ public final class PeerConnections {
     }
 
     /**
-     * Parses the connected peers from the metrics. etcd exposes a gauge for each peer that has ever connected; an e3fx
-     * leader exposes a count of heartbeat responses.
+     * Parses the connected peers from the metrics. For etcd, a peer is connected if its gauge is positive. An e3fx
+     * leader counts heartbeat responses instead, so a peer is connected if its count has grown since the last read.
      */
     private Optional<Set<String>> connected(String text, Witness witness) {
         Map<String, Double> active = samples(ACTIVE_PEERS, text);

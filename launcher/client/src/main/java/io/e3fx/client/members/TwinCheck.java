@@ -5,12 +5,15 @@ import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.transport.Endpoint;
 
-/** Looks for proof that an advertised address leads to a twin: a separate cluster with the same IDs. Thread-safe. */
+/**
+ * Checks whether an advertised address leads to a twin, that is, a separate cluster with the same cluster and member
+ * IDs. The check can prove that a twin exists, but cannot rule one out. Thread-safe.
+ */
 @FunctionalInterface
 public interface TwinCheck {
 
     enum Verdict {
-        /** Nothing responds at the address, so the check must be repeated. */
+        /** Nothing responds at the advertised address, so the check must be repeated later. */
         SILENT,
         TWIN,
         /** Both addresses appear to lead to the same cluster, or the check was not possible. */
@@ -21,11 +24,11 @@ public interface TwinCheck {
     Verdict check(Endpoint entered, Endpoint advertised) throws InterruptedException;
 
     /**
-     * Creates a check that does linearizable reads at the two addresses in turn. Within one cluster, the revision of
+     * Creates a check that alternates linearizable reads between the two addresses. Within one cluster, the revision of
      * such reads never decreases, so a decrease proves that there are two clusters.
      *
-     * @param client must not track the cluster's identity, or a twin's higher revision would look like a rollback of
-     *     the cluster
+     * @param client a client that does not track the cluster's identity; one that does would mistake the decrease for a
+     *     rollback
      */
     static TwinCheck of(ClusterClient client) {
         return (entered, advertised) -> {
@@ -41,7 +44,8 @@ public interface TwinCheck {
                 boolean isOrdered = isOrdered(before, there) && isOrdered(there, after);
                 return !isOrdered && there.clusterId().equals(before.clusterId()) ? Verdict.TWIN : Verdict.PLAUSIBLE;
             } catch (EtcdException _) {
-                // The check is impossible: learners and members without a quorum do not serve linearizable reads.
+                // Accept the address unchecked if a linearizable read fails, as it does on a learner or without a
+                // quorum.
                 return Verdict.PLAUSIBLE;
             }
         };

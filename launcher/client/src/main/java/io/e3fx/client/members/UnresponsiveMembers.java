@@ -36,7 +36,7 @@ final class UnresponsiveMembers {
         peers.forget();
     }
 
-    /** Classifies the unresponsive members. May block. */
+    /** Classifies each unresponsive member as down, unreachable or unstarted. May block. */
     List<ObservedMember> describe(List<Location> silent, ObservedCluster responding, Round round)
             throws InterruptedException {
         Optional<ObservedMember> witness = responding
@@ -71,8 +71,8 @@ final class UnresponsiveMembers {
     }
 
     /**
-     * Returns the member's state according to its peers. A member without a peer connection counts as disconnected even
-     * if it is named as the leader, because followers keep naming a dead leader until their election timeout.
+     * Returns the member's state according to its peers. The peer connection is checked before the leader ID, because
+     * followers keep reporting a dead leader until their election timeout.
      */
     private static Report report(Member member, Optional<String> leaderId, Optional<Set<String>> connected) {
         if (connected.filter(ids -> !ids.contains(member.id())).isPresent()) {
@@ -91,8 +91,8 @@ final class UnresponsiveMembers {
         boolean wasProbed = location.address().isPresent() || location.route() == MemberRoute.Kind.ADVERTISED;
         boolean isDown = switch (report) {
             case LEADER, CONNECTED -> false;
-            // A reporting member without a leader may itself be partitioned. Trust its report only if this client has
-            // also probed the unresponsive member.
+            // A peer reports the member as disconnected. If that peer has no leader, it may be partitioned itself. In
+            // that case, trust the report only if this client has also failed to reach the member.
             case DISCONNECTED -> isWitnessConnected || wasProbed;
             // Without a peer's report, an unresponsive member counts as down only if its address has worked before.
             case NONE -> location.address().isPresent();

@@ -53,11 +53,14 @@ public record TlsFiles(
 
     public enum Check {
         ON,
-        /** For testing only: anyone can impersonate the server and read the traffic. */
+        /**
+         * The server's certificate is not verified. For testing only: anyone can impersonate the server and read the
+         * traffic.
+         */
         OFF
     }
 
-    /** An in-memory key store requires a password, although it protects nothing. */
+    /** The empty password for in-memory key stores. They need no protection, but the API requires a password. */
     private static final char[] NO_PASSWORD = new char[0];
 
     public TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key, Check check) {
@@ -74,7 +77,7 @@ public record TlsFiles(
         return new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** Whether any TLS option is set. As in etcdctl, an address without a scheme is then https. */
+    /** Whether any TLS option is set. If so, an address without a scheme defaults to https, as in etcdctl. */
     public boolean isConfigured() {
         return !equals(none());
     }
@@ -161,7 +164,10 @@ public record TlsFiles(
         return store;
     }
 
-    /** Reads certificates, with a specific error for an empty issuer, which etcd accepts but Java does not. */
+    /**
+     * Reads the certificates in a file. A certificate with an empty issuer gets its own error message, because etcd
+     * accepts such a certificate but Java does not.
+     */
     private List<X509Certificate> certificates(Path file) throws IOException {
         try {
             return Pem.certificates(file, source.read(file));
@@ -197,7 +203,10 @@ public record TlsFiles(
         }
     }
 
-    /** Whether the certificate verifies a signature made with the key. Unsupported algorithms are assumed to match. */
+    /**
+     * Whether the private key belongs to the certificate. Checks this with a test signature, and returns true if the
+     * algorithm is unsupported.
+     */
     private static boolean isKeyPair(PrivateKey key, X509Certificate certificate) {
         String kind = certificate.getPublicKey().getAlgorithm();
         if (!key.getAlgorithm().equals(kind)) {
@@ -224,8 +233,8 @@ public record TlsFiles(
     }
 
     /**
-     * Whether a client of these endpoints needs {@link #context}. An https endpoint needs it even without TLS options,
-     * because Java's default context does not trust the system's CAs.
+     * Whether a client needs the {@link #context} of this class to connect to these endpoints. This is true for https
+     * even if no TLS option is set, because Java's default context does not trust the operating system's CAs.
      */
     public boolean isNeededFor(List<Endpoint> endpoints) {
         return isConfigured() || endpoints.stream().anyMatch(Endpoint::isSecure);

@@ -25,8 +25,8 @@ import javax.net.ssl.SSLSocket;
 public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel, Duration timeout) {
 
     /**
-     * How long to wait for a rejection of the client certificate before sending a request. A nearby server may already
-     * have closed the connection, and a failed write would hide its rejection.
+     * How long to wait for the server to reject the client certificate before a request is sent. If the request were
+     * sent at once, writing to the closed connection could fail with an error that hides the rejection.
      */
     private static final int REJECTION_MILLIS = 150;
 
@@ -110,8 +110,9 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
     }
 
     /**
-     * Fails if the server rejects the client certificate. In TLS 1.3, a rejection arrives one round trip after the
-     * handshake and acceptance is silent, so only the response to a request proves acceptance.
+     * Fails if the server rejects the client certificate. In TLS 1.3, the server sends a rejection only after the
+     * handshake, and sends no confirmation if it accepts. So if no rejection arrives quickly, this method sends a
+     * request and waits for the response.
      */
     private static void waitForRejection(SSLSocket socket) throws IOException {
         int limitMillis = socket.getSoTimeout();
@@ -129,7 +130,8 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
             socket.getOutputStream().write("HEAD /version HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             int _ = socket.getInputStream().read();
         } catch (IOException failure) {
-            // Only an alert is a rejection. A port that serves only gRPC may ignore the request or disconnect.
+            // Only a TLS alert means that the client certificate was rejected. Other failures are expected, because a
+            // gRPC-only port may ignore this HTTP request or disconnect.
             if (String.valueOf(failure.getMessage()).contains("Received fatal alert")) {
                 throw failure;
             }

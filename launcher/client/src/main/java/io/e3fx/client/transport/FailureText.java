@@ -24,7 +24,10 @@ public final class FailureText {
     public static final String EMPTY_ISSUER =
             "has an empty issuer name, which Java rejects: reissue it with a subject, such as CN=etcd";
 
-    /** The text for a server that responds to HTTP/2 in another protocol, or does not offer it in the TLS handshake. */
+    /**
+     * The message for a server that does not support HTTP/2. Such a server either responds in another protocol or does
+     * not offer HTTP/2 in the TLS handshake.
+     */
     public static final String NO_HTTP2 =
             "the server does not speak HTTP/2, which gRPC requires: it may be a proxy that forwards only HTTP/1";
 

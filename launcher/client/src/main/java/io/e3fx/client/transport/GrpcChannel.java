@@ -14,7 +14,8 @@ public interface GrpcChannel extends AutoCloseable {
     /**
      * The parameters for starting a call.
      *
-     * @param idleTimeout the maximum time without response data; zero for a stream that stays open in both directions
+     * @param idleTimeout the maximum time without response data; zero denotes a bidirectional stream, which stays open
+     *     without a timeout
      */
     record Start(
             Endpoint endpoint,

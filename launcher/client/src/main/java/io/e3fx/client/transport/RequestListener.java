@@ -4,13 +4,16 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Notified before each request or retry is sent, and again when its response starts or it fails. Called on the
- * requesting thread. Thread-safe.
+ * A listener that is called twice for each attempt at a request: before sending, and when the response starts or the
+ * attempt fails. Called on the requesting thread. Thread-safe.
  */
 @FunctionalInterface
 public interface RequestListener {
 
-    /** Ignores all requests, so a transport need not render their bodies. */
+    /**
+     * A listener that ignores all requests. A transport that is given this listener can skip formatting the request
+     * bodies.
+     */
     RequestListener NONE = (_, _, _) -> {};
 
     /**

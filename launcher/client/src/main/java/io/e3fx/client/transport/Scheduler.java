@@ -56,7 +56,7 @@ public interface Scheduler extends InstantSource {
     /** Runs a wait whose timeout is measured by this scheduler's clock. */
     <T> Optional<T> await(Duration timeout, TimedWait<T> wait) throws InterruptedException;
 
-    /** Returns whether the future has completed in time, normally or not. */
+    /** Waits for the future to complete, normally or exceptionally. Returns false on timeout. */
     default boolean awaitDone(Duration timeout, Future<?> future) throws InterruptedException {
         TimedWait<Boolean> done = nanos -> {
             try {

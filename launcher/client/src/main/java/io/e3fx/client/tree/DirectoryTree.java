@@ -34,7 +34,10 @@ public record DirectoryTree(List<KeyNode> listing, boolean omitsHiddenKeys) impl
         return subtree instanceof DirectoryTree tree ? tree.nodes(DirectoryNode.class) : Stream.empty();
     }
 
-    /** Lists the keys with their stored and implied directories from {@code top} down, each before its contents. */
+    /**
+     * Lists the keys and directories at and below {@code top}, each directory before its contents. This includes
+     * directories that are not stored, but only implied by the keys' paths.
+     */
     public static List<KeyNode> of(Subtree subtree, TreePath top) {
         List<? extends KeyNode> listing = subtree instanceof DirectoryTree stored ? stored.listing : subtree.keys();
         Map<TreePath, KeyNode> tree = new LinkedHashMap<>();

@@ -15,18 +15,21 @@ public interface KeyAccess extends KeyValues {
     /** The result of looking up a path: the tree node, if any, and the revision at which the member read it. */
     record Lookup(Optional<KeyNode> node, long revision) {}
 
-    /** Like {@link #get}, but returns a tree node with the given path, and also finds a directory that v2 stores. */
+    /** Reads the node at a path. Unlike {@link #get}, this method also finds v2 directories. */
     Optional<KeyNode> getAt(TreePath path) throws EtcdException, InterruptedException;
 
     /**
-     * Returns the key or directory that the tree shows at a path. This reads one page of a listing, because the path is
-     * a directory if any key lies below it.
+     * Returns the key or directory that the tree shows at a path. The path is a directory if any key lies below it, so
+     * this method reads one page of its children.
      */
     default Optional<KeyNode> findInTree(TreePath path) throws EtcdException, InterruptedException {
         return list(path, Listing.NONE).node();
     }
 
-    /** Reads one node of the tree and streams its children. If the listing throws an exception, the read is aborted. */
+    /**
+     * Reads one node of the tree and passes its children to {@code listing} as they arrive. If {@code listing} throws
+     * an exception, the read is aborted.
+     */
     Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException;
 
     /**
@@ -50,22 +53,25 @@ public interface KeyAccess extends KeyValues {
     Subtree subtree(TreePath path, ReadBounds bounds, IntConsumer progress) throws EtcdException, InterruptedException;
 
     /**
-     * Returns the path of a key without sending a request. If this connection has listed or watched a directory with
-     * the same name, the tree lists the key inside that directory. The result is then the path of the directory's
-     * {@linkplain TreePath#asOwnKey own key}.
+     * Returns the path of a key without sending a request.
+     *
+     * <p>If both a key {@code /a} and a directory {@code /a} exist, the tree lists the key inside the directory, as the
+     * directory's {@linkplain TreePath#asOwnKey own key}. This method detects that case only if this connection has
+     * already listed or watched the directory.
      */
     TreePath locate(Key key);
 
     /**
-     * Returns the path of a key, which need not exist. Unlike {@link #locate}, asks the cluster whether a directory has
-     * the same name, in which case the tree lists the key inside that directory.
+     * Returns the path of a key, which need not exist. The path depends on whether a directory has the same name,
+     * because the tree then lists the key inside that directory. Unlike {@link #locate}, this method asks the cluster
+     * for such a directory.
      */
     default TreePath findPath(Key key) throws EtcdException, InterruptedException {
         TreePath path = locate(key).asPlainPath();
         boolean isOwn = revisions().isPresent()
                 && findInTree(path).orElse(null) instanceof DirectoryNode
-                // Exclude directory markers: keys with which the web tool e3w marks a directory. The tree shows a
-                // marker as the directory itself, not as a key inside it.
+                // The web tool e3w marks a directory with a special key. The tree shows such a key as the directory
+                // itself, so it must not get a path inside the directory.
                 && !(findInTree(path.asOwnKey()).orElse(null) instanceof DirectoryNode);
         return isOwn ? path.asOwnKey() : path;
     }
@@ -81,6 +87,6 @@ public interface KeyAccess extends KeyValues {
      */
     KeyAccess withRetries(BooleanSupplier isCancelled);
 
-    /** If present, listings and watches omit the names that begin with this prefix. */
+    /** Returns the prefix that marks a name as hidden, if there is one. Listings and watches omit hidden names. */
     Optional<Bytes> hiddenPrefix();
 }

@@ -8,8 +8,8 @@ import io.e3fx.client.kv.Versioned;
 public sealed interface KeyNode extends Versioned permits KeyRow, DirectoryNode {
 
     /**
-     * Returns the tree node for an entry or a directory. The path may differ from the stored key, because v2 resolves
-     * dot segments.
+     * Returns a tree node that shows the entry or directory at {@code path}. The node takes its key from the path. The
+     * stored key may differ, because the v2 API resolves {@code .} and {@code ..} in keys.
      */
     static KeyNode of(TreePath path, Stored stored) {
         return stored instanceof DirectoryNode directory

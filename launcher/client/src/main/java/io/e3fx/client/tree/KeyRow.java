@@ -28,8 +28,8 @@ public record KeyRow(TreePath path, KeyEntry entry) implements KeyNode {
     }
 
     /**
-     * Creates the row for an entry. The path is never marked with {@link TreePath#asOwnKey}, even if a directory has
-     * the same name as the key.
+     * Creates the row for an entry. Does not check whether a directory has the same name as the key, so the path never
+     * gets the {@link TreePath#asOwnKey} mark that tells the two apart.
      */
     public static KeyRow of(KeyEntry entry, char separator) {
         return new KeyRow(TreePath.of(entry.key().bytes(), separator), entry);

@@ -31,8 +31,8 @@ public interface Listing {
     void child(KeyNode child);
 
     /**
-     * Whether the values of keys are wanted. If not, the v3 API lists keys without values and TTLs, and since etcd 3.7
-     * also without lease IDs. A key that is listed with lease 0 may then still expire.
+     * Returns whether this listing needs the values of keys. If not, v3 keys arrive without values and TTLs. Since etcd
+     * 3.7 they also lack their lease IDs, so lease ID 0 does not prove that a key has no lease.
      */
     default boolean wantsValues() {
         return true;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The entries at and below a path, in memory. Pass the object itself to a plan rather than only its keys, because a v2
- * subtree also holds directories. Immutable.
+ * An in-memory copy of the entries at and below a path. A v2 subtree holds directories as well as keys, so give a plan
+ * the whole subtree, not just its keys. Immutable.
  */
 public interface Subtree {
     record Flat(List<KeyRow> keys, List<KeyRange> unreadable) implements Subtree {
@@ -28,7 +28,7 @@ public interface Subtree {
         return keys().stream().map(KeyRow::entry).toList();
     }
 
-    /** The ranges that the user may not read, which may contain more keys. */
+    /** Returns the ranges that the user has no permission to read. Any keys in them are missing from this subtree. */
     default List<KeyRange> unreadable() {
         return List.of();
     }
@@ -38,7 +38,7 @@ public interface Subtree {
         return false;
     }
 
-    /** Returns the directories above the keys, in any order, with duplicates. */
+    /** Returns the ancestor directories of all keys. The stream is unordered and may contain duplicates. */
     default Stream<TreePath> prefixes() {
         return keys().stream().flatMap(key -> key.path().ancestors().stream());
     }
@@ -49,7 +49,10 @@ public interface Subtree {
                 prefixes().filter(prefix -> prefix.isAtOrBelow(top)).distinct().count();
     }
 
-    /** Returns the number of keys plus prefixes. The plan and undo limits apply to this number. */
+    /**
+     * Returns the number of keys plus the number of directories. The size limits for plans and undo are compared with
+     * this sum.
+     */
     default int size(TreePath top) {
         return keys().size() + prefixCount(top);
     }

@@ -114,7 +114,10 @@ public record TreePath(Bytes bytes, char separator, boolean isOwnKey) implements
         return isRoot() ? List.of(range()) : List.of(range(), KeyRange.of(key()));
     }
 
-    /** Returns this directory's own key: the key with the same name, which the tree lists inside the directory. */
+    /**
+     * Returns the path of this directory's "own key", which is the key with the same name as the directory. The tree
+     * lists that key inside the directory.
+     */
     public TreePath asOwnKey() {
         return new TreePath(bytes, separator, true);
     }
@@ -173,7 +176,7 @@ public record TreePath(Bytes bytes, char separator, boolean isOwnKey) implements
     }
 
     /**
-     * Returns the key with the same name in another directory.
+     * Returns the path that this key would have after a move into {@code directory}.
      *
      * @param rootSeparator the separator of the target tree, used if the directory is the root
      */
@@ -220,8 +223,8 @@ public record TreePath(Bytes bytes, char separator, boolean isOwnKey) implements
     }
 
     /**
-     * Returns the literal key, for use in other programs. Falls back to {@link #toString} if a clipboard or a text
-     * field would alter the literal key.
+     * Returns the key as unquoted text, for use in other programs. Falls back to {@link #toString} if the key has
+     * binary data or control characters, which a clipboard or a text field would alter.
      */
     public String text() {
         String text = bytes.text();

@@ -14,11 +14,14 @@ public interface TreeSink extends Scan.Sink<KeyRow> {
     }
 
     /**
-     * Receives a v2 directory, so that a copy can recreate it. A directory at which the walk starts
-     * ({@link Walk#paths}) arrives after its children. Any other directory arrives before its contents.
+     * Receives a v2 directory, so that a copy can recreate it. A directory normally arrives before its contents. The
+     * walk's starting directories ({@link Walk#paths}) are the exception: they arrive after their children.
      */
     default void directory(DirectoryNode directory) throws EtcdException {}
 
-    /** Receives a fact about a directory that the scanned keys do not show, such as that it is empty. */
+    /**
+     * Receives information about a directory that cannot be derived from the scanned keys, for example that the
+     * directory is empty.
+     */
     default void omitted(TreePath path, Omission omission) {}
 }

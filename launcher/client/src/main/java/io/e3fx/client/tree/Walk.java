@@ -13,7 +13,7 @@ import java.util.List;
  * @param wantsValues if false, rows may lack their values, TTLs and leases
  */
 public record Walk(List<TreePath> paths, Mode mode, boolean wantsValues) {
-    /** Which keys a path stands for, and how they are read. */
+    /** Determines which keys a walk reads for each path, and when the walk fails. */
     public enum Mode {
         /**
          * The key at the path and all keys below it. Fails with {@code NOT_FOUND} if there are none. If the revision

@@ -8,8 +8,8 @@ import java.util.OptionalLong;
  * The parameters of a watch. Immutable.
  *
  * @param key the key or directory, which need not exist
- * @param waitIndex the first index to report, either past (v2 retains the last 1,000 events) or future; absent to start
- *     now
+ * @param waitIndex the index of the first event to report; absent to start now. It may be in the future or in the past,
+ *     but v2 retains only the last 1,000 events.
  */
 public record Watch(TreePath key, Scope scope, OptionalLong waitIndex) {
 
@@ -36,7 +36,7 @@ public record Watch(TreePath key, Scope scope, OptionalLong waitIndex) {
         return new Watch(key, Scope.SUBTREE, OptionalLong.empty());
     }
 
-    /** Returns the range that is watched in addition to the key itself. */
+    /** Returns the range of the key's descendants if the watch is recursive, and otherwise empty. */
     public Optional<KeyRange> below() {
         return scope == Scope.KEY ? Optional.empty() : Optional.of(key.range());
     }

@@ -23,12 +23,13 @@ public interface WatchStream extends AutoCloseable {
     Reply<Watch> start();
 
     /**
-     * Delivers the events that a resumed watch has missed, at least up to this index. Call it before {@link #next()}.
+     * Delivers the events that a resumed watch has missed, at least up to {@code index}. Call it before
+     * {@link #next()}.
      *
      * @param index an index that the watched member has applied
-     * @return false if the stream ended first
-     * @throws RejectedException with {@link Reason#COMPACTED} if the events are no longer available, or the member does
-     *     not confirm that there are no more
+     * @return false if the stream ended before reaching the index
+     * @throws RejectedException with {@link Reason#COMPACTED} if the events are no longer available, or if the member
+     *     does not confirm that it has sent all of them
      */
     default boolean catchUp(long index, Consumer<? super Event> sink) throws EtcdException, InterruptedException {
         return true;
@@ -44,14 +45,18 @@ public interface WatchStream extends AutoCloseable {
     Optional<Event> next() throws EtcdException, InterruptedException;
 
     /**
-     * Returns the newest revision received, which shows whether the watch lags behind a member's revision. Empty unless
-     * this watch gets an event for every revision. May be called by any thread.
+     * Returns the newest revision received. Comparing it with a member's revision shows whether the watch lags. That
+     * works only for a watch that gets an event for every revision, so other watches return empty. May be called by any
+     * thread.
      */
     default OptionalLong receivedRevision() {
         return OptionalLong.empty();
     }
 
-    /** Whether so many received events await {@link #next()} that the reader is behind. May be called by any thread. */
+    /**
+     * Whether the caller of {@link #next()} has fallen behind, so that many received events are queued. May be called
+     * by any thread.
+     */
     default boolean hasBacklog() {
         return false;
     }

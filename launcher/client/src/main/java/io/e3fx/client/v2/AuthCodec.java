@@ -73,7 +73,8 @@ final class AuthCodec {
     }
 
     /**
-     * Encodes permissions. As in etcd's own client, each argument is a list of keys, or JSON null if there are none.
+     * Encodes read and write permissions as etcd's own client does. Each argument is a list of keys, or JSON null if
+     * there are none.
      */
     private static JsonObject permissions(Object read, Object write) {
         return EMPTY.with("kv", EMPTY.with("read", read).with("write", write));

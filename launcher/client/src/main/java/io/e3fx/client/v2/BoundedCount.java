@@ -11,8 +11,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Counts v2 keys directory by directory, up to a limit. The API has no count, and a recursive read would make the server
- * copy the whole tree. Used once, by one thread.
+ * Counts v2 keys directory by directory, up to a limit. The v2 API cannot count keys, and a recursive read would make
+ * the server copy the whole tree. An instance is used once, by one thread.
  */
 final class BoundedCount implements Listing {
 

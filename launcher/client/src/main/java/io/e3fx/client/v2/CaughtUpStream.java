@@ -16,12 +16,18 @@ import java.util.function.Consumer;
 /** A v2 watch that first delivers the events missed since an earlier index, and then the live events. */
 record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchStream {
 
-    /** The maximum number of missed events to fetch. If there are more, reloading the keys is faster. */
+    /**
+     * The maximum number of missed events to fetch. Beyond this number, the watch is rejected, because reloading the
+     * keys is faster than catching up.
+     */
     private static final long MAX_EVENTS = 300;
 
     private static final int BAD_REQUEST = 400;
 
-    /** Fetches the missed events from the stream's member. Closes the stream on failure. */
+    /**
+     * Wraps a live watch stream so that it first delivers the missed events, starting at index {@code since}. Fetches
+     * them from the member that serves the stream. Closes the stream on failure.
+     */
     static WatchStream open(V2Client client, WatchStream stream, long since)
             throws EtcdException, InterruptedException {
         boolean isOpen = false;

@@ -26,9 +26,9 @@ import java.util.OptionalLong;
 import java.util.function.IntConsumer;
 
 /**
- * Scans a v2 store depth first, with one directory per page. In mode {@link Walk.Mode#BELOW}, subdirectories are
- * visited from first to last. Otherwise they are visited from last to first, as exported files list them. Used once, by
- * one thread.
+ * Scans a v2 store depth first. Each directory is one page of the scan. In mode {@link Walk.Mode#BELOW}, subdirectories
+ * are visited from first to last. In other modes they are visited from last to first, which is their order in exported
+ * files. Used once, by one thread.
  */
 public final class DirectoryWalk {
     private final KeyAccess keys;
@@ -67,9 +67,7 @@ public final class DirectoryWalk {
         return sink instanceof TreeSink tree ? tree : sink::entry;
     }
 
-    /**
-     * Passes one node and its children to the sink. Returns its subdirectories, with the one to visit first at the end.
-     */
+    /** Passes one node and its children to the sink. Returns the node's subdirectories in reverse visiting order. */
     private List<TreePath> visit(TreePath path, boolean isTop, Walk walk, Scan.Sink<KeyRow> sink)
             throws EtcdException, InterruptedException {
         boolean isBelow = walk.mode() == Walk.Mode.BELOW;
@@ -113,7 +111,8 @@ public final class DirectoryWalk {
             if (!skipsUnreadable || !rejected.is(EtcdException.Reason.PERMISSION_DENIED)) {
                 throw rejected;
             }
-            // Record the directory's key range as unreadable. The range ends at the name plus '0', the byte after '/'.
+            // Record the keys in the directory as unreadable. For /dir, that is the range from "/dir/" to "/dir0",
+            // because '0' follows '/'.
             unreadable.add(new KeyRange(path.prefix(), path.bytes().concat(Bytes.of("0"))));
             return Optional.empty();
         }

@@ -9,7 +9,7 @@ import io.e3fx.client.tree.DirectoryNode;
 
 /** A write of a v2 directory. */
 public sealed interface DirectoryWrite extends Write.Extension {
-    /** Whether a directory was not created because it already exists. */
+    /** Whether the write tried to create a directory that already exists. */
     static boolean alreadyExists(Write write, WriteOutcome outcome) {
         return write instanceof Create
                 && outcome instanceof WriteOutcome.Conflict conflict
@@ -43,6 +43,6 @@ public sealed interface DirectoryWrite extends Write.Extension {
     /** Sets or removes the TTL of a directory. */
     record Update(Key key, Ttl ttl) implements DirectoryWrite {}
 
-    /** Deletes an empty directory. Hidden keys count as contents. */
+    /** Deletes an empty directory. A directory that contains only hidden keys is not empty. */
     record Delete(Key key) implements DirectoryWrite {}
 }

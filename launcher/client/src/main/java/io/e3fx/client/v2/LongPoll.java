@@ -21,8 +21,8 @@ import java.util.OptionalLong;
 /** A watch that ends with its first event. */
 record LongPoll(Failover failover) {
 
-    // A watch that closes within this time counts as a failure. A later close is normal, because proxies may repeatedly
-    // close idle watches.
+    // A watch that closes within this time after opening counts as a failure. A later close does not count, because
+    // proxies routinely close idle watches.
     private static final Duration SHORT_WATCH = Duration.ofSeconds(1);
     private static final int MAX_SHORT_WATCHES = 5;
 

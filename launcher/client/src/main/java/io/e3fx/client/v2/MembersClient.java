@@ -10,9 +10,9 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * A client for {@code /v2/members}, obtained from {@link V2Client#membership()}, whose class documentation also applies
- * here. The server rejects an unsafe membership change with HTTP status 500, which this client reports as an
- * {@link OutcomeUnknownException}. Thread-safe.
+ * A client for {@code /v2/members}, obtained from {@link V2Client#membership()}. The class documentation of
+ * {@code V2Client} also applies here. The server rejects an unsafe membership change with HTTP status 500, which this
+ * client reports as an {@link OutcomeUnknownException}. Thread-safe.
  */
 public final class MembersClient {
 

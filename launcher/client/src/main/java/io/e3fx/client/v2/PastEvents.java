@@ -11,17 +11,17 @@ import java.util.function.Consumer;
 final class PastEvents {
 
     /**
-     * How long to wait for the next event before assuming that none remains. The last index may have no event, because
-     * a TTL refresh consumes an index without creating one.
+     * How long to wait for the next event before assuming that there are no more. The replay cannot simply wait for an
+     * event at the last index, because a TTL refresh consumes an index without creating an event.
      */
     private static final Duration WAIT = Duration.ofMillis(700);
 
     private PastEvents() {}
 
     /**
-     * Delivers all events from the watch's waitIndex up to the given index.
+     * Passes the past events to the sink, starting at the watch's {@code waitIndex}.
      *
-     * @param until an index that the member has already applied
+     * @param until the last index to replay; the member must already have applied it
      */
     static void replay(V2Client member, Watch watch, long until, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException {

@@ -24,8 +24,9 @@ import java.util.stream.Gatherers;
 final class SingleWrites {
 
     /**
-     * Limits how many writes may overtake a stalled write. If the stalled write's response is lost, its outcome is
-     * looked up in the member's history, which holds only the last 1,000 events.
+     * The maximum number of writes that may overtake a stalled write. If the stalled write's response is lost, the
+     * client looks up its outcome in the member's last 1,000 events. Too many later writes would push it out of that
+     * history.
      */
     private static final int MAX_WINDOW_WRITES = 250;
 

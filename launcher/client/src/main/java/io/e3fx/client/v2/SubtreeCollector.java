@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;
 
-/** Collects the keys and directories of a walk, within bounds. Used once, by one thread. */
+/**
+ * Collects the keys and directories of a subtree, and fails if they exceed the {@code ReadBounds}. Used once, by one
+ * thread.
+ */
 final class SubtreeCollector implements TreeSink {
     private final TreePath top;
     private final ReadBounds bounds;

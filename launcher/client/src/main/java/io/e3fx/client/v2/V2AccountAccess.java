@@ -117,8 +117,8 @@ final class V2AccountAccess implements AccountAccess {
     }
 
     /**
-     * Sets a role's permission. v2 grants are additive and fail for existing permissions, so only the difference is
-     * sent.
+     * Sets a role's permission by granting the access that it lacks and revoking the access that it should lose. A
+     * single grant would not do: in v2 it never removes access, and it fails if the role already has that access.
      */
     private Reply<AuthRole> grantPermission(String name, Permission permission)
             throws EtcdException, InterruptedException {

@@ -372,8 +372,8 @@ public final class V2Client implements ClusterClient {
         String verdict = failover.execute(health, status -> status == UNAVAILABLE, Response::text)
                 .value();
         if (verdict.contains("ALARM")) {
-            // Use /readyz only if an alarm is active. Without a leader, /readyz blocks, whereas /health responds
-            // immediately.
+            // An alarm makes /health fail even if the member has a quorum, so ask /readyz instead. /readyz is only the
+            // fallback because it blocks while there is no leader.
             Request ready = Request.get("/readyz").query("exclude", "data_corruption");
             return failover.execute(ready, status -> status == UNAVAILABLE, Response::text)
                     .value()
@@ -409,8 +409,8 @@ public final class V2Client implements ClusterClient {
     }
 
     /**
-     * Returns the URL path for a key. The directory configured for this connection gets a trailing slash, because a
-     * role with permission for {@code /app/*} may read {@code /app/}, but not {@code /app}.
+     * Returns the key name to use in a request. If the key is the connection's start directory, appends a slash. The
+     * slash is needed because a role with permission for {@code /app/*} may read {@code /app/}, but not {@code /app}.
      */
     private String requestPath(TreePath key) {
         String prefix = key.prefix().text();

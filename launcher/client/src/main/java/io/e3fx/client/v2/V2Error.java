@@ -19,7 +19,10 @@ public record V2Error(int httpStatus, int code, String message, Optional<String>
         };
     }
 
-    /** Also true for a missing permission, which v2 reports with the same code as a wrong password. */
+    /**
+     * Whether logging in might resolve this error. That includes a missing permission, because v2 reports it with the
+     * same code as a wrong password.
+     */
     @Override
     public boolean mayNeedLogin() {
         return needsLogin() || code == ErrorCode.UNAUTHORIZED;

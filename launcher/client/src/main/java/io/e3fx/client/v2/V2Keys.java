@@ -150,7 +150,8 @@ final class V2Keys implements KeyAccess {
     @Override
     public WriteOutcome write(Write write) {
         Optional<Long> since = cluster.map(identity -> identity.newestIndex() + 1);
-        // A TTL refresh is not retried, because it produces no event that would show whether it was applied.
+        // Before a retry, the event history must show whether the first attempt was applied. A TTL refresh produces no
+        // event, so it is not retried.
         boolean isRepeatable = write.isGuarded() && !(write instanceof Write.SetTtl) && since.isPresent();
         try {
             return new WriteOutcome.Applied(retries.write(
@@ -236,8 +237,8 @@ final class V2Keys implements KeyAccess {
     }
 
     /**
-     * Whether the error proves that the key does not exist. "Key not found" is no proof if the name contains U+FFFD: v2
-     * lists invalid UTF-8 as that character, so the key may exist under its real name.
+     * Whether the error proves that the key does not exist. "Key not found" is no proof if the name contains U+FFFD. A
+     * v2 listing replaces invalid UTF-8 with that character, so the requested name may differ from the key's real name.
      */
     private static boolean isMissing(EtcdError error) {
         return ErrorCode.of(error) == ErrorCode.KEY_NOT_FOUND
@@ -256,7 +257,10 @@ final class V2Keys implements KeyAccess {
         return events.stream().filter(event -> mayHaveCaused(write, event)).findFirst();
     }
 
-    /** Whether the event matches the write. An identical write by another client also matches. */
+    /**
+     * Whether the write may have caused the event. This is never certain, because another client may have made an
+     * identical write.
+     */
     private static boolean mayHaveCaused(Write write, Event event) {
         KeyNode node = event.node();
         if (!node.path().key().equals(write.key()) || event.isDelete() != write.isDelete()) {

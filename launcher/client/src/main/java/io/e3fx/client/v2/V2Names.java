@@ -32,8 +32,8 @@ public final class V2Names {
     }
 
     /**
-     * Returns the tree path of a v2 key. The path is unique, because v2 has a fixed separator and a key cannot share
-     * its name with a directory.
+     * Returns the tree path of a v2 key. A v2 key has only one path, because the separator is always a slash and no
+     * directory can have the same name.
      */
     public static TreePath path(Key key) {
         return TreePath.of(key.bytes(), TreePath.SLASH);

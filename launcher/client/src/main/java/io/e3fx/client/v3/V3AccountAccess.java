@@ -90,8 +90,8 @@ final class V3AccountAccess implements AccountAccess {
     }
 
     /**
-     * Attempts an empty login, whose error shows whether authentication is enabled. This works for every user and etcd
-     * version.
+     * Whether authentication is enabled. Finds out by logging in with empty credentials and inspecting the error,
+     * because that works for every user and etcd version.
      */
     private boolean isAuthEnabled() throws EtcdException, InterruptedException {
         try {

@@ -103,7 +103,10 @@ public final class V3Client implements ClusterClient, KeyHistory {
         return new V3Client(calls.at(revision), false);
     }
 
-    /** The same as {@link #at} with serializable reads, which need no quorum. Choose the member with {@link #via}. */
+    /**
+     * Like {@link #at}, but the returned client uses serializable reads, which need no quorum. Use {@link #via} to
+     * choose the member to read from.
+     */
     public V3Client serializableAt(long revision) {
         return new V3Client(calls.serializableAt(revision), false);
     }
@@ -144,8 +147,9 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     /**
-     * Converts a JSON gateway request to a gRPC call and sends it. The gateway itself may be disabled, and cannot
-     * authenticate users by client certificate. For a streaming method, returns only the first message.
+     * Converts a JSON gateway request to a gRPC call and sends it. The server's gateway is bypassed, because it may be
+     * disabled and cannot authenticate users by client certificate. For a streaming method, returns only the first
+     * message.
      *
      * @return absent if there is no matching gRPC method
      */
@@ -170,10 +174,11 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     /**
-     * Commits a Raft entry that changes no key and no revision: a transaction whose only operation is an empty
-     * transaction. etcd treats it as a write, because it contains an operation other than a range. It needs no
-     * permission because it names no key, and it works during a NOSPACE alarm because it takes no space. Requires etcd
-     * 3.3.
+     * Commits a Raft entry that changes no key and no revision. Requires etcd 3.3.
+     *
+     * <p>The request is a transaction that contains an empty nested transaction. etcd sends it through Raft, because
+     * only transactions that consist of ranges count as reads. It names no key, so it needs no permission. It takes no
+     * space, so it works during a NOSPACE alarm.
      */
     public void commitNoOp() throws EtcdException, InterruptedException {
         RequestOp empty = RequestOp.newBuilder()
@@ -189,7 +194,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 .map(MemberListResponse::getMembersList));
     }
 
-    /** Sends a membership change once, and returns the resulting member list. */
+    /** Sends a membership change without retrying, and returns the resulting member list. */
     public Reply<List<Member>> change(MemberChange change) throws EtcdException, InterruptedException {
         List<String> urls = change.peerUrls().stream().map(URI::toString).toList();
         long id = change.id().isEmpty() ? 0 : Long.parseUnsignedLong(change.id(), 16);
@@ -240,7 +245,9 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 .toList());
     }
 
-    /** Parses URLs, and adds a scheme where it is missing, as in the address that etcd's gRPC proxy advertises. */
+    /**
+     * Parses URLs. A URL without a scheme gets the scheme of {@code contacted}. etcd's gRPC proxy advertises such URLs.
+     */
     private static List<URI> urls(List<String> texts, Endpoint contacted) {
         return texts.stream()
                 .map(text -> text.contains("://") ? text : contacted.uri().getScheme() + "://" + text)
@@ -281,8 +288,8 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     /**
-     * Builds the statistics of a member that has just rejected a Status call. The member is taken to have no quorum if
-     * it cannot serve a linearizable request.
+     * Builds minimal statistics from MemberList, as a fallback for a member that has rejected a Status call. If a
+     * linearizable MemberList fails, the member is assumed to have no quorum.
      */
     private Reply<MemberStats> statsWithoutStatus(Endpoint member) throws EtcdException, InterruptedException {
         try {

@@ -33,8 +33,8 @@ import java.util.regex.Pattern;
 final class V3Maintenance implements Maintenance {
 
     /**
-     * Matches an alarm in a Status response. Alarms are read from there because each call of the Alarm RPC writes to
-     * the Raft log.
+     * Matches an alarm among the errors of a Status response. The client reads alarms from Status because each call of
+     * the Alarm RPC writes to the Raft log.
      */
     private static final Pattern ALARM = Pattern.compile("memberID:([0-9]+)\\s+alarm:(NOSPACE|CORRUPT)");
 

@@ -30,14 +30,14 @@ public final class ValueSample {
     }
 
     /**
-     * The maximum number of index entries that one search makes etcd visit. For each page, etcd walks its index to the
-     * end of the range, regardless of the page limit.
+     * A search stops once it has made etcd visit this many index entries. Even a small page can be costly, because etcd
+     * walks its index to the end of the range regardless of the page size.
      */
     private static final long MAX_WALKED_KEYS = 3_000_000;
 
     private static final long MAX_BYTES = 16 << 20;
 
-    /** The unread range of a directory, and the length of that directory's prefix. */
+    /** The part of a directory's key range that has not been read yet, and the length of the directory's prefix. */
     private record Rest(ByteRange range, int prefixBytes) {}
 
     private final V3Calls calls;
@@ -79,8 +79,8 @@ public final class ValueSample {
     }
 
     /**
-     * Queues the part of the range that follows a page. If the page ended in a subdirectory, the rest of that
-     * subdirectory goes to the back of the queue.
+     * Queues the part of the range that is still unread after a page. If the page ended inside a subdirectory, the rest
+     * of that subdirectory is queued last, so that its siblings are sampled first.
      */
     private void continueAfter(ByteString last, Rest rest) {
         ByteRange remaining = rest.range().startingAt(ByteRange.after(last));

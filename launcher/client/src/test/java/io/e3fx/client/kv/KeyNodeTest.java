@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeyNodeTest {
 
     /**
-     * The inputs are the TTLs that v2 reports around a key's expiry. It omits a TTL of 0, and reports a negative TTL
-     * until a leader deletes the key.
+     * The inputs are the TTLs that the v2 API reports around a key's expiry. The TTL is omitted (null) when it is 0.
+     * After that, it is negative until a leader deletes the key.
      */
     @ParameterizedTest
     @NullSource

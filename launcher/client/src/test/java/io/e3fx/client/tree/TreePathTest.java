@@ -54,7 +54,7 @@ class TreePathTest {
     }
 
     @Test
-    void textIsQuotedOnlyIfTextFieldWouldAlterKey() {
+    void quotesKeyOnlyIfItHasCharactersThatTextFieldCannotHold() {
         assertThat(TreePath.of("foo ").text()).isEqualTo("foo ");
         assertThat(TreePath.of("foo\r").text()).isEqualTo("\"foo\\r\"");
         assertThat(TreePath.of(Bytes.of(new byte[] {'a', (byte) 0xff}), '/').text())
@@ -108,7 +108,8 @@ class TreePathTest {
         ":, a:b, x:y, x:y:b",
         ":, a:b, /, b"
     })
-    void keyKeepsItsNameInAnotherDirectory(char separator, String key, String directory, String expected) {
+    void movingKeyIntoAnotherDirectoryKeepsItsLastSegment(
+            char separator, String key, String directory, String expected) {
         assertThat(TreePath.parse(key, separator).movedInto(TreePath.parse(directory, separator), separator))
                 .isEqualTo(TreePath.parse(expected, separator));
     }
@@ -128,7 +129,7 @@ class TreePathTest {
     }
 
     @Test
-    void allPathsOfAKeyHaveEqualKeys() {
+    void differentPathsOfOneKeyConvertToSameKey() {
         TreePath path = TreePath.of("/a:b");
         assertThat(List.of(path, path.asOwnKey(), TreePath.of(path.bytes(), ':')))
                 .doesNotHaveDuplicates()
@@ -137,7 +138,7 @@ class TreePathTest {
     }
 
     @Test
-    void prefixDeleteKeepsTheSeparator() {
+    void directoryDeleteUsesPrefixEndingInItsSeparator() {
         TreePath directory = TreePath.of(Bytes.of("a/"), ':');
         assertThat(directory.deleteAll().prefix()).isEqualTo(Bytes.of("a/:"));
         assertThat(TreePath.deletedBy(directory.deleteAll())).isEqualTo(directory);

@@ -17,7 +17,7 @@ import java.util.function.IntConsumer;
 
 /** A v3 keyspace, in which {@code /a} and {@code /a/b} are unrelated keys. */
 public record FlatDestination(KeyValues keys, Revisions revisions) implements Destination {
-    /** The number of keys read per request. It equals etcd's default {@code --max-txn-ops}. */
+    /** The number of keys read in one transaction. It is the most that etcd's default {@code --max-txn-ops} allows. */
     private static final int BATCH_KEYS = 128;
 
     /** Limits the total size of the values that a plan overwrites, because the plan keeps them in memory. */

@@ -14,7 +14,10 @@ public interface PlanSource {
         }
     }
 
-    /** Returns one item per entry. All are {@code FREE}, because their targets have not been read yet. */
+    /**
+     * Returns one item per entry. Each item has the target state {@code FREE} for now, because the destination has not
+     * been read yet.
+     */
     Stream<PlanItem<KeyEntry>> puts();
 
     /** Whether the user selected a prefix rather than individual keys. */

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The items that a plan writes, each with the current state of its target. The items are puts and, for a v2
- * destination, directories. Immutable.
+ * The items that a plan writes, each with the current state of its target. The items are puts and, if the source or the
+ * destination is v2, directories. Immutable.
  */
 public interface Targets {
     record Flat(List<PlanItem<KeyEntry>> puts, List<KeyRange> unreadable) implements Targets {
@@ -29,7 +29,7 @@ public interface Targets {
 
     List<PlanItem<KeyEntry>> puts();
 
-    /** Returns the key ranges at the destination that the user may not read. */
+    /** Returns the key ranges that contain a target and that the user may not read. */
     List<KeyRange> unreadable();
 
     /**
@@ -37,12 +37,12 @@ public interface Targets {
      */
     Targets with(List<PlanItem<KeyEntry>> others);
 
-    /** Returns all items, the puts last. */
+    /** Returns all items, with the puts at the end. */
     default Stream<? extends PlanItem<?>> items() {
         return puts().stream();
     }
 
-    /** Keeps only the unblocked puts with these target keys, and the directories that those puts need. */
+    /** Returns a copy with only the puts to these keys and the directories that they need. Blocked puts are dropped. */
     default Targets only(Set<Key> keys) {
         return with(PlanItem.writable(puts(), keys));
     }

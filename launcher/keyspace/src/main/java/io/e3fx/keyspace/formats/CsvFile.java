@@ -106,7 +106,7 @@ final class CsvFile {
         return separator(text).isPresent();
     }
 
-    /** The separator of the header row, if there is one. */
+    /** Finds the header row and returns the cell separator that it uses; empty if the file has no header row. */
     private static Optional<String> separator(TextFile text) throws IOException {
         try (BufferedReader in = text.open()) {
             return in.lines()
@@ -164,7 +164,7 @@ final class CsvFile {
             return Optional.empty();
         }
         try {
-            // Spreadsheets may write 60 as 60.0 or 6E+01.
+            // Parse the TTL as a decimal, because spreadsheets may write 60 as 60.0 or 6E+01.
             long seconds = new BigDecimal(cell).longValueExact();
             if (seconds > 0 && seconds <= MAX_TTL_SECONDS) {
                 return Optional.of(Duration.ofSeconds(seconds));
@@ -182,9 +182,9 @@ final class CsvFile {
         }
 
         /**
-         * Returns whether the cell is quoted. A quoted cell names a key even if it is blank; for example, an export of
-         * a prefix writes {@code ""} for the key that equals the prefix. The exception is an empty cell in a row that
-         * quotes all of its cells, for which this method returns false.
+         * Returns whether the cell is quoted, and so denotes a key even if it is blank. For example, an export of a
+         * prefix writes {@code ""} for the key that equals the prefix. If every cell of the row is quoted, the quotes
+         * carry no meaning, so an empty cell gives false.
          */
         boolean isQuotedKey(int column) {
             return quotedColumns.contains(column) && (!cell(column).isEmpty() || quotedColumns.size() < cells.size());
@@ -204,8 +204,8 @@ final class CsvFile {
     }
 
     /**
-     * Rejects an unclosed quote, which FastCSV accepts. An empty line is appended to the text before parsing, so the
-     * last row is empty unless an unclosed quote has swallowed that line.
+     * Rejects a file that ends inside a quoted cell, which FastCSV accepts. To detect this, an empty line is appended
+     * to the text before parsing. That line becomes an empty last row, unless it falls inside an unclosed quote.
      */
     private static void requireClosed(Row last) throws InvalidFileException {
         int open = last.cells().size() - 1;

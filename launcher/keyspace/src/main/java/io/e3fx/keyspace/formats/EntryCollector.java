@@ -53,8 +53,9 @@ final class EntryCollector {
     }
 
     /**
-     * Called after a file that holds a v3 range response has been read. Marks the entry names as absolute keys, and
-     * reports the file as partial if it has fewer keys than {@code rangeCount}, the response's {@code count} field.
+     * Finishes a file that holds a v3 range response, and marks the entry names as absolute keys.
+     *
+     * @param rangeCount the response's {@code count} field; if the file has fewer keys, it is reported as partial
      */
     void endRange(int rangeCount) {
         naming = Naming.WHOLE;

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Adapts keys to an export format: records data that the format cannot represent, replaces invalid names, and sorts the
- * entries. Streams the keys twice. Single use.
+ * Adapts keys to an export format. It reports data that the format cannot represent as losses, replaces invalid names,
+ * and sorts the entries. It iterates over the keys twice. Each instance is used only once.
  */
 public final class ExportAdapter {
 
@@ -26,13 +26,14 @@ public final class ExportAdapter {
     private final Losses.Collector losses;
 
     /**
-     * For nested formats: the ancestor directories of the previous entry, each with the position of its first entry.
+     * The directories that contain the previous entry, outermost first. Each {@code Level} holds the position of that
+     * directory's first entry. Used only to sort the entries of nested formats.
      */
     private final List<Level> levels = new ArrayList<>();
 
     /**
-     * The position of the first key with a leading separator. Such keys form the directory "", which is the only
-     * directory whose keys can be non-contiguous.
+     * The position of the first key that starts with a separator. Such keys belong to the directory with the empty
+     * name. Its position must be remembered, because it is the only directory whose keys may not arrive consecutively.
      */
     private OptionalInt firstWithLeadingSeparator = OptionalInt.empty();
 
@@ -69,8 +70,8 @@ public final class ExportAdapter {
     }
 
     /**
-     * Adapts the keys to nested JSON or else to {@code fallback}, whichever first needs no key to be skipped or
-     * renamed. If neither fits, uses etcdctl's JSON.
+     * Adapts the keys to the first format in which no key has to be skipped or renamed. Tries nested JSON, then
+     * {@code fallback}, and finally uses etcdctl's JSON.
      */
     public static Export adaptKeepingAllKeys(ExportSource source, char separator, FileFormat fallback) {
         for (FileFormat format : List.of(FileFormat.NESTED_JSON, fallback)) {

@@ -21,16 +21,16 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * The keys of an export, read from the cluster once for all formats. Files list the keys of a directory first, then its
- * subdirectories from last to first; keep that order, so that exports stay comparable between releases. One thread
- * fills the source; after that any thread may read.
+ * The keys of an export, which are read from the cluster once and can then be written in any format.
+ *
+ * <p>An exported file lists a directory's keys first, then its subdirectories in descending order. Do not change this
+ * order, so that exports from different releases can be compared.
+ *
+ * <p>One thread fills the source; after that any thread may read it.
  */
 public final class ExportSource implements TreeSink, AutoCloseable {
 
-    /**
-     * The sort offset of a key that has the same name as a directory. The offset places that key after the keys in the
-     * directory.
-     */
+    /** The offset that makes a key such as {@code /a} sort after the keys in the directory {@code /a}. */
     private static final long OWN_RANK = 1L << Integer.SIZE;
 
     private final List<TreePath> selection;
@@ -114,8 +114,9 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     }
 
     /**
-     * Returns the sort key that puts the key's directory in export order: parents first, then sibling directories from
-     * last to first. The prefix bytes are inverted to reverse the siblings.
+     * Returns a sort key for the directory that contains {@code key}. In an export, a directory precedes its
+     * subdirectories, and sibling directories are in descending order. Inverting the bytes of the directory's prefix
+     * gives that order.
      */
     private Bytes sortKey(TreePath key) {
         while (selected < selection.size() - 1 && !key.isAtOrBelow(selection.get(selected))) {
@@ -158,7 +159,8 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     /**
      * Visits the entries in output order.
      *
-     * @param unnamed receives the keys that have no name relative to the exported directory
+     * @param unnamed receives the keys that cannot be given a relative name, because they do not start with the
+     *     exported prefix
      */
     void forEach(Naming naming, Consumer<FileEntry> named, Consumer<Bytes> unnamed) {
         Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : exactPrefix.orElseGet(this::prefix);

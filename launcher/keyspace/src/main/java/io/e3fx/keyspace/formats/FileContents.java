@@ -14,7 +14,7 @@ public record FileContents(List<FileEntry> entries, Naming naming, Losses losses
     public enum Naming {
         /** Names are relative to a directory. */
         RELATIVE,
-        /** Names are absolute keys. */
+        /** Each name in the file is a complete key. */
         WHOLE
     }
 

@@ -2,7 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.keyspace.task.Messages;
 
-/** A file that cannot be imported. Immutable. */
+/** Thrown when a file cannot be imported. Immutable. */
 public final class InvalidFileException extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -39,7 +39,7 @@ public final class InvalidFileException extends Exception {
         SYNTAX,
         /** A quote is not closed, or text follows the closing quote. Message argument: the line number. */
         UNCLOSED,
-        /** A line is not a key-value pair. Message argument: the line number. */
+        /** An entry's name is missing or invalid. Message argument: the line number. */
         NO_NAME,
         /** The top level of the file is not a mapping of keys to values. */
         NO_NAMES,
@@ -49,7 +49,10 @@ public final class InvalidFileException extends Exception {
         NO_COLUMNS,
         /** A row has no key, no value or too many cells. Message argument: the line number. */
         CELLS,
-        /** A TTL is not a number of seconds. Message arguments: the line number and the invalid text. */
+        /**
+         * A TTL is not a whole number of seconds, or is out of range. Message arguments: the line number and the
+         * invalid text.
+         */
         TTL,
         /** A row names an unknown value encoding. Message arguments: the line number and the encoding. */
         VALUE_ENCODING,

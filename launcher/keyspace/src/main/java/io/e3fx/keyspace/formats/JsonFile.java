@@ -93,7 +93,10 @@ final class JsonFile {
         }
     }
 
-    /** Reads any of the three JSON formats. Numbers and booleans keep their original text. */
+    /**
+     * Reads keys from a flat JSON object, a nested JSON object or etcdctl's JSON output. Numbers and booleans keep
+     * their original text.
+     */
     static void read(TextFile text, char separator, EntryCollector entries) throws InvalidFileException {
 
         try (JsonParser outline = FACTORY.createParser(ObjectReadContext.empty(), text.open());

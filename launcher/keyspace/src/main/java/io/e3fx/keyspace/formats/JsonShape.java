@@ -9,8 +9,8 @@ import tools.jackson.core.JsonToken;
 /**
  * The kind of a JSON document, detected from its whole structure.
  *
- * <p>e3fx's nested and flat exports contain only objects and strings, whereas the other kinds also contain an array, a
- * number or a boolean. An empty response of the JSON gateway has only objects and strings too, so it is recognized by
+ * <p>e3fx's nested and flat exports contain only objects and strings. The other kinds also contain an array, a number
+ * or a boolean, which sets them apart. The exception is an empty response of the JSON gateway, which is recognized by
  * its header fields.
  */
 enum JsonShape {

@@ -31,7 +31,8 @@ public final class KeyFiles {
         if (Files.isDirectory(path)) {
             readFolder(path, "", separator, entries);
         } else if (entries.isBounded() || !Files.isRegularFile(path)) {
-            // Buffer the content: this enforces the size limit, and a pipe can be read only once.
+            // Read the whole file into memory, which enforces the size limit. A pipe needs this too, because it can be
+            // read only once.
             byte[] bytes = UserFiles.bytes(path);
             read(path, () -> new ByteArrayInputStream(bytes), separator, entries);
         } else {
@@ -105,8 +106,8 @@ public final class KeyFiles {
     }
 
     private static List<Path> list(Path folder, int maxFiles) throws InvalidFileException {
-        // Fail if the folder has too many files, instead of truncating the list. Skipped files and empty folders yield
-        // no keys, so a truncated list could pass the later check of the key limit unnoticed.
+        // Fail if the folder has too many files. Truncating the list could lose keys silently: skipped files and empty
+        // folders yield no keys, so the truncated list might stay within the key limit.
         try (Stream<Path> inside = Files.list(folder)) {
             List<Path> files = inside.limit(maxFiles + 1L).sorted().toList();
             if (files.size() > maxFiles) {

@@ -24,24 +24,24 @@ import java.util.stream.Stream;
 public record KeyNaming(boolean hasTextPaths, char separator) {
 
     /**
-     * Returns the key prefix for a directory as the user typed it. With blank input, keys keep their names from the
-     * file.
+     * Converts the directory name that the user typed into a key prefix. Blank input gives a prefix with which the
+     * imported keys keep their names from the file.
      */
     public Bytes prefix(String typed) {
         String name = hasTextPaths ? ("/" + typed.strip()).replaceAll("/+", "/") : typed.strip();
         return Bytes.parse(name.isEmpty() || name.charAt(name.length() - 1) == separator ? name : name + separator);
     }
 
-    /** The directory with this prefix. */
+    /** Returns the path of the directory that a key prefix denotes, by removing the trailing separator. */
     public TreePath top(Bytes prefix) {
         return TreePath.of(prefix.slice(0, Math.max(0, prefix.size() - 1)), separator);
     }
 
     /**
-     * The keys of a file.
+     * The keys to import from a file.
      *
-     * @param mayOmit tests whether a key that is missing from the file may still exist in the cluster that the file
-     *     was exported from
+     * @param mayOmit tests whether the file may have omitted a key, so that the key's absence does not prove that the
+     *     source cluster lacked it
      */
     public record Wanted(Subtree subtree, Predicate<TreePath> mayOmit, Losses losses) {}
 
@@ -85,8 +85,8 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 skipped.add(top);
             }
         }
-        // A file with relative names always omits the key that has the same name as the directory, because that key has
-        // no relative name.
+        // If the file's names are relative to a directory "/a/", the file always omits the key "/a", which has no
+        // relative name.
         return key -> losses.names().containsKey(Loss.PARTIAL)
                 || (contents.naming() == FileContents.Naming.RELATIVE
                         && key.bytes().equals(top.bytes()))
@@ -95,7 +95,8 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
 
     /**
      * Returns the prefix to prepend to a file's absolute keys. If all keys are already in the directory {@code top},
-     * they keep their names. Otherwise the prefix moves them into {@code top}, without doubling the separator.
+     * the result leaves their names unchanged. Otherwise it moves them into {@code top}, without doubling the
+     * separator.
      */
     Bytes prefixForWholeKeys(Supplier<Stream<FileEntry>> entries, Bytes prefix, TreePath top) {
         boolean areInside = top.isRoot()

@@ -16,7 +16,10 @@ public enum Loss {
     EMPTY_DIRECTORY,
     /** The key is omitted, because it is a directory placeholder of e3w, a web UI for etcd. */
     MARKER,
-    /** The exported directory's own value is omitted, because it has no relative name. */
+    /**
+     * The key that has the same name as the exported directory is omitted, because it has no relative name. For
+     * example, {@code /a} does not start with the prefix {@code /a/}.
+     */
     OWN_VALUE,
     /** An entry in the file is skipped, because it has a name but no value. */
     NO_VALUE,
@@ -26,17 +29,25 @@ public enum Loss {
     NAME,
     /** A range of keys is omitted, because the user may not read it. */
     UNREADABLE,
-    /** The value is imported, but backslashes that may be meant literally were read as escapes. */
+    /**
+     * The value is imported, but may be wrong: its backslashes were read as escapes, although they may be meant
+     * literally.
+     */
     ESCAPES,
-    /** The value is imported with its quotes, which have no meaning in a properties file. */
+    /**
+     * The value is imported including its surrounding quotes, because a properties file treats quotes as ordinary
+     * characters.
+     */
     QUOTES,
     /** The file has no keys. */
     NO_KEYS,
     /** Git or Finder metadata is skipped. */
     METADATA,
     /**
-     * The file is a range response with only some of the range's keys. For this loss, {@link Losses} stores the range's
-     * total key count as the count. In place of key names, it stores the number of keys in the file.
+     * The file is a truncated range response, so it lacks some of the range's keys.
+     *
+     * <p>{@link Losses} stores this loss differently from others. Its count is the number of keys in the whole range.
+     * Its list of names has one element: the number of keys in the file.
      */
     PARTIAL
 }

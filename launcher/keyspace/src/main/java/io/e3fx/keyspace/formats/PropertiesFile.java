@@ -53,7 +53,10 @@ final class PropertiesFile {
         }
     }
 
-    /** Loads one entry at a time, because {@link Properties} reports neither line numbers nor duplicates. */
+    /**
+     * Reads a properties file into {@code entries}. Each entry is parsed separately, because {@link Properties} would
+     * report neither line numbers nor duplicate keys for a whole file.
+     */
     static void read(BufferedReader text, EntryCollector entries) throws InvalidFileException {
 
         StringBuilder entry = new StringBuilder();

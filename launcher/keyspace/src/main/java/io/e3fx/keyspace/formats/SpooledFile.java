@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * The validated keys of a file of any size, sorted in temporary storage. Later changes to the file do not affect the
- * keys. A failure of that storage surfaces as {@link UncheckedIOException}.
+ * The validated keys of an import file. They are sorted in temporary storage, so the file can have any size, and later
+ * changes to it have no effect. If the temporary storage fails, {@link UncheckedIOException} is thrown.
  */
 public final class SpooledFile implements AutoCloseable {
 
@@ -30,7 +30,7 @@ public final class SpooledFile implements AutoCloseable {
     private final Bytes start;
     private final Losses losses;
 
-    /** Reads a file or a folder whose names are absolute keys. Blocks. */
+    /** Reads a file or a folder, and treats each name in it as a complete key. Blocks. */
     public SpooledFile(Path path) throws InvalidFileException {
         this(path, "", TreePath.SLASH);
     }
@@ -62,8 +62,8 @@ public final class SpooledFile implements AutoCloseable {
         try {
             KeyFiles.read(path, separator, found);
         } catch (InvalidFileException | RuntimeException e) {
-            // If the file changed while it was being read, report that instead. A parser may fail in any way on text
-            // that has changed since validation.
+            // A parser may throw any exception if the file changes between validation and parsing. So if the file has
+            // changed, report the modification instead of the exception.
             if (version(path.toFile()).equals(before)) {
                 throw e;
             }

@@ -88,7 +88,7 @@ final class TextFile {
         return open("");
     }
 
-    /** Reads the text and then the suffix, which must not contain a CR. */
+    /** Opens a reader for the text with {@code suffix} appended. The suffix must not contain a CR. */
     BufferedReader open(String suffix) {
         try {
             Reader in = new InputStreamReader(
@@ -101,7 +101,7 @@ final class TextFile {
         }
     }
 
-    /** Converts CRLF to LF, or CR to LF if the text has no LF. */
+    /** Converts CRLF line endings to LF. If the text contains no LF at all, converts each CR to LF instead. */
     private final class LfReader extends PushbackReader {
 
         LfReader(Reader in) {

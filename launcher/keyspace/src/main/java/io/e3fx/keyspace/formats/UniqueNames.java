@@ -7,21 +7,21 @@ import java.util.Iterator;
 import java.util.Locale;
 
 /**
- * Makes any number of names unique by appending underscores. Names can collide only if they are equal without their
- * trailing underscores, so sorting by that stem finds all collisions without keeping every name in memory. Confined to
- * one thread.
+ * Makes names unique by appending underscores. Two names can collide only if they have the same stem, which is the name
+ * without trailing underscores. So an external sort by stem finds all collisions without keeping every name in memory.
+ * Confined to one thread.
  */
 final class UniqueNames implements AutoCloseable {
 
     /**
-     * The maximum number of underscores appended to a name. It limits the output size, which grows quadratically with
-     * the number of names that collide.
+     * The maximum number of underscores appended to a name. Each colliding name needs one more underscore than the
+     * last, so without a limit the output would grow quadratically.
      */
     static final int MAX_SUFFIX_LENGTH = 10_000;
 
     /**
-     * Added to the sort rank of a key that keeps its name. The ranks ensure that names are assigned to directories
-     * first, then to keys that can keep their name, then to the remaining keys in order.
+     * The base rank of keys that ask for their original name. When names collide, the lowest rank wins. Directories
+     * rank lowest, then these keys, then renamed keys.
      */
     private static final long UNCHANGED_RANK = 1L << Integer.SIZE;
 
@@ -33,12 +33,12 @@ final class UniqueNames implements AutoCloseable {
     private final char separator;
 
     /**
-     * The requested names. Each is stored in two parts: its stem (the name without trailing underscores) as the sort
-     * key, and its trailing underscores as the entry's name.
+     * The requested names. Each item's sort key is the name without its trailing underscores. Those underscores are
+     * stored as the name of the item's entry.
      */
     private final Spool claims = new Spool();
 
-    /** The assigned suffixes, sorted by the key's position and then by suffix length. */
+    /** The number of underscores to append to each name, in the order of the {@code claim} calls. */
     private final Spool suffixes = new Spool();
 
     private Iterator<Spool.Item> resolved = Collections.emptyIterator();
@@ -51,8 +51,8 @@ final class UniqueNames implements AutoCloseable {
     }
 
     /**
-     * Returns the character to append to names: an underscore, or a hyphen if the underscore is the directory
-     * separator.
+     * Returns the character to append to names. It is normally an underscore, but a hyphen if underscores separate
+     * directories.
      */
     static char filler(FileFormat format, char separator) {
         return format.isTree() && separator == '_' ? '-' : '_';
@@ -121,7 +121,8 @@ final class UniqueNames implements AutoCloseable {
     }
 
     /**
-     * Returns the number of underscores to append to the next name. Names come in the order in which they were claimed.
+     * Returns the number of underscores to append to the next name. Successive calls follow the order of the
+     * {@code claim} calls.
      */
     int nextSuffixLength() {
         return (int) resolved.next().rank();

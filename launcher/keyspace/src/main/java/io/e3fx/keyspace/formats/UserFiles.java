@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Reads the files that a user supplies. Methods that take a path block. Stateless. */
+/** Reads the files that a user supplies. Methods with a {@code Path} parameter may block. Stateless. */
 public final class UserFiles {
 
     /** The maximum file size: enough for {@link Formats#MAX_CHARACTERS} characters in UTF-16. */
@@ -63,8 +63,8 @@ public final class UserFiles {
     }
 
     /**
-     * Converts a read failure to an exception that says why the file could not be read. The messages of the most common
-     * I/O exceptions give only the path.
+     * Converts a read failure to an exception that says why the file could not be read. The original message is not
+     * enough, because for the most common I/O exceptions it is only the path.
      */
     public static InvalidFileException unreadable(Path file, IOException failure) {
         return switch (failure) {
@@ -88,7 +88,7 @@ public final class UserFiles {
         };
     }
 
-    /** Rejects invalid JSON or YAML with the message that the value editor shows for it. */
+    /** Checks the syntax of JSON or YAML text. An error has the same message as in the value editor. */
     public static void checkSyntax(Format format, String text) throws InvalidFileException {
         require(Formats.check(format, text));
     }

@@ -25,10 +25,16 @@ import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** Reads keys from YAML, following aliases and merge keys. A number or a boolean keeps its spelling. */
+/**
+ * Reads keys from YAML, following aliases and merge keys. A number or boolean is imported exactly as it is written in
+ * the file.
+ */
 final class YamlReader {
 
-    /** Bounds the expansion of aliases, which can be exponential without yielding a single key. */
+    /**
+     * Limits the number of YAML nodes to visit. Aliases can expand exponentially without yielding a single key, so the
+     * key limit is not enough. For a spooled file, an allowance for its length is added.
+     */
     private static final int MAX_VISITS = 20 * FileLimits.MAX_KEYS;
 
     private static final LoadSettings SETTINGS = LoadSettings.builder()
@@ -48,7 +54,10 @@ final class YamlReader {
 
     private record Member(String name, int line, Node value) {}
 
-    /** Hides merge keys from the YAML library, which loops forever on a mapping that is merged into itself. */
+    /**
+     * A composer that leaves YAML merge keys ({@code <<}) for the enclosing reader to resolve. The library's own
+     * merging loops forever on a mapping that is merged into itself.
+     */
     private static final class UnmergedComposer extends Composer {
         private final MappingNode streamed = new MappingNode(Tag.MAP, List.of(), FlowStyle.BLOCK);
 
@@ -104,8 +113,9 @@ final class YamlReader {
     }
 
     /**
-     * If the next value is a mapping that is to be streamed, consumes its start event and returns true. A mapping with
-     * an anchor is never streamed, because it must stay in memory for its aliases.
+     * Returns whether the next value is a mapping that should be read entry by entry, instead of being loaded whole. If
+     * so, consumes the mapping's start event. A mapping with an anchor is always loaded whole, because aliases may
+     * refer to it later.
      */
     private boolean startsStreamedMapping() {
         boolean isStreamed = !entries.isBounded()

@@ -27,17 +27,17 @@ public record Differences(Plan plan, List<KeyEntry> onlyInTarget, List<KeyEntry>
         uncertain = List.copyOf(uncertain);
     }
 
-    /** Creates differences that omit the keys that exist only at the destination. */
+    /** Creates a comparison that does not list the keys found only at the destination. */
     public Differences(Plan plan, Losses losses) {
         this(plan, List.of(), List.of(), losses);
     }
 
     /**
-     * Creates differences that include the keys that exist only at the destination.
+     * Creates a comparison that also lists the keys found only at the destination.
      *
      * @param current all readable entries in the compared part of the destination
      * @param unreadable the ranges of that part that the user may not read
-     * @param mayBeOmitted the destination's keys that may exist in an unread part of the source
+     * @param mayBeOmitted destination keys that may also exist at the source, in a part that was not read
      */
     public static Differences of(
             Plan plan, List<KeyEntry> current, List<KeyRange> unreadable, Set<Key> mayBeOmitted, Losses losses) {

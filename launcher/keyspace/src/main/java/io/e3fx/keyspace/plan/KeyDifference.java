@@ -10,9 +10,9 @@ import java.util.Optional;
  * The difference between the current and the desired state of a key. Immutable.
  *
  * @param key the key at the destination
- * @param current the current entry; for {@code SAME}, the wanted entry
- * @param wanted the desired state
- * @param blocker why the key is blocked, if it is
+ * @param current the entry at the destination; if the kind is {@code SAME}, the wanted entry stands in for it
+ * @param wanted the desired entry
+ * @param blocker why the key cannot be written, if the kind is {@code BLOCKED}
  */
 public record KeyDifference(
         Key key, Kind kind, Optional<KeyEntry> current, Optional<KeyEntry> wanted, Optional<Blocked> blocker) {
@@ -21,8 +21,8 @@ public record KeyDifference(
         /** The key exists only at the source. */
         NEW,
         /**
-         * The source and destination keys differ in value or expiry. Their expiry counts as equal only if neither
-         * expires or both share a lease.
+         * The source and destination keys differ in value or expiry. If either key expires, they count as different
+         * unless they share a lease.
          */
         CHANGED,
         /** The key exists only at the destination. */

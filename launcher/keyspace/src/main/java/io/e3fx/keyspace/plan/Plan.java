@@ -23,12 +23,12 @@ import java.util.stream.Stream;
 /**
  * The puts and deletes of one operation, for its preview, its confirmation and its {@link PlanRun}. Immutable.
  *
- * @param sources what a transfer has read, for its preview; empty for other plans
- * @param targets what to write; a move deletes each source together with its put
- * @param deletes the guarded deletes of keys and prefixes that follow the puts
+ * @param sources the entries that a transfer has read, kept for the preview; empty for other plans
+ * @param targets what to write; in a move, each put also deletes its source key
+ * @param deletes the guarded deletes of keys and prefixes, which run after the puts
  * @param deleteCount the number of keys that the deletes remove; absent until they have been counted
  * @param readAt when the sources were read, for computing remaining TTLs
- * @param liveLeases the leases of a snapshot's keys that exist at the target
+ * @param liveLeases for a copy from a snapshot, the IDs of the source leases that also exist at the destination
  */
 public record Plan(
         Kind kind,
@@ -45,7 +45,10 @@ public record Plan(
         COPY,
         /** Deleted keys are created again. */
         RESTORE,
-        /** A copy from another cluster, API or file, whose paths and lease IDs are unrelated to the destination's. */
+        /**
+         * A copy from another cluster, another API or a file. The source's paths and lease IDs have no meaning at the
+         * destination.
+         */
         IMPORT,
         /**
          * A copy from a snapshot. A key keeps its lease if the lease exists at the destination, and otherwise gets a
@@ -136,8 +139,7 @@ public record Plan(
     }
 
     /**
-     * Returns the destination's keys that the plan does not mention. A key is mentioned if it is the target of a put,
-     * or if it occupies the path of a planned directory.
+     * Returns the keys that exist only at the destination: the plan has neither a key nor a directory at their path.
      */
     List<KeyEntry> unlisted(List<KeyEntry> destination) {
         Set<Key> listed = Stream.concat(
@@ -176,7 +178,10 @@ public record Plan(
         return (keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE))).plus(deleted);
     }
 
-    /** Counts the imported keys whose lease does not exist in this cluster. They get a TTL that no client renews. */
+    /**
+     * Counts the imported keys whose lease does not exist in this cluster. Such a key gets a new lease (in v2, a TTL),
+     * which will expire because no client keeps it alive.
+     */
     public int unrenewedCount() {
         return switch (kind) {
             case MOVE, COPY, RESTORE -> 0;
@@ -235,7 +240,8 @@ public record Plan(
     }
 
     /**
-     * Whether the plan needs no preview: it writes one item to a free target, copies no subtree, and has no warning.
+     * Whether the plan is simple enough to run without a preview. Such a plan creates a single key or directory,
+     * overwrites nothing, copies no subtree, and has no warnings.
      */
     public boolean canSkipPreview() {
         return targets.items().count() == 1

@@ -37,8 +37,8 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 
 /**
- * Applies the puts of a plan and then its deletes. Each key is one group: the put of its target and, for a move, the
- * delete of its source. Both are guarded by what the plan has read.
+ * Applies the puts of a plan and then its deletes. Each key gets one group of writes: a put of the target and, for a
+ * move, a delete of the source. Each write succeeds only if its key has not changed since the plan read it.
  */
 public final class PlanRun implements Job {
     private final KeyValues keys;
@@ -82,14 +82,15 @@ public final class PlanRun implements Job {
             }
         }
         boolean isMove = plan.kind() == Plan.Kind.MOVE;
-        // If a target key is also a source, overwrite it only after its old value has been moved successfully.
+        // In a move, one key's target may be another key's source. Overwrite such a key only after its old value has
+        // been moved successfully.
         Set<Key> vacated = isMove && task.hasTransactions()
                 ? plan.puts().stream().map(item -> item.source().key()).collect(Collectors.toSet())
                 : Set.of();
         sent.sort(Comparator.<PlanItem<KeyEntry>>comparingInt(item ->
                         vacated.contains(item.target()) ? item.target().bytes().size() : 0)
-                // Write the keys that expire soonest first. Remaining TTLs are computed once, at the start, so a key
-                // that is written late also expires late.
+                // Then sort by expiry, earliest first. The remaining TTLs are computed only once, at the start, so any
+                // delay in writing a key extends its life.
                 .thenComparing(item ->
                         item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
         Destination.Puts puts = new Destination.Puts(sent, skipped, isMove, source -> ttl(source, now));
@@ -129,8 +130,8 @@ public final class PlanRun implements Job {
     }
 
     /**
-     * Returns the lease or TTL for the copy of a key; empty if the source's TTL is unknown or has run out since it was
-     * read.
+     * Returns the lease or TTL that the copy of a key should get. Returns empty if the source key's TTL is unknown, or
+     * has run out since the key was read.
      */
     private Optional<Ttl> ttl(Stored source, Instant now) {
         if (source.lease() != 0) {
@@ -163,8 +164,8 @@ public final class PlanRun implements Job {
     }
 
     /**
-     * Applies the deletes. If keys under a prefix were written after the preview, that prefix is deleted key by key
-     * instead.
+     * Applies the deletes. A guarded prefix delete conflicts if a key under the prefix was written after the preview.
+     * Such a delete is retried key by key.
      */
     private void delete(List<Write> deletes, MutationTask task) {
         List<Write.DeletePrefix> modified = new ArrayList<>();
@@ -203,8 +204,8 @@ public final class PlanRun implements Job {
     }
 
     /**
-     * Returns one delete for each unchanged key under a prefix, provided that the keys fit within the plan limits.
-     * Reports changed keys as failures.
+     * Splits a prefix delete into one delete per key. Keys that have changed since the preview are reported as failures
+     * instead. Returns no deletes if the keys under the prefix exceed the read limits.
      */
     private List<Write> split(Write.DeletePrefix prefix, MutationTask task) {
         List<KeyEntry> current = currentKeys(prefix, task);
@@ -253,8 +254,8 @@ public final class PlanRun implements Job {
     }
 
     /**
-     * Aborts a read by throwing if the task was stopped or cancelled. Cancellation does not interrupt the thread,
-     * because that could leave the outcome of a write unknown.
+     * Throws if the task was stopped or cancelled, which aborts the current read. Reads must check for this, because
+     * cancelling does not interrupt the thread. An interrupt could leave the outcome of a write unknown.
      */
     private static void checkRunning(MutationTask task) {
         if (task.shouldStop()) {

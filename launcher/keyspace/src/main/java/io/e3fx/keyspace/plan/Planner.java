@@ -30,8 +30,8 @@ public final class Planner {
     }
 
     /**
-     * Whether a read failed because the key or prefix does not exist. Returns false if the name contains U+FFFD: that
-     * character may have replaced invalid UTF-8, so the key may still exist under its original name.
+     * Whether the failure proves that the key or prefix does not exist. "Not found" proves nothing if the name contains
+     * U+FFFD. That character may have replaced invalid UTF-8, so the key may exist under its original name.
      */
     public static boolean isMissing(EtcdException failure) {
         return failure.is(EtcdException.Reason.NOT_FOUND) && !LostBytes.areIn(Bytes.of(failure.details()));

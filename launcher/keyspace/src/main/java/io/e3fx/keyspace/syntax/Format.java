@@ -33,8 +33,8 @@ public enum Format {
     private static final Pattern JSON_DIALECT = Pattern.compile("\\n\\{|\\s//|/\\*|\\$\\{|\\{\\{|\\{%");
 
     /**
-     * Detects the format, defaulting to plain text. An invalid value is assigned a format only if its start is
-     * unambiguous. A single number, word or sentence is plain text.
+     * Detects the format, defaulting to plain text. A value with syntax errors is recognized only if it begins
+     * unmistakably, for example with an XML declaration. A single number, word or sentence is plain text.
      */
     public static Format of(String value) {
         Format seen = guess(value);

@@ -11,7 +11,10 @@ import java.util.function.Supplier;
  */
 public final class Formats {
 
-    /** Longer values are neither validated nor reformatted; they are not meant to be read by people. */
+    /**
+     * The length of the longest value that is validated or reformatted. Longer values are not meant to be read by
+     * people.
+     */
     public static final int MAX_CHARACTERS = 8_000_000;
 
     /**
@@ -95,7 +98,7 @@ public final class Formats {
                 : new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE);
     }
 
-    /** Applies the original value's byte order mark and line endings to the text. */
+    /** Returns the reformatted {@code text} with the byte order mark and line endings of the original {@code value}. */
     private static String withOriginalLineEndings(String value, String text) {
         String lines = text.replace("\r\n", "\n");
         boolean lacksFinalNewline = !value.endsWith("\n");

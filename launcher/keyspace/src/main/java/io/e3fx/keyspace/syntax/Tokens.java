@@ -73,7 +73,8 @@ final class Tokens {
     }
 
     /**
-     * Returns the end of the current line. Cached, because one line may span the whole text and contain many tokens.
+     * Returns the end of the current line. The result is cached, so that a very long line is not rescanned for each
+     * token.
      */
     int endOfLine() {
         if (position < lineStart || position > lineEnd) {
@@ -110,8 +111,8 @@ final class Tokens {
     }
 
     /**
-     * Advances past the next word or other character, up to {@code limit}. Emits a token only for a number or a
-     * keyword.
+     * Consumes the next word, stopping at {@code limit}, and emits a token if it is a number or a keyword. If no word
+     * starts here, skips one character.
      */
     void takeScalar(int limit) {
         int end = position;

@@ -152,8 +152,8 @@ final class Xml implements FormatRules {
     }
 
     /**
-     * Returns, for each piece, whether it is inside an element whose whitespace is significant. Such an element is a
-     * leaf, contains text, or has an {@code xml:space} attribute.
+     * Returns, for each piece, whether it is inside an element whose whitespace is significant. Whitespace is
+     * significant if the element is a leaf, contains text, or has an {@code xml:space} attribute.
      */
     private static boolean[] mixed(List<Piece> pieces) {
         int[] parent = new int[pieces.size()];

@@ -44,7 +44,8 @@ final class Yaml implements FormatRules {
     private static final int WIDTH = Integer.MAX_VALUE / 2;
 
     /**
-     * Matches unquoted scalars that some YAML version does not read as strings. For example, 22:22 is a number in 1.1.
+     * Matches the unquoted scalars that at least one YAML version parses as something other than a string. For example,
+     * YAML 1.1 parses 22:22 as a number.
      */
     private static final Pattern NON_STRING = Pattern.compile(
             "|~|=|<<|null|true|false|yes|no|on|off|y|n|[-+]?\\.(inf|nan)|[-+]?0[xob][0-9a-f_]*"
@@ -52,7 +53,10 @@ final class Yaml implements FormatRules {
                     + "|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([t\\s].*)?",
             Pattern.CASE_INSENSITIVE);
 
-    /** Omits the tag for both plain and quoted scalars. */
+    /**
+     * Tells the emitter to write a scalar without a YAML tag such as {@code !!str}, whether or not the scalar is
+     * quoted.
+     */
     private static final ImplicitTuple WITHOUT_TAG = new ImplicitTuple(true, true);
 
     /**
@@ -83,8 +87,8 @@ final class Yaml implements FormatRules {
             return new FormatCheck.Valid();
         } catch (MarkedYamlEngineException failure) {
             String problem = String.valueOf(failure.getProblem());
-            // For a missing colon or closing quote, report the context mark, which is where the token starts. The
-            // parser notices these errors only several lines later.
+            // The parser notices a missing colon or closing quote only several lines later. For these errors, report
+            // where the unfinished token starts (the context mark).
             boolean isUnfinished = problem.contains("could not find expected") || problem.contains("end of stream");
             return (isUnfinished ? failure.getContextMark() : failure.getProblemMark())
                     .map(mark -> new FormatCheck.Invalid(
@@ -203,7 +207,7 @@ final class Yaml implements FormatRules {
                 && scalar.getValue().isEmpty();
     }
 
-    /** YAML's limit for a key that is on the same line as its value. */
+    /** The maximum length that YAML allows for a key in the usual {@code key: value} form. */
     private static final int MAX_KEY_LENGTH = 1024;
 
     private static Reformatted emit(Stream<Event> events, DumpSettings settings) {
@@ -284,7 +288,10 @@ final class Yaml implements FormatRules {
         return isOmitted(scalar) || (scalar.isPlain() && scalar.getValue().equals("null"));
     }
 
-    /** Whether every YAML version reads this as a string, quoted or not. */
+    /**
+     * Whether every YAML version parses the value as a string even without quotes, rather than as a number, a boolean
+     * or another type.
+     */
     private static boolean isText(String value) {
         return value.length() > MAX_NUMBER_LENGTH || !NON_STRING.matcher(value).matches();
     }
@@ -295,8 +302,8 @@ final class Yaml implements FormatRules {
     }
 
     /**
-     * Removes the extra line break that snakeyaml-engine, unlike other parsers, appends to a block scalar if the input
-     * has no final newline. An affected scalar ends at a column other than 0.
+     * Removes a spurious line break from a block scalar. Unlike other parsers, snakeyaml-engine appends one if the
+     * input has no final newline. This case is recognized by the scalar's end position, which is then not in column 0.
      */
     private static Event normalize(Event event) {
         if (!(event instanceof ScalarEvent scalar)) {

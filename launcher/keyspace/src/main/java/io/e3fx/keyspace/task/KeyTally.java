@@ -27,7 +27,9 @@ public record KeyTally(Map<Effect, Integer> counts) {
         DELETE,
         /** A directory that contains an unknown number of keys is deleted. */
         DELETE_TREE,
-        /** A v2 directory itself is written. Displayed only if there is no other effect. */
+        /**
+         * A write affects a v2 directory rather than a key. This effect is displayed only if the tally has no other.
+         */
         DIRECTORY
     }
 
@@ -66,8 +68,8 @@ public record KeyTally(Map<Effect, Integer> counts) {
     }
 
     /**
-     * Returns the tally for writes that are applied as one group. One put plus one delete counts as a move, and also as
-     * a replacement if the put overwrites a key.
+     * Returns this tally with its writes treated as one atomic group. A group of exactly one put and one delete counts
+     * as a move. If that put overwrites a key, a replacement is counted too.
      */
     public KeyTally asGroup() {
         boolean isMove = count(Effect.DELETE) == 1 && count(Effect.CREATE) + count(Effect.UPDATE) == 1;

@@ -112,7 +112,7 @@ public final class MutationTask {
         tally = tally.plus(more);
     }
 
-    /** Adds a step to the total and reports it as failed, without sending anything. */
+    /** Records a step that fails before anything is sent. The step still counts toward the task's total. */
     public void skip(TaskFailure failure) {
         updateProgress(0, 1);
         fail(failure);
@@ -138,7 +138,7 @@ public final class MutationTask {
         isStopped = true;
     }
 
-    /** Whether the task was stopped or cancelled. */
+    /** Whether no further step should start, because of a fatal failure, a call to {@code stop()} or a cancellation. */
     public boolean shouldStop() {
         return isStopped || monitor.isCancelled();
     }

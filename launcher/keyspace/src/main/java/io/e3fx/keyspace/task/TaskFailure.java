@@ -13,8 +13,10 @@ public sealed interface TaskFailure {
     Key key();
 
     /**
-     * The write was rejected, had a conflict or has an unknown outcome. A failed read before the write counts as a
-     * rejection, and a change that such a read finds counts as a conflict.
+     * The write was rejected, had a conflict or has an unknown outcome.
+     *
+     * <p>A task may read the key before writing it. If that read fails, the outcome is a rejection. If it finds that
+     * the key has changed, the outcome is a conflict.
      *
      * @param wanted the state that the write would have stored; absent for a delete, or if no write was built
      */
@@ -27,8 +29,8 @@ public sealed interface TaskFailure {
     }
 
     /**
-     * A prefix was not deleted, because keys under it were modified after they were read. The fallback, deleting the
-     * unmodified keys one by one, was not possible either.
+     * A prefix was not deleted, because keys under it were modified after they were read. The task also could not fall
+     * back to deleting the unmodified keys one by one.
      */
     record PrefixChanged(Key key) implements TaskFailure {}
 
@@ -46,9 +48,9 @@ public sealed interface TaskFailure {
             KEY,
             /** v2: the key's path is taken by an existing directory, or by a directory that the plan needs. */
             DIRECTORY,
-            /** v2 would store the key under another name. */
+            /** The key's name is not valid in v2, which would store the key under a different name. */
             NAME,
-            /** v2 cannot return a value that is not valid UTF-8. */
+            /** The value is not valid UTF-8, so it could not be read back through v2. */
             BINARY,
             /** Another key of the plan has the same destination. */
             DUPLICATE,
@@ -76,7 +78,7 @@ public sealed interface TaskFailure {
     /** The key has no TTL to extend. */
     record Permanent(Key key) implements TaskFailure {}
 
-    /** Rewriting the value would destroy non-UTF-8 bytes that the API did not return. */
+    /** The value has non-UTF-8 bytes that the API did not return, so writing it back would corrupt it. */
     record LostBytes(Key key) implements TaskFailure {}
 
     /** The change cannot be undone. */
@@ -86,7 +88,7 @@ public sealed interface TaskFailure {
         return new Unsuccessful(key, new WriteOutcome.Conflict(key, current), wanted);
     }
 
-    /** Returns the conflict for a key that no longer exists. */
+    /** Creates a conflict failure for a key that no longer exists. */
     static TaskFailure gone(Key key) {
         return conflict(key, Optional.empty(), Optional.empty());
     }

@@ -43,7 +43,7 @@ public final class DeleteCounter {
 
     /**
      * Counts the keys that one prefix delete removes. Keys written after the delete's {@code maxRevision} are excluded,
-     * unless there are too many keys to read individually. Blocks.
+     * unless the prefix has too many keys to read individually. Blocks.
      */
     private static DeleteCount count(KeyAccess keys, Write.DeletePrefix delete)
             throws EtcdException, InterruptedException {
@@ -58,8 +58,8 @@ public final class DeleteCounter {
                     ? new Exact(Math.toIntExact(revisions.get().count(delete)), 0, false)
                     : new AtLeast(tooLarge.count() - 1);
         }
-        // When /a/ is deleted, ignore that the key /a itself is unreadable. A permission on the prefix /a/ does not
-        // cover that key, so the delete skips it.
+        // A user with a permission on the prefix /a/ may still be unable to read the key /a. Do not report that key as
+        // unreadable, because the delete of /a/ skips it.
         Optional<KeyRange> unreadable = affected.unreadable().stream()
                 .filter(range -> !range.contains(delete.key()))
                 .findFirst();

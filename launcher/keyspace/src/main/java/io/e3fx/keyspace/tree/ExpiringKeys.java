@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether a selection contains expiring keys.
+ * The result of checking the selected paths for keys that expire.
  *
  * @param first the first key found with a TTL or lease
- * @param hasUnread whether some paths were not read
+ * @param hasUnread whether some paths were not checked
  */
 public record ExpiringKeys(Optional<KeyNode> first, boolean hasUnread) {
     /**
-     * The maximum number of paths that are checked for a TTL before a dialog opens. Each path costs a round trip, and
-     * the user may have selected 10,000.
+     * The maximum number of paths that are checked for a TTL before a dialog opens. A limit is needed because each
+     * check is a request, and the user may have selected 10,000 paths.
      */
     public static final int MAX_PROBED_PATHS = 50;
 

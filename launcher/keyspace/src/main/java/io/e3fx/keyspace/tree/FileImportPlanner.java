@@ -46,7 +46,8 @@ public final class FileImportPlanner {
             if (name != null && !files.containsValue(file)) {
                 TreePath key = TreePath.ROOT.child(name.toString());
                 if (files.containsKey(key)) {
-                    // Two files have the same name. Keep both, so that the transfer is rejected with SAME_NAME.
+                    // Two files have the same name. Give this one a distinct path so that it does not replace the
+                    // other. The transfer is later rejected with SAME_NAME.
                     key = TreePath.ROOT
                             .child(String.valueOf(file.toAbsolutePath().getParent()))
                             .child(name.toString());
@@ -56,12 +57,15 @@ public final class FileImportPlanner {
         }
     }
 
-    /** Returns the key name of each file, with a leading slash. A repeated name is qualified by its folder. */
+    /**
+     * Returns a path of the form {@code /NAME} for each file. If an earlier file has the same name, the path also
+     * includes the file's folder.
+     */
     public List<TreePath> names() {
         return List.copyOf(files.keySet());
     }
 
-    /** Reads the sources of the transfer. Blocks. */
+    /** Reads the files and folders that the transfer imports. Blocks. */
     public WantedEntries read(Transfer transfer, IntConsumer progress) throws TooLargeException, InterruptedException {
         omitted.clear();
         count = 0;

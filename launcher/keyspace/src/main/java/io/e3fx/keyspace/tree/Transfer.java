@@ -17,8 +17,8 @@ public record Transfer(Kind kind, List<Route> routes) {
     public record Route(TreePath source, TreePath target) {
 
         /**
-         * Whether the source of the given target key may lie in one of the ranges. The key must be at or below the
-         * target.
+         * Maps a target key back to its source key, and returns whether that source key may lie in one of the ranges.
+         * The given key must be at or below this route's target.
          */
         public boolean mayComeFrom(TreePath key, List<KeyRange> ranges) {
             TreePath origin = key.moved(/* source= */ target, /* target= */ source);

@@ -111,7 +111,7 @@ public final class TreePlanner {
         return plan.with(V2Targets.adapt(plan.targets(), routed));
     }
 
-    /** Returns the destination with the write rules of this connection's API. */
+    /** Returns the destination that plans write to: a v3 or a v2 one, depending on the connection's API. */
     public static Destination destination(KeyAccess keys) {
         return keys.revisions()
                 .<Destination>map(revisions -> new FlatDestination(keys, revisions))
@@ -121,8 +121,8 @@ public final class TreePlanner {
     /**
      * Compares a file or a folder of files with this keyspace.
      *
-     * @param directory the destination, as typed. An etcdctl file has absolute keys, which are moved into the directory
-     *     unless all of them are already in it
+     * @param directory the destination, as the user typed it. A file of etcdctl output has absolute keys; the directory
+     *     is prepended to them, unless all of them are already inside it.
      */
     public Differences compareFile(Path file, KeyNaming naming, String directory, Scope scope)
             throws InvalidFileException, EtcdException, InterruptedException {
@@ -170,7 +170,8 @@ public final class TreePlanner {
     /**
      * Compares the wanted keys with this keyspace.
      *
-     * @param mayOmit matches the keys that may exist at the source even if they are missing from {@code wanted}
+     * @param mayOmit matches the keys that reading the source may have missed, such as hidden or unreadable keys; their
+     *     absence from {@code wanted} proves nothing
      */
     private Differences compare(
             Transfer transfer, Subtree wanted, Predicate<TreePath> mayOmit, Losses losses, Scope scope)

@@ -47,8 +47,8 @@ public final class TtlRequests {
     }
 
     /**
-     * Whether setting the TTL could corrupt the value. v2 responses replace invalid UTF-8 with U+FFFD, and setting a
-     * TTL writes that value back. A refresh is safe, because it does not send the value.
+     * Returns whether setting the TTL could corrupt the value. Setting a TTL rewrites the value as it was read, but v2
+     * responses replace invalid UTF-8 with U+FFFD. A TTL refresh is safe, because it does not send the value.
      */
     public static boolean sendsLostBytes(Versioned node) {
         return node.value().filter(LostBytes::areIn).isPresent();

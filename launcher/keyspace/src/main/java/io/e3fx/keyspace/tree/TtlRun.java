@@ -44,8 +44,8 @@ public final class TtlRun implements Job {
     public enum Notice {
         NOTIFY,
         /**
-         * Does not resend the values. In v2, this uses {@code refresh=true}, and watchers are not notified. Ignored for
-         * {@link Change.Remove}.
+         * Changes the TTL without resending the value. In v2, this uses {@code refresh=true}, so watchers are not
+         * notified. This option has no effect on {@link Change.Remove}.
          */
         QUIET
     }
@@ -96,7 +96,8 @@ public final class TtlRun implements Job {
                 nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
                 failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
         TaskReport report = task.report();
-        // If the report does not count every target, the task was cancelled while it was still reading the targets.
+        // A task that was cancelled while reading its targets can still report COMPLETE. Detect this by the targets
+        // that are missing from the report's total.
         boolean wasCancelled = report.totalCount() < targets.size() && report.end() == TaskReport.End.COMPLETE;
         return new TaskReport(
                 report.doneCount(),

@@ -109,7 +109,10 @@ public record Change(
                 at, type, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRejection.OUTCOME_UNKNOWN));
     }
 
-    /** Returns the write that reproduces this change from the previous state; absent if neither state is known. */
+    /**
+     * Returns a write that would make this change to the key as it was before. Returns empty if both {@code before} and
+     * {@code after} are unknown.
+     */
     public Optional<Write> request() {
         return switch (kind()) {
             case DIRECTORY_DELETED -> before.map(_ -> DirectoryWrites.deleteRecursively(key));
@@ -126,7 +129,7 @@ public record Change(
         return direction == Journal.Direction.UNDO ? before : after;
     }
 
-    /** Returns the effect of undoing or redoing this change, as counted in the confirmation. */
+    /** Returns the effect of undoing or redoing this change. The confirmation dialog counts changes by their effect. */
     KeyTally.Effect effect(Journal.Direction direction) {
         if (DirectoryChange.of(before, after) != DirectoryChange.NONE) {
             return KeyTally.Effect.DIRECTORY;

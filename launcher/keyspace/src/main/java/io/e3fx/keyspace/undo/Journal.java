@@ -11,8 +11,10 @@ import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
 /**
- * The changes of a session, oldest first, with their undo state. An undo writes the old value at a new revision. The
- * journal records that revision, because the next undo of the same key uses it as its guard. Immutable.
+ * The changes of a session, oldest first, with their undo state. Immutable.
+ *
+ * <p>An undo restores a key's old value, but with a new mod revision. The journal records that revision, because
+ * undoing an earlier change to the same key must compare against it.
  */
 public final class Journal {
 
@@ -70,8 +72,8 @@ public final class Journal {
     }
 
     /**
-     * Returns the version that an undo or redo wrote to restore {@code past}, or {@code past} itself if it was never
-     * restored.
+     * Returns the version of a key that now stands in for {@code past}. If an undo or redo has restored {@code past},
+     * this is the version that it wrote. Otherwise it is {@code past} itself.
      */
     public Stored current(Stored past) {
         Stored now = restored.get(NodeVersion.of(past));
@@ -96,7 +98,9 @@ public final class Journal {
     }
 
     /**
-     * Records that a change was undone or redone. {@code now} is the resulting key or directory, absent after a delete.
+     * Records that a change was undone or redone.
+     *
+     * @param now the key or directory that the undo or redo wrote; absent if it deleted one
      */
     Journal markApplied(long number, int item, Direction direction, Optional<Stored> now) {
         int position = position(number);

@@ -31,7 +31,7 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
      */
     public record Item(Change change, long group, State state) {
 
-        /** The group of a change that depends on no other. */
+        /** The group number of a change that can be undone on its own. */
         static final long NO_GROUP = 0;
     }
 

@@ -44,16 +44,22 @@ public final class JournaledKeys extends ForwardingReads {
     /** The revision in the header of a v3 response. */
     private static final Pattern REVISION = Pattern.compile("\"revision\":\"(\\d{1,18})\"");
 
-    /** Finds the first key that a v3 request writes. The input is the request's path followed by its body. */
+    /**
+     * Matches the first key that a v3 gateway request writes. Apply it to the concatenation of the request's path and
+     * body.
+     */
     private static final Pattern WRITTEN_KEY = Pattern.compile(
             "(put|delete_?range)(?:\":)?\\{\"key\":\"((?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=)?)\"");
 
-    /** The default of etcd's {@code --max-txn-ops}. A larger group could not be undone in one transaction. */
+    /**
+     * The maximum number of changes that are undone atomically. They must fit in one transaction, so this is the
+     * default of etcd's {@code --max-txn-ops}.
+     */
     private static final int MAX_GROUP_SIZE = 128;
 
     private static final long UNRECORDED = 0;
 
-    /** The journal entry that receives writes. */
+    /** The journal entry in which writes are recorded. */
     private record Target(long number, TaskLabel label) {}
 
     private final KeyAccess keys;
@@ -67,10 +73,10 @@ public final class JournaledKeys extends ForwardingReads {
     private final Optional<Target> target;
 
     /**
-     * Wraps the given keys.
+     * Creates a wrapper that records the writes made through {@code keys}.
      *
-     * @param onUnwatchedWrite receives, on the writing thread, the changes that a watch of the root does not report: TTL
-     *     refreshes and changes to hidden keys
+     * @param onUnwatchedWrite receives TTL refreshes and changes to hidden keys, which a watch of the root does not
+     *     report; called on the writing thread
      * @param ownWrites receives every change before the journal does
      */
     public JournaledKeys(
@@ -207,8 +213,8 @@ public final class JournaledKeys extends ForwardingReads {
     }
 
     /**
-     * Whether a v3 request changed any key. The response's revision cannot show this, because a transaction that writes
-     * nothing reports the revision of an unrelated change.
+     * Returns whether a v3 request changed any key. The response's revision is of no use for this, because a
+     * transaction that writes nothing still reports the store's current revision.
      */
     public static boolean isWrittenByV3(RawRequest request, RawReply reply) {
         return reply.isSuccess()
@@ -229,8 +235,8 @@ public final class JournaledKeys extends ForwardingReads {
     }
 
     /**
-     * Records the changes of a raw request. If they include a put, they are undone atomically, because a transaction
-     * may have moved a value from one key to another.
+     * Records the changes of a raw request. If they include a put, the request may have moved a value from one key to
+     * another. They are then recorded as one group, which is undone atomically.
      */
     private void recordRequest(List<Change> changes) {
         if (changes.isEmpty()) {

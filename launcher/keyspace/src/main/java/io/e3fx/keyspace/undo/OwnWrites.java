@@ -15,8 +15,8 @@ import java.util.Optional;
 public final class OwnWrites {
 
     /**
-     * The number of revisions that are remembered; it equals the maximum number of keys in a plan. Older revisions are
-     * not needed, because the editor looks up a change's author soon after the change.
+     * The number of revisions to remember, enough for one per key of the largest plan. Older revisions are not needed,
+     * because the editor asks who made a change soon after it happens.
      */
     static final int MAX_ENTRIES = 10_000;
 
@@ -38,7 +38,7 @@ public final class OwnWrites {
         record(event.node().modRevision(), new Written(event.node().key(), activity));
     }
 
-    /** Records that this app made all changes at the given v3 revision. */
+    /** Records that the given v3 revision was written by this app, whichever keys it changed. */
     void recordRevision(long revision, TaskLabel.Activity activity) {
         record(revision, new Written(Key.EMPTY, activity));
     }
@@ -51,8 +51,8 @@ public final class OwnWrites {
     }
 
     /**
-     * Returns which of this app's activities changed the key, or a directory above it, at the given revision. Returns
-     * empty if no such write is recorded.
+     * Returns the activity with which this app changed the key at the given revision. A write to a directory above the
+     * key also counts. Returns empty if no such write is recorded.
      */
     public synchronized Optional<TaskLabel.Activity> activity(Key key, long modRevision) {
         return Optional.ofNullable(newest.get(modRevision))

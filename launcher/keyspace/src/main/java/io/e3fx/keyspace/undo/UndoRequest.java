@@ -17,7 +17,8 @@ sealed interface UndoRequest {
     record Send(Write write) implements UndoRequest {}
 
     /**
-     * A write that the store cannot guard. Send it only after a read shows the expected state.
+     * A write for which the store supports no guard. The caller must read the entry first, and send the write only if
+     * the entry still matches {@code expected}.
      *
      * @param expected the entry after the journal's last write
      */
@@ -55,7 +56,7 @@ sealed interface UndoRequest {
                 : replace(journal.current(from.get()), to.get(), ttl.get());
     }
 
-    /** Whether the key has a lease or TTL that the change preserved. */
+    /** Whether the key has the same lease or TTL before and after the change. False if it has neither. */
     private static boolean preservesTtl(Stored from, Stored to) {
         if (from.lease() != 0 || to.lease() != 0) {
             return from.lease() == to.lease();
@@ -93,7 +94,7 @@ sealed interface UndoRequest {
                         : update);
     }
 
-    /** Returns the node's lease or remaining TTL; absent if the TTL would have run out. */
+    /** Returns the node's lease, or what remains of its TTL after {@code elapsed}. Returns empty if nothing remains. */
     private static Optional<Ttl> remainingTtl(Stored node, Duration elapsed) {
         if (node.lease() != 0 || !node.expires()) {
             return Optional.of(node.sameTtl());

@@ -49,7 +49,10 @@ public final class UndoRun implements Job {
         this.direction = direction;
     }
 
-    /** Returns the keys whose restored value would contain replacement characters instead of the original bytes. */
+    /**
+     * Returns the keys that the undo or redo may corrupt, because the value to restore contains U+FFFD. The v2 API
+     * returns that character in place of bytes that are not valid UTF-8.
+     */
     public static List<Key> corruptKeys(JournalEntry entry, Direction direction) {
         return entry.items().stream()
                 .filter(item -> isPending(item, direction))
@@ -87,8 +90,8 @@ public final class UndoRun implements Job {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
         MutationTask task = new MutationTask(keys.unrecorded(activity), monitor, 1);
         Collection<List<Integer>> groups = groups(entry, direction);
-        // Apply the groups in rounds that write each key only once, because the guard of a key's next write depends on
-        // the result of its previous write.
+        // Apply the groups in rounds, and start a new round whenever a key repeats. The guard of a key's second write
+        // depends on the result of its first write.
         List<List<Integer>> round = new ArrayList<>();
         Set<Key> written = new HashSet<>();
         for (List<Integer> group : groups) {

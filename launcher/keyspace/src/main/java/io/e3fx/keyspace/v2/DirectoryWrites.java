@@ -66,8 +66,8 @@ public final class DirectoryWrites {
     }
 
     /**
-     * Returns the failure for a TTL change of a v3 directory, which is only a prefix. The write would instead change
-     * the key of the same name. Returns empty for a key and for a v2 directory.
+     * Returns a failure if the node is a v3 directory, and otherwise empty. A v3 directory is only a prefix and has no
+     * TTL, so a TTL write would change the key of the same name instead.
      */
     public static Optional<TaskFailure> ttlRejection(KeyAccess keys, KeyNode node) {
         return node instanceof DirectoryNode && keys.revisions().isPresent()
@@ -97,7 +97,10 @@ public final class DirectoryWrites {
         return V2Names.path(directory).deleteAll();
     }
 
-    /** Whether a write to the key or directory {@code written} may have changed {@code key}. */
+    /**
+     * Whether a write to {@code written} may have changed {@code key}, that is, whether {@code key} is at or below that
+     * path.
+     */
     public static boolean covers(Key written, Key key) {
         return V2Names.path(key).isAtOrBelow(V2Names.path(written));
     }

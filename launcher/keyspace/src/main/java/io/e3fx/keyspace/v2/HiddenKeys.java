@@ -10,7 +10,10 @@ public final class HiddenKeys {
 
     private HiddenKeys() {}
 
-    /** Whether a recursive v2 listing of the directory omits the key, which must lie below that directory. */
+    /**
+     * Whether a recursive v2 listing of {@code directory} omits {@code key}, because the key or a directory between the
+     * two is hidden. The key must lie below {@code directory}.
+     */
     public static boolean isUnlisted(TreePath directory, TreePath key) {
         return !key.bytes().equals(directory.bytes()) && (V2Names.isHidden(key) || isUnlisted(directory, key.parent()));
     }

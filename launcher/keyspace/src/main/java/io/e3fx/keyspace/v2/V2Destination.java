@@ -43,7 +43,8 @@ import java.util.stream.Stream;
  */
 public record V2Destination(KeyAccess keys) implements Destination {
     /**
-     * The limits for counting a directory, which in v2 requires listing it: 100,000 entries plus the directory itself.
+     * Limits how much is read to count a directory's entries, because v2 can count them only by listing them. Allows
+     * 100,000 entries plus the directory itself.
      */
     public static final ReadBounds COUNTED = new ReadBounds(100_001, 256L << 20);
 
@@ -73,7 +74,8 @@ public record V2Destination(KeyAccess keys) implements Destination {
     }
 
     /**
-     * Returns a v2 directory for each prefix and directory marker of the source. Omits the root, which always exists.
+     * Returns the v2 directories to create at the destination: one for each prefix of the source, and one for each
+     * placeholder key that marks a directory. Omits the root, which always exists.
      */
     private static Stream<Routed<DirectoryNode>> directories(TreeSource source) {
         return DirectoryTree.of(source.subtree(), source.top()).stream()
@@ -88,7 +90,10 @@ public record V2Destination(KeyAccess keys) implements Destination {
         return items.map(Routed::target).collect(Collectors.toSet());
     }
 
-    /** Reads the existing targets, and any keys that occupy the path of a target's ancestor. */
+    /**
+     * Reads what already exists at the target paths. Also returns any key that is where a target needs a parent
+     * directory.
+     */
     private Map<TreePath, KeyNode> existing(List<TreeSource> sources, Set<TreePath> targets, Set<TreePath> directories)
             throws EtcdException, InterruptedException {
         Deque<TreePath> unread = new ArrayDeque<>(sources.stream()
@@ -116,7 +121,8 @@ public record V2Destination(KeyAccess keys) implements Destination {
         } catch (RejectedException rejected) {
             EtcdError error = rejected.error();
             TreePath above = TreePath.of(error.cause().orElse(""));
-            // Other rejections are reported when the target is written.
+            // If an ancestor is a key, return that key. Ignore any other error here, because writing the target will
+            // report it.
             return ErrorCode.of(error) == ErrorCode.NOT_A_DIRECTORY
                             && path.ancestors().contains(above)
                     ? list(above, Listing.NONE)
@@ -170,7 +176,10 @@ public record V2Destination(KeyAccess keys) implements Destination {
                 : DirectoryWrites.failure(failed).or(() -> Destination.super.failure(failed, wanted));
     }
 
-    /** Collects only the children that are targets of the plan, because the directory may be very large. */
+    /**
+     * Collects those children of a directory that the plan would write to. The other children are dropped, because the
+     * directory may be very large.
+     */
     private static final class TargetListing implements Listing {
         private final Set<TreePath> targets;
         private final List<KeyNode> children = new ArrayList<>();

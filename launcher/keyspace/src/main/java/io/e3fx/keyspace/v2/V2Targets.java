@@ -109,7 +109,8 @@ public record V2Targets(
                                 skip,
                                 () -> skip.accept(
                                         new TaskFailure.Expired(item.source().key()))));
-        // A directory is not created if all of its contents are skipped.
+        // Find the directories that something is written into. A directory whose contents are all skipped is not
+        // created.
         Set<Key> needed = sourceAncestors(puts.sent(), possible.stream().filter(hasNoSkippedContents));
         List<Step> steps = new ArrayList<>();
         for (PlanItem<DirectoryNode> item : possible) {
@@ -137,9 +138,9 @@ public record V2Targets(
     }
 
     /**
-     * Returns the tree paths of the items. The paths are looked up in the sources, because a key does not determine its
-     * path: the path also depends on the separator, and on whether the tree lists the key inside a directory of the
-     * same name.
+     * Returns the tree paths of the items by looking them up in the sources. A path cannot be derived from the key
+     * alone. It also depends on the separator, and on whether the tree lists the key inside a directory of the same
+     * name.
      */
     private Stream<TreePath> paths(List<PlanItem<KeyEntry>> items, BiFunction<TreeSource, KeyRow, TreePath> path) {
         Set<Key> keys = items.stream().map(item -> item.source().key()).collect(Collectors.toSet());

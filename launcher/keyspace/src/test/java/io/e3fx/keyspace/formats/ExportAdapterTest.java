@@ -87,7 +87,7 @@ class ExportAdapterTest {
     }
 
     @Test
-    void exportsSlashKeyAsUnderscoreFile() {
+    void exportsKeyNamedSlashAsFileNamedUnderscore() {
         assertThat(names(fit(FileFormat.FOLDER, new FileEntry("/", "1")))).containsExactly("_");
     }
 

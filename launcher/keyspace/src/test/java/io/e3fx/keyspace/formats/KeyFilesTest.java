@@ -224,7 +224,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void acceptsEmptyNameAndMaxTtlInExportedCsv() throws Exception {
+    void emptyKeyNameAndMaxTtlRoundTripThroughCsv() throws Exception {
         List<FileEntry> entries = List.of(
                 new FileEntry("", ""),
                 new FileEntry(Bytes.of("a"), Bytes.EMPTY, Optional.of(Duration.ofSeconds(9_000_000_000L))));
@@ -262,7 +262,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void propertiesAreReadByLogicalLines() throws Exception {
+    void propertiesFileSupportsLineContinuations() throws Exception {
         assertThat(read("x.properties", "# comment \\\na=1\\\n  # 2\n\nb=\\\\\nc 3\\")
                         .entries())
                 .containsExactly(new FileEntry("a", "1# 2"), new FileEntry("b", "\\"), new FileEntry("c", "3"));
@@ -304,7 +304,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void yamlMergeIsShallowAndFollowsKeyPrecedence() throws Exception {
+    void yamlMergeIsShallowAndPrefersExplicitThenEarlierKeys() throws Exception {
         String text = """
                 db: {port: 1}
                 <<: [{a: first, <<: {c: nested}}, {a: second, b: second, db: {host: h}}]
@@ -329,7 +329,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void csvErrorsCountTheLinesInsideQuotes() {
+    void csvErrorLineNumbersAccountForMultilineCells() {
         assertRejected("t.csv", "key,value\r\na,\"1\r\n2\"\r\n\r\n,b\r\n", Fault.CELLS, 5);
         assertRejected("t.csv", "key, value\r\na, \"1\r\n2\"\r\nb, \"c", Fault.UNCLOSED, 4);
         assertRejected("t.csv", "key, value\na, 1\nb, \"c\"d\n", Fault.UNCLOSED, 3);

@@ -154,7 +154,7 @@ class RoundTripTest {
             "\t",
             "😀");
 
-    /** Returns a slash for every second seed, and cycles through all separators for the other seeds. */
+    /** Returns the key separator for a seed. Even seeds get a slash, and odd seeds cycle through all separators. */
     private static char separator(int seed) {
         return seed % 2 == 0 ? '/' : TreePath.SEPARATORS.charAt(seed / 2 % TreePath.SEPARATORS.length());
     }
@@ -169,8 +169,8 @@ class RoundTripTest {
             if (random.nextInt(8) == 0) {
                 byte[] binary = new byte[1 + random.nextInt(6)];
                 random.nextBytes(binary);
-                // Make the value invalid UTF-8 with a byte of 0xf8 or more. Some of these bytes also make the base64
-                // text start with "+", which tests values that look like spreadsheet formulas.
+                // A byte of 0xf8 or more makes the value invalid UTF-8. As the first byte, 0xf8 to 0xfb also make the
+                // base64 text start with "+", so that it looks like a spreadsheet formula.
                 binary[0] = (byte) (0xf8 + random.nextInt(8));
                 value = random.nextBoolean() ? Bytes.of(binary) : value.concat(Bytes.of(binary));
             }

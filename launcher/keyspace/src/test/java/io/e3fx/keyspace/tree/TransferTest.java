@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class TransferTest {
 
     @Test
-    void transferIntoDirectoryKeepsNamesAndOmitsNestedSources() {
+    void transferIntoDirectoryKeepsNamesAndNestedSourceGetsNoSeparateRoute() {
         assertThat(Transfer.into(
                                 Kind.MOVE,
                                 List.of(TreePath.of("/a/b"), TreePath.of("/a/b/c"), TreePath.of("/d")),

@@ -74,8 +74,8 @@ final class ClusterOptions {
     }
 
     /**
-     * Applies the added and removed member flags to the stored flags, and returns the spec with the result. Validates
-     * the flags and prints any warnings.
+     * Returns the spec with updated member flags: the {@code stored} flags, plus those on the command line, minus
+     * {@code removed}. Validates the flags and prints any warnings.
      */
     ClusterSpec withMemberFlags(ClusterSpec spec, CommandContext context, List<String> stored, List<String> removed)
             throws CommandFailure, InterruptedException {

@@ -111,7 +111,10 @@ public final class EjectCommand implements Callable<Integer> {
         }
     }
 
-    /** Protects this build from being deleted by a later build, because the printed commands refer to its jars. */
+    /**
+     * Marks the current e3fx build directory as in use, so that the next build does not delete it. The printed commands
+     * refer to the jars in that directory.
+     */
     private void keepBuild() {
         String build = System.getProperty(BUILD_FOLDER, "");
         if (build.isEmpty()) {

@@ -106,8 +106,8 @@ public final class EnvCommand implements Callable<Integer> {
         Security security = status.layout().settings().security();
         staleVariables(context.environment(), security)
                 .forEach(name -> context.console().out().println(language.unset(name)));
-        // If the cluster uses TLS or auth, default to API version 3. If the v2 variables were exported, a v3 etcdctl
-        // would print them in a warning, including the password.
+        // If the cluster uses TLS or auth, default to API version 3, so that the v2 variables are not exported. A v3
+        // etcdctl would warn about them and print their values, including the password.
         variables(known.name(), api.orElse(security.equals(Security.NONE) ? 2 : 3), status.layout())
                 .forEach((name, value) -> context.console().out().println(language.set(name, value)));
         return ExitCode.OK;
@@ -132,9 +132,9 @@ public final class EnvCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the variables to unset before switching clusters. These are the TLS and login variables that e3fx
-     * exported earlier. If the next cluster has auth, they also include {@code ETCDCTL_PASSWORD}, because it would
-     * override that cluster's root password.
+     * Returns the variables to unset before switching clusters: the TLS and login variables that e3fx exported earlier.
+     * If the next cluster has auth, also returns {@code ETCDCTL_PASSWORD}, which would override that cluster's root
+     * password.
      */
     static Stream<String> staleVariables(Map<String, String> environment, Security next) {
         Stream<String> exported = Arrays.stream(

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         })
 public final class LogsCommand implements Callable<Integer> {
 
-    /** Short enough for new lines to appear without a noticeable delay. */
+    /** How often the logs are checked for new lines. The interval is short enough to cause no noticeable delay. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private static final List<AnsiColours.Tone> TONES = List.of(

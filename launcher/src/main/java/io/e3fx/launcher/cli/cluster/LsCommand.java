@@ -118,7 +118,10 @@ public final class LsCommand implements Callable<Integer> {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Returns the table's wording for a JSON state. The JSON value cannot change, because scripts depend on it. */
+    /**
+     * Converts a state name from the JSON output to the word shown in the table. The two can differ, because the JSON
+     * names must stay stable for scripts.
+     */
     private static String label(String state) {
         return switch (state) {
             case "damaged" -> "corrupt";

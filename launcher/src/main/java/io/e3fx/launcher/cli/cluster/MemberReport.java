@@ -78,8 +78,8 @@ record MemberReport(
     }
 
     /**
-     * If auth is enabled for only one of the v2 and v3 keyspaces, returns the name of the other. Queries the leader, or
-     * else any member that has responded.
+     * Returns the name of the keyspace (v2 or v3) that has auth disabled while the other has it enabled, if any.
+     * Queries the leader or, if there is none, any member that has responded.
      */
     static Optional<String> unprotectedKeyspace(List<MemberReport> members) throws InterruptedException {
         Optional<MemberReport> source = MemberPoller.leader(members)

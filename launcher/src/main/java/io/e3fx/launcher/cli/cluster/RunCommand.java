@@ -64,12 +64,15 @@ public final class RunCommand implements Callable<Integer> {
     private static final int COMMAND_NOT_STARTED = 127;
     private static final int INTERRUPTED = 130;
 
-    /** The wait before SIGTERM is sent to the command, which may already be exiting on the signal that we received. */
+    /**
+     * How long to wait before sending SIGTERM to the user's command. The command may have received the same signal as
+     * this process, and may already be exiting.
+     */
     private static final Duration TERMINATE_AFTER = Duration.ofSeconds(3);
 
     /**
-     * The wait before SIGTERM when running in a terminal. It is longer than the usual wait, because the command has
-     * probably received Ctrl+C too and is already cleaning up.
+     * How long to wait before sending SIGTERM to the user's command if it runs in a terminal. The wait is longer there,
+     * because the command has probably received Ctrl+C too and is already cleaning up.
      */
     private static final Duration TERMINATE_AFTER_CTRL_C = Duration.ofSeconds(10);
 
@@ -116,7 +119,7 @@ public final class RunCommand implements Callable<Integer> {
             return await(start(cluster.home(), layout));
         } catch (ClusterException e) {
             if (Thread.currentThread().isInterrupted()) {
-                return INTERRUPTED; // The interrupt may have caused this exception by aborting a file operation.
+                return INTERRUPTED; // Not a failure: the interrupt may have aborted a file operation.
             }
             throw new CommandFailure(CLUSTER_FAILED, "cannot start the cluster: " + e.getMessage());
         } catch (InterruptedException _) {
@@ -159,8 +162,8 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /**
-     * Terminates the command and its descendants. Runs before the cluster stops, so that they can still use it to clean
-     * up.
+     * Terminates the user's command and its descendant processes. The cluster is stopped only afterwards, so that these
+     * processes can still use it while they clean up.
      */
     private void terminate(Process process) {
         List<ProcessHandle> tree = withDescendants(List.of(process.toHandle()));

@@ -181,8 +181,9 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the settings of a cluster that is running detached, so that the caller can report changes that are not
-     * yet in effect. Returns empty for any other cluster, or if {@code wanted} sets neither memory nor member flags.
+     * Returns the settings with which a detached cluster is currently running. The caller uses them to report which
+     * requested changes are not yet in effect. Returns empty if the cluster is not running detached, or if
+     * {@code wanted} sets neither memory nor member flags.
      */
     private static Optional<ClusterSettings> runningSettings(KnownCluster known, ClusterSpec wanted)
             throws ClusterException {
@@ -227,7 +228,8 @@ public final class UpCommand implements Callable<Integer> {
         try {
             report.storage(known.storage(known.readStatus()));
         } catch (ClusterException _) {
-            // cluster.json is unreadable. Skip the report, because throwing would stop the running members.
+            // Skip this report if cluster.json is unreadable. An exception would end the 'up' command, and so stop the
+            // members.
         }
     }
 

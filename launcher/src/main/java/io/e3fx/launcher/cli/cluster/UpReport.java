@@ -42,7 +42,8 @@ import java.util.stream.Stream;
  */
 public final class UpReport implements ClusterListener {
 
-    // How long to delay reporting a member's exit, in case it was caused by a Ctrl+C that also ends this process.
+    // How long to wait before reporting a member's exit. The cause may be a Ctrl+C that is about to stop this process
+    // too, in which case the exit is expected.
     private static final int INTERRUPT_GRACE_MILLIS = 500;
     private static final String ETCDCTL_DEFAULT_ENDPOINT = "http://127.0.0.1:2379";
     private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss");

@@ -37,12 +37,15 @@ final class UpShutdown {
         stage.set(Stage.SERVING);
     }
 
-    /** Records that the command has finished with its own exit status. */
+    /** Records that {@code e3fx up} has finished, so that the shutdown hook does not override its exit status. */
     void finished() {
         stage.set(Stage.FINISHED);
     }
 
-    /** Returns whether shutdown has begun, in which case failures are expected. */
+    /**
+     * Returns whether the shutdown hook has started. From then on, operations on the cluster may fail simply because it
+     * is being closed.
+     */
     boolean isInProgress() {
         return inProgress;
     }

@@ -7,7 +7,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The cluster name of a command that acts on a whole cluster, given as an argument or with {@code --cluster}. */
+/** The name of the cluster that a command acts on. The user gives it as an argument or with {@code --cluster}. */
 public final class ClusterArgument {
 
     @Parameters(
@@ -28,7 +28,7 @@ public final class ClusterArgument {
     /**
      * Returns the cluster name, if one was given.
      *
-     * @throws ParameterException if the argument and the option differ
+     * @throws ParameterException if the NAME argument and {@code --cluster} name different clusters
      */
     public Optional<String> name() {
         if (argument.isPresent() && option.isPresent() && !argument.equals(option)) {

@@ -4,8 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a command clean up after Ctrl+C. While an instance is open, Ctrl+C interrupts the thread that created it, and
- * the JVM delays its exit until the instance is closed, for at most 30 seconds.
+ * Lets a command clean up after Ctrl+C. While this object is open, Ctrl+C interrupts the thread that created the
+ * object. The JVM then waits up to 30 seconds for the object to be closed before it exits.
  */
 public final class Interruption implements AutoCloseable {
     private static final int MAX_SECONDS = 30;

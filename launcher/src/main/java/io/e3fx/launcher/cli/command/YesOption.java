@@ -53,8 +53,8 @@ public final class YesOption {
     }
 
     /**
-     * Returns whether the cluster is running. A cluster that is shutting down counts as stopped, because the command
-     * later waits for its members to exit.
+     * Returns whether the cluster is running. Returns false for a cluster that is already shutting down, because the
+     * calling command will wait for its members to exit.
      */
     private static boolean isRunning(KnownCluster known) {
         try {

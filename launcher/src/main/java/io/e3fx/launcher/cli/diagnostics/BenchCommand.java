@@ -252,7 +252,7 @@ public final class BenchCommand implements Callable<Integer> {
         return api == 2 ? ApiVersion.V2 : ApiVersion.V3;
     }
 
-    /** Returns the rows to measure, with empty results. */
+    /** Returns one report row for each combination of load and connection count. The rows have no results yet. */
     private List<Measured> plan(List<MeasuredCluster> clusters) {
         List<Load> selected = List.of(loads);
         for (Load load : selected) {

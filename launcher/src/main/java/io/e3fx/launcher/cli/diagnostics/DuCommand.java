@@ -114,7 +114,10 @@ public final class DuCommand implements Callable<Integer> {
         target.validate();
     }
 
-    /** Returns the cluster argument as a path if it denotes a file. A cluster of the same name takes precedence. */
+    /**
+     * Returns the command's argument as a path if it seems to name a snapshot file rather than a cluster. Returns empty
+     * if a cluster of that name exists.
+     */
     private Optional<Path> fileInPlaceOfName() {
         return cluster.name()
                 .filter(name -> !ClusterName.isValid(name)

@@ -125,8 +125,8 @@ public final class ExperimentCommand implements Callable<Integer> {
             case Outcome.ClusterStopped _ -> ExitCode.NOT_RUNNING;
             case Outcome.Cancelled _, Outcome.Failed _, Outcome.NotHealed _, Outcome.Rejected _ -> ExitCode.FAILED;
         };
-        // Print the result here instead of throwing an exception, because after Ctrl+C the process exits as soon as
-        // this method returns.
+        // Print even a failure here instead of throwing it. After Ctrl+C the process exits as soon as this method
+        // returns, so an exception would not be printed.
         if (json.isEnabled()) {
             context.print(List.of(ExperimentJson.report(experiment, events, outcome, known.name())));
         } else if (outcome instanceof Outcome.Completed || outcome instanceof Outcome.Cancelled) {

@@ -30,7 +30,7 @@ import java.util.ResourceBundle;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The rows of {@code doctor --endpoints}: the findings, then the metrics of each member. */
+/** Builds the report that {@code doctor --endpoints} prints: the health findings, then the metrics of each member. */
 record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Optional<Validity> clientCertificate) {
 
     private static final ResourceBundle FINDINGS = ResourceBundle.getBundle(FindingText.BUNDLE, Locale.ROOT);

@@ -13,7 +13,7 @@ import java.util.Locale;
  */
 final class ComposeFile {
 
-    /** The member's jars require Java 25 or later. */
+    /** The container image. It must provide Java 25 or later, which the member's jars require. */
     private static final String IMAGE = "eclipse-temurin:25-jre";
 
     private ComposeFile() {}

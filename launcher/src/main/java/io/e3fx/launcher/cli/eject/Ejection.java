@@ -164,8 +164,8 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
     }
 
     /**
-     * Formats a command for a systemd unit. If the executable's path needs quoting, runs it through a shell, because
-     * systemd rejects quotes in that path.
+     * Formats a command for a systemd unit. systemd rejects quotes in the executable's path, so an executable whose
+     * path needs quoting is started through a shell.
      */
     private static String systemdLine(List<String> command) {
         Stream<String> shell =

@@ -23,8 +23,8 @@ public final class Quoting {
     }
 
     /**
-     * Quotes a word as a PowerShell expression in pure ASCII, because Windows PowerShell reads scripts in the system
-     * code page.
+     * Quotes a word as a PowerShell expression. The result contains only ASCII, because Windows PowerShell reads
+     * scripts in the system code page and could garble other characters.
      */
     public static String powershell(String word) {
         StringBuilder literal = new StringBuilder("'");
@@ -40,7 +40,10 @@ public final class Quoting {
         return expression.contains("[char]") ? "(" + expression + ")" : expression;
     }
 
-    /** Quotes a word for a Docker Compose file, which interpolates variables even inside quotes. */
+    /**
+     * Quotes a word for a Docker Compose file. Doubles each dollar sign, because Compose interpolates variables even
+     * inside quotes.
+     */
     static String yaml(String word) {
         return "\"" + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("$", "$$") + "\"";
     }

@@ -26,8 +26,8 @@ public enum Shell {
             return program.endsWith("pwsh") || program.endsWith("powershell") ? POWERSHELL : SH;
         }
         if (os.isWindows()) {
-            // PowerShell adds .CPL to PATHEXT when it starts. PSModulePath cannot identify PowerShell here, because
-            // Windows sets it for every process.
+            // Recognize PowerShell by the .CPL that it adds to PATHEXT at startup. Testing for PSModulePath would not
+            // work, because Windows sets that variable for every process.
             return environment.getOrDefault("PATHEXT", "").contains(".CPL") ? POWERSHELL : CMD;
         }
         return environment.containsKey("PSModulePath") ? POWERSHELL : SH;
@@ -82,8 +82,8 @@ public enum Shell {
 
     private static String cmdLine(List<String> words) {
         String line = join(words, WindowsCommandLine::quote);
-        // Quoting is enough except in two cases, which need caret escapes: cmd.exe expands a percent sign even inside
-        // quotes, and it treats text after an escaped quote as unquoted.
+        // Quoting is usually enough, but two cases need caret (^) escapes. First, cmd.exe expands a percent sign even
+        // inside quotes. Second, it treats the text after an escaped quote as unquoted.
         if (!line.contains("%") && !line.matches(".*\\\\\".*[&|<>^].*")) {
             return line;
         }

@@ -11,7 +11,8 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * The arguments and environment for running a v3-only command when the default API is v2. The v2 connection options and
- * variables are translated, so that the command reaches the same cluster as a v2 command. Immutable.
+ * environment variables are translated to their v3 equivalents, so that the command reaches the cluster that they
+ * describe. Immutable.
  */
 public record V3Fallback(List<String> arguments, Map<String, String> environment) {
 

@@ -65,7 +65,7 @@ abstract class MemberCommand implements Callable<Integer> {
     /**
      * Returns the named member, which must be running and not paused.
      *
-     * @throws CommandFailure otherwise, with a suggested fix
+     * @throws CommandFailure if the member is unknown, not running or paused; the message suggests a fix
      */
     static ClusterStatus.ObservedMember requireUp(KnownCluster known, ClusterStatus status, String name)
             throws CommandFailure {

@@ -2,7 +2,10 @@ package io.e3fx.launcher.cli.terminal;
 
 import java.util.Map;
 
-/** Applies ANSI colours to text, if they are enabled. Colour must never be the only signal. Immutable. */
+/**
+ * Applies ANSI colours to text, if colours are enabled. Callers must keep their text understandable without colour.
+ * Immutable.
+ */
 public final class AnsiColours {
 
     public static final AnsiColours NONE = new AnsiColours(false);

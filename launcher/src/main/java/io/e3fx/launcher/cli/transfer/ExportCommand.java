@@ -157,7 +157,7 @@ public final class ExportCommand implements Callable<Integer> {
         if (format.isEmpty() && export.format() == FileFormat.ETCDCTL && !prefix.isEmpty()) {
             context.warn("only etcdctl's JSON fits these keys, so the names are whole keys, not relative to --prefix");
         }
-        // Renamed keys are not a loss in a .env file, where users expect keys to become variable names.
+        // Renaming keys requires --partial, except for a .env file, where users expect keys to become variable names.
         boolean renames = export.format() != FileFormat.ENV && export.losses().count(Loss.RENAMED) > 0;
         if (!mayOmit
                 && (renames || OMITTED_KEYS.stream().anyMatch(export.losses().counts()::containsKey))) {

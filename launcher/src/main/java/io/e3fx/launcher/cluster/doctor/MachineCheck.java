@@ -33,14 +33,17 @@ public final class MachineCheck {
 
     private static final long FEW_FILES = 256;
 
-    /** Enough free space for a Raft log and snapshots. A member exits when the disk is full. */
+    /**
+     * The free disk space that suffices for a Raft log and snapshots. The check warns if less is free, because a member
+     * exits when the disk is full.
+     */
     private static final long ENOUGH_BYTES = 1L << 30;
 
     private static final long FEW_BYTES = 128L << 20;
 
     /**
-     * The fsync latency above which a disk counts as slow. The threshold is far below the election timeout of 500 ms,
-     * because each write to a cluster waits for two fsyncs.
+     * The fsync latency from which a disk counts as slow. It is far below the election timeout of 500 ms, but
+     * noticeable, because each write to a cluster waits for two fsyncs.
      */
     private static final Duration SLOW = Duration.ofMillis(20);
 
@@ -60,7 +63,7 @@ public final class MachineCheck {
         this.ports = ports;
     }
 
-    /** Runs all checks, prerequisites first. Takes a second or two. */
+    /** Runs all checks, starting with basic ones such as the Java version. Takes a second or two. */
     public List<MachineFinding> findings() throws InterruptedException {
         List<MachineFinding> findings = new ArrayList<>();
         findings.add(java(Runtime.version().feature(), System.getProperty("java.home")));
@@ -156,7 +159,8 @@ public final class MachineCheck {
             StorageStatus storage = cluster.storage(cluster.readStatus());
             return storage.alarms().stream().map(storage::alarm).toList();
         } catch (ClusterException _) {
-            // The cluster does not exist yet, or its file is corrupt. The port check reports a corrupt file.
+            // Report no alarms if the cluster does not exist yet or its cluster.json is corrupt. The port check already
+            // reports a corrupt file.
             return List.of();
         }
     }
@@ -224,7 +228,7 @@ public final class MachineCheck {
         try {
             return ClusterHome.portsOfOtherClusters(cluster.folder());
         } catch (IOException _) {
-            // The directory check reports this error.
+            // Ignore the error here, because the check of the cluster's directory reports it.
             return OtherClusterPorts.NONE;
         }
     }

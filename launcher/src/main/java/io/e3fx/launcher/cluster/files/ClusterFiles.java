@@ -169,7 +169,7 @@ public final class ClusterFiles {
         return Files.exists(owner);
     }
 
-    /** Returns the PID of the recorded owner, which may have been killed since. */
+    /** Returns the PID in the cluster's owner file. That process may no longer be running. */
     public OptionalLong ownerPid() {
         try {
             return OptionalLong.of(Long.parseLong(Files.readAllLines(owner).getFirst()));

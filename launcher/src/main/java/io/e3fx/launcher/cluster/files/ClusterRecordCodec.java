@@ -23,8 +23,8 @@ final class ClusterRecordCodec {
     private static final int PLAIN_FORMAT = 1;
 
     /**
-     * The format version of clusters with TLS, auth or member flags. It makes an older release reject the cluster
-     * instead of starting it without those settings.
+     * The format version that is written if the cluster uses TLS, auth or member flags. An older release rejects this
+     * version, and so cannot start the cluster without those settings.
      */
     private static final int FORMAT = 2;
 

@@ -30,8 +30,8 @@ public record ClusterSecrets(LocalAccess access) {
     private static final int PASSWORD_BYTES = 16;
 
     /**
-     * The lifetime of member certificates. macOS rejects server certificates that are valid for more than 825 days.
-     * Running members reload a renewed certificate.
+     * The lifetime of member certificates. It is short, because macOS rejects server certificates that are valid for
+     * more than 825 days. Renewal needs no restart, because members reload their certificates.
      */
     private static final int MEMBER_YEARS = 2;
 
@@ -117,8 +117,8 @@ public record ClusterSecrets(LocalAccess access) {
     }
 
     /**
-     * Loads a key pair, or creates one if either of its files is missing. Throws if a file exists but is unreadable, so
-     * that a read error never replaces the CA that clients trust.
+     * Loads a key pair, or creates one if either of its files is missing. Throws if a file exists but is unreadable,
+     * because creating a new pair then could replace the CA that clients trust.
      */
     private KeyPair keys(String name) throws IOException, GeneralSecurityException {
         if (!Files.notExists(access.certificate(name)) && !Files.notExists(access.key(name))) {

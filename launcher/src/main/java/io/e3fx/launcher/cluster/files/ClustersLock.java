@@ -27,8 +27,8 @@ public final class ClustersLock implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     /**
-     * Ensures that only one thread opens the lock file. It is static because a file lock belongs to the whole process,
-     * and is released when any channel to the file is closed.
+     * Ensures that only one thread in this process has the lock file open. If a second thread opened and closed the
+     * file, the whole process would lose its file lock.
      */
     private static final ReentrantLock IN_THIS_PROCESS = new ReentrantLock(true);
 

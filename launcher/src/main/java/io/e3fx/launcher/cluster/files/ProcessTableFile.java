@@ -54,8 +54,8 @@ public final class ProcessTableFile {
     }
 
     /**
-     * Stops updating the file. Otherwise this process would record the later exit of a detached member, and overwrite
-     * what the cluster's next owner has written.
+     * Stops updating the file. A detached member may exit after another process has become the cluster's owner, and
+     * recording that exit here would overwrite the new owner's file.
      */
     public synchronized void close() {
         isClosed = true;

@@ -13,7 +13,10 @@ import java.util.List;
 /** The file that receives a member's output. It is rotated when it grows too large, and one older file is kept. */
 public final class NodeLog {
 
-    /** The size above which the log is rotated. A member normally logs a few lines per hour. */
+    /**
+     * The size above which the log is rotated. This is rarely reached, because a member normally logs a few lines per
+     * hour.
+     */
     private static final long MAX_BYTES = 4L << 20;
 
     /** How much of the end of the file is searched for the last lines. */

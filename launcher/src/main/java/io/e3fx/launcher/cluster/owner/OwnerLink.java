@@ -25,7 +25,7 @@ public record OwnerLink(int port, String secret) {
     /** The timeout for a ping. It is short, because even a busy owner responds immediately. */
     private static final Duration GREETING_DEADLINE = Duration.ofSeconds(2);
 
-    /** The timeout for a command. It allows a member to start and become ready on a slow, busy machine. */
+    /** The timeout for a command. It is long enough for a member to start and become ready on a slow, busy machine. */
     private static final Duration RESPONSE_DEADLINE = Duration.ofMinutes(3);
 
     /**

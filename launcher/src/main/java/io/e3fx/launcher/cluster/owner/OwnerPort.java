@@ -30,7 +30,7 @@ public final class OwnerPort implements AutoCloseable {
     static final String OK = "ok ";
     static final String ERROR = "error ";
 
-    /** A ping, sent in place of a command. */
+    /** The text that a process sends in place of a command, to check that the owner responds. */
     static final String GREETING = "hello";
 
     private static final int SECRET_BYTES = 32;
@@ -52,7 +52,7 @@ public final class OwnerPort implements AutoCloseable {
     private final ServerSocket socket;
     private final Thread listener = Thread.ofVirtual().name("orders").unstarted(this::listen);
 
-    /** Binds the port. Commands are accepted after {@link #open}. */
+    /** Binds the port, but does not accept commands until {@link #open} is called. */
     public OwnerPort(ClusterFiles files, ClusterCommand.Receiver receiver) throws IOException {
         this.files = files;
         this.receiver = receiver;
@@ -67,7 +67,9 @@ public final class OwnerPort implements AutoCloseable {
         listener.start();
     }
 
-    /** Stops listening, but lets the command that caused the shutdown send its response. */
+    /**
+     * Stops listening. Waits briefly for commands in progress, so that a shutdown command can still send its response.
+     */
     @Override
     public void close() {
         try {

@@ -23,7 +23,10 @@ final class PortHolder {
 
     private PortHolder() {}
 
-    /** The program's name and process ID; absent on other systems, and for programs of other users. */
+    /**
+     * Returns the name and process ID of the program that listens on the port. Returns empty on systems other than
+     * Linux, or if another user runs the program.
+     */
     static Optional<String> find(int port) {
         Set<String> sockets = new HashSet<>();
         for (String table : List.of("tcp", "tcp6")) {

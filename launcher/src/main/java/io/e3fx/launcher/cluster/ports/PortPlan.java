@@ -34,14 +34,14 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
     private static final int STEP = 10;
 
     /**
-     * How many ports above the requested port are tried. This limit keeps the third member's default ports below the
-     * ephemeral range, which starts at 32768.
+     * How many higher ports are tried if the requested port is taken. The limit ensures that the ports tried for a
+     * default cluster's third member stay below the ephemeral range, which starts at 32768.
      */
     private static final int MAX_STEPS = 35;
 
     /**
-     * How many ports below the requested port are tried once the higher ports are exhausted. This is enough for at
-     * least 127 clusters near the default ports.
+     * How many lower ports are tried if the requested port and the higher candidates are all taken. This leaves ports
+     * for at least 127 clusters that all request the default ports.
      */
     private static final int MAX_STEPS_DOWN = 100;
 
@@ -83,7 +83,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         for (String member : starting) {
             MemberPorts current = portsOf(stored, member);
             if (!probe.isFree(current.peerPort())) {
-                continue; // The member cannot start without its peer port; the PeerPort class reports the error.
+                continue; // Skip the member: it cannot start without its peer port. PeerPort reports why.
             }
             int own = cluster.entry(member).preferredClientPort();
             int clientPort = own != current.clientPort() && planner.isAvailable(own)
@@ -107,7 +107,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         return planner.plan(planner.ports);
     }
 
-    /** Returns the member's requested client port if it was replaced because it is in use. */
+    /** If the member had to get another client port because the requested one is in use, returns the requested port. */
     OptionalInt busyClientPort(String member) {
         return shifts.stream()
                 .filter(PortShifted.class::isInstance)
@@ -132,12 +132,12 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         private final SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         private final List<PortShifted> shifts = new ArrayList<>();
 
-        /** The first wanted port that belongs to another cluster. */
+        /** The first requested port that turned out to belong to another cluster. */
         private Optional<Integer> portOfOtherCluster = Optional.empty();
 
         /**
-         * Creates a planner for a new cluster. It never replaces a busy port with a port that was requested for a
-         * member.
+         * Creates a planner for a new cluster. The {@code wanted} ports are reserved, so they are never used as a
+         * substitute for a busy port.
          */
         Planner(PortProbe probe, OtherClusterPorts otherPorts, Map<String, MemberPorts> wanted) {
             this.probe = probe;
@@ -149,8 +149,8 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         }
 
         /**
-         * Creates a planner for an existing cluster. It never replaces a busy port with a member's current or preferred
-         * port.
+         * Creates a planner for an existing cluster. The members' current and preferred ports are reserved, so they are
+         * never used as a substitute for a busy port.
          */
         Planner(PortProbe probe, OtherClusterPorts otherPorts, ClusterRecord cluster) {
             this(probe, otherPorts, cluster.ports());
@@ -166,7 +166,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
             return probe.isFree(current) ? current : next(member, use, current);
         }
 
-        /** Chooses a port that no member has. */
+        /** Selects a port for a joining member, avoiding the ports of the existing members. */
         int chooseNew(String member, PortUse use, int wanted) throws ClusterException {
             return taken.add(wanted) && isAvailable(wanted) ? wanted : next(member, use, wanted);
         }

@@ -7,9 +7,11 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A block of free loopback ports, reserved exclusively across processes. Members bind their ports seconds after the
- * ports are selected, so without a reservation two clusters could select the same ports. The reservation is a socket
- * bound to the block's last port, which needs no shared file and is released when the process exits.
+ * A block of free loopback ports, reserved exclusively across processes. Seconds pass between selecting a port and
+ * binding it, so without a reservation two clusters could select the same ports.
+ *
+ * <p>A block is reserved by binding a socket to its last port. This needs no shared file, and the reservation ends when
+ * the process exits.
  */
 public final class PortReservation implements AutoCloseable {
 

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /** Shields a child process from the signals of this process's terminal, and stops the child on request. */
 public final class DetachedProcess {
     /**
-     * A command prefix that ignores terminal signals, for systems without setsid, such as macOS. Signals that the shell
-     * ignores stay ignored in the JVM that it execs.
+     * A command prefix that makes the command ignore terminal signals. It is for systems without setsid, such as macOS.
+     * A shell ignores the signals and then execs the JVM, which inherits that setting.
      */
     static final List<String> IGNORING_SIGNALS =
             List.of("/bin/sh", "-c", "trap '' HUP INT QUIT TSTP; exec \"$@\"", "e3fx");
@@ -34,8 +34,8 @@ public final class DetachedProcess {
     }
 
     /**
-     * Asks a member to stop gracefully, whether or not it is detached. Windows has no SIGTERM, so there the request is a
-     * file, which the member looks for once its standard input is closed.
+     * Asks a member to stop gracefully, whether or not it is detached. On Windows, which has no SIGTERM, this method
+     * creates a stop file instead. The member polls for that file once its standard input is closed.
      */
     public static void requestStop(ProcessHandle member, Path detachedMarker) {
         if (member.supportsNormalTermination()) {

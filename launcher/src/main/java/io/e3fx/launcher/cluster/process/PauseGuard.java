@@ -6,14 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Resumes a paused member if its owner, this process, dies. Members exit when their owner is gone, but a paused member
- * cannot notice that until it is resumed. The guard is a shell that waits for EOF on a pipe from this process.
+ * Resumes a paused member if this process, which owns it, dies. A member should exit when its owner dies, but cannot do
+ * so while paused. The guard is a shell that waits for EOF on a pipe from this process.
  */
 public final class PauseGuard implements AutoCloseable {
 
     /**
-     * Waits for EOF on standard input, then resumes the member ({@code $1}) unless the marker file ({@code $2}) exists.
-     * EOF always means that this JVM died, because {@code close} kills the shell first.
+     * The guard's shell script. It waits for EOF on standard input, then resumes the member ({@code $1}) unless the
+     * marker file ({@code $2}) exists. The script sees EOF only if this JVM dies, because a normal {@code close} kills
+     * the shell.
      */
     private static final String SCRIPT = "read -r _ || [ -e \"$2\" ] || kill -CONT \"$1\"";
 
@@ -26,7 +27,7 @@ public final class PauseGuard implements AutoCloseable {
     /**
      * Starts guarding the process.
      *
-     * @param detachedMarker while this file exists, a paused member remains paused
+     * @param detachedMarker a marker file; if it exists when this JVM dies, the guard leaves the member paused
      * @throws IOException if the shell cannot be started
      */
     public static PauseGuard start(long pid, Path detachedMarker) throws IOException {

@@ -18,23 +18,23 @@ public sealed interface ProcessState {
         };
     }
 
-    /** The process was never started, or exited on request or with its owner. */
+    /** The process was never started, was stopped on request, or exited together with the cluster's owner. */
     record Stopped() implements ProcessState {}
 
     /**
-     * The process exists and is not paused. Only the cluster's owner can distinguish the subtypes; other processes
-     * always see {@link Running}.
+     * The process exists and is not paused. Only the cluster's owner knows whether the member is starting or stopping;
+     * other programs always see {@link Running}.
      */
     sealed interface Up extends ProcessState {
         long pid();
     }
 
-    /** The member has not been ready since it was started or resumed. */
+    /** The process was started or resumed, but the member has not become ready yet. */
     record Starting(long pid) implements Up {}
 
     /**
-     * The process is running. The member may have lost its leader since it started, so poll it to find out whether it
-     * is ready.
+     * The process is running. This does not imply that the member is ready, because it may have lost its leader. Poll
+     * the member to find out.
      */
     record Running(long pid) implements Up {}
 

@@ -33,8 +33,8 @@ public final class Signals {
     }
 
     /**
-     * Returns whether all threads have stopped, or true if that cannot be determined. On a busy machine a thread may
-     * keep running briefly after the signal.
+     * Whether all threads of the process have stopped; true if that cannot be determined. This check is needed because,
+     * on a busy machine, a thread may keep running briefly after SIGSTOP.
      */
     private static boolean areThreadsPaused(long pid) {
         Path threads = Path.of("/proc", Long.toString(pid), "task");
@@ -69,7 +69,10 @@ public final class Signals {
         }
     }
 
-    /** Extracts the state field. It follows the program name, which is in parentheses and may contain any character. */
+    /**
+     * Extracts the process state from the content of {@code /proc/PID/stat}. The state follows the program name in
+     * parentheses. The search starts at the end, because the name may contain parentheses too.
+     */
     private static String stateInProc(String stat) {
         int end = stat.lastIndexOf(") ");
         return end < 0 ? "" : stat.substring(end + 2, Math.min(stat.length(), end + 3));

@@ -34,7 +34,10 @@ public sealed class ClusterException extends Exception permits ClusterInUseExcep
         this.rejection = Optional.of(rejection);
     }
 
-    /** Returns the structured reason, for callers that supply their own text. Rare failures have only a message. */
+    /**
+     * Returns the reason as data, from which a caller can build its own message. Empty for rare failures, which have
+     * only the exception's message.
+     */
     public Optional<ClusterRejection> rejection() {
         return rejection;
     }

@@ -60,14 +60,16 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
             return new Entry(name, ports, preferredClientPort, Origin.JOINED, Optional.of(new Unfinished.Joining()));
         }
 
-        /** Returns whether the member's preferred client port was in use when it started. */
+        /** Returns whether the member got another client port because its preferred one was in use. */
         public boolean isPortShifted() {
             return preferredClientPort != ports.clientPort();
         }
 
         /**
-         * Returns a copy with new ports. The preferred client port does not change if it was replaced only because it
-         * was in use.
+         * Returns a copy with new ports. If the member had to give up its preferred client port because it was in use,
+         * the copy still prefers that port.
+         *
+         * @param busy the client port that was found to be in use, if any
          */
         public Entry withPorts(MemberPorts next, OptionalInt busy) {
             int own = isPortShifted() ? preferredClientPort : busy.orElse(next.clientPort());
@@ -77,13 +79,18 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
 
     /** A membership change, recorded in advance so that it can be completed after a crash. */
     public sealed interface Unfinished {
-        /** The member must be added and started, and become ready. */
+        /** An unfinished addition: the member must still be added to the cluster, be started, and become ready. */
         record Joining() implements Unfinished {}
 
-        /** The member with this ID must be removed from the cluster and from the record. */
+        /**
+         * An unfinished removal: the member with this ID must still be removed from the cluster and from
+         * {@code cluster.json}.
+         */
         record Leaving(String id) implements Unfinished {}
 
-        /** The member with this ID must be removed, have its data deleted, and be added again. */
+        /**
+         * An unfinished wipe: the member with this ID must still be removed, have its data deleted, and be added again.
+         */
         record Wiping(String id) implements Unfinished {}
     }
 

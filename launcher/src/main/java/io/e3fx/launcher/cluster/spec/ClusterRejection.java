@@ -3,7 +3,7 @@ package io.e3fx.launcher.cluster.spec;
 import java.util.List;
 
 /**
- * The structured reason why an operation on a local cluster was rejected, for callers that supply their own text.
+ * The reason why an operation on a local cluster was rejected, as data from which a caller can build its own message.
  * Immutable.
  *
  * @param values the arguments of the reason's message template, in order

@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * The settings shared by all members of a cluster. Immutable.
  *
- * @param token distinguishes the cluster from others on the same ports, including earlier clusters in the same
- *     directory; empty for clusters of older versions, which use the node's default
- * @param hostWhitelist the comma-separated host names accepted in requests; empty for the node's default
+ * @param token the {@code --initial-cluster-token}. It distinguishes this cluster from others that have used the same
+ *     ports or directory. Empty if an older e3fx release created the cluster; the server's default then applies
+ * @param hostWhitelist the comma-separated host names accepted in requests; empty for the server's default
  * @param memory the maximum heap of each member; empty for the default
  * @param memberFlags the user's additional flags for every member
  */

@@ -41,8 +41,8 @@ public record ClusterSpec(
     private static final int MIN_PORT = 1024;
 
     /**
-     * The default client port of each member. The first ones follow etcd's examples, and the rest are 10,000 apart. The
-     * seventh is 12379, because 72379 is not a valid port.
+     * The default client port of each member. The first three are those of etcd's examples, and each further port is
+     * 10,000 higher. The seventh is 12379 instead, because 72379 is not a valid port.
      */
     private static final List<Integer> DEFAULT_CLIENT_PORTS = List.of(2379, 22379, 32379, 42379, 52379, 62379, 12379);
 
@@ -59,8 +59,8 @@ public record ClusterSpec(
             throw new IllegalArgumentException("a cluster must have 1, 3, 5 or 7 members, not " + members.getAsInt());
         }
         if (basePort.isPresent()) {
-            // If no size is given, assume one member: the spec may refer to an existing cluster that is smaller than
-            // the default.
+            // The highest valid base port depends on the number of members. If that is not given, use the most lenient
+            // limit, because the spec may refer to an existing cluster with only one member.
             int highestPort = maxBasePort(members.orElse(1));
             if (basePort.getAsInt() < MIN_PORT || basePort.getAsInt() > highestPort) {
                 throw new IllegalArgumentException(basePortError(members.orElse(DEFAULT_SIZE), basePort.getAsInt()));
@@ -160,8 +160,8 @@ public record ClusterSpec(
         if (basePort.isEmpty() || basePort.equals(cluster.basePort())) {
             return true;
         }
-        // Earlier versions did not store the base port. For their clusters, check whether the requested base port would
-        // produce the actual peer ports.
+        // Earlier e3fx releases did not store the base port. A cluster that they created matches if the requested base
+        // port would produce its actual peer ports.
         return cluster.basePort().isEmpty()
                 && basePort.getAsInt() <= maxBasePort(cluster.members().size())
                 && peerPorts(portSequence(cluster.ports().sequencedKeySet(), basePort.getAsInt()))
@@ -239,11 +239,13 @@ public record ClusterSpec(
     }
 
     /**
-     * Infers the client port that a member originally requested, because older versions did not store it.
+     * Infers a member's preferred client port, which older e3fx releases did not store.
      *
-     * <p>A member requests the port just below its peer port. If that port is busy, the launcher shifts it in steps of
-     * ten. So this method returns {@code peerPort - 1} if that is a default client port and such a shift explains the
-     * actual client port. Otherwise it returns the actual client port.
+     * <p>The preferred port is normally {@code peerPort - 1}. If it was in use, the launcher moved the client port in
+     * steps of ten.
+     *
+     * @return {@code peerPort - 1} if that is a default client port and such steps lead to the actual client port;
+     *     otherwise the actual client port
      */
     public static int preferredClientPort(MemberPorts ports) {
         int usual = ports.peerPort() - 1;

@@ -32,7 +32,9 @@ public record LocalAccess(Path folder, Security security) {
         return secrets().resolve("root-password");
     }
 
-    /** Returns the file with root's login for curl, which keeps the password out of curl's arguments. */
+    /**
+     * Returns the curl config file that holds root's login. Using this file keeps the password off curl's command line.
+     */
     public Path curlConfig() {
         return secrets().resolve("curlrc");
     }
@@ -70,7 +72,11 @@ public record LocalAccess(Path folder, Security security) {
         return credentials().map(root -> root.user() + ":" + root.password());
     }
 
-    /** Returns the TLS and login variables of etcdctl, whose names depend on the API version, 2 or 3. */
+    /**
+     * Returns the environment variables that give etcdctl the TLS files and the login.
+     *
+     * @param api 2 or 3; the variable names differ between etcdctl's API versions
+     */
     public Map<String, String> variables(int api) throws IOException {
         Map<String, String> values = new LinkedHashMap<>();
         if (security.tls()) {
@@ -87,7 +93,10 @@ public record LocalAccess(Path folder, Security security) {
         return values;
     }
 
-    /** Adds time for a JVM's first TLS handshake, which can take seconds on a busy machine. No effect without TLS. */
+    /**
+     * Returns the limits with longer timeouts if the cluster uses TLS. A JVM's first TLS handshake can take seconds on
+     * a busy machine.
+     */
     public ClientLimits withHandshakeTimeout(ClientLimits limits) {
         return security.tls()
                 ? limits.withTimeouts(

@@ -45,10 +45,10 @@ public record MemberMemory(long mebibytes) {
     }
 
     /**
-     * Returns a heap size that fits a snapshot's data plus 25% for growth.
+     * Returns the heap size that a member needs for a snapshot's data, plus 25% for growth.
      *
-     * @param requested the size that the user chose; it must fit the data, but needs no headroom
-     * @return empty if the default suffices
+     * @param requested the heap size that the user chose, if any. It is returned as is, provided that the data fits.
+     * @return empty if the default heap is large enough
      * @throws ClusterException if the data exceeds the requested size or the machine's memory
      */
     static Optional<MemberMemory> requiredFor(
@@ -64,7 +64,8 @@ public record MemberMemory(long mebibytes) {
             }
             return requested;
         }
-        // A member's process uses about 1.5 times as much memory as the size of its data.
+        // The members together may use 3/4 of the machine's memory. Each process needs about 1.5 times the size of its
+        // data.
         if (members * data * 3 / 2 > machine * 3 / 4) {
             throw new ClusterException(size + ", too much for " + members + (members == 1 ? " member" : " members")
                     + " on this machine (" + machine + " MiB): " + (members == 1 ? "" : "use --members 1, or ")
@@ -74,8 +75,8 @@ public record MemberMemory(long mebibytes) {
     }
 
     /**
-     * Returns the heap size that yields the given v3 quota. A member's memory for keys is 1/4 of the first 384 MiB of
-     * its heap plus 2/5 of the remaining heap. The quota is 3/4 of that memory.
+     * Returns the heap size that a member needs for the given v3 quota. This inverts the member's formula: it reserves
+     * 1/4 of the first 384 MiB of heap for keys, and 2/5 of the rest. The v3 quota is 3/4 of the reserved memory.
      */
     private static long heapFor(long dataMebibytes) {
         long keys = Math.ceilDiv(dataMebibytes * 4, 3);

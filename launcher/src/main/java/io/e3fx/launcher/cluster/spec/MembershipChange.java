@@ -11,7 +11,7 @@ public enum MembershipChange {
     REMOVE;
 
     /**
-     * The size limit of a local cluster. It already exceeds the seven members that etcd recommends, and more processes
+     * The maximum number of members in a local cluster. etcd recommends at most seven, and more than nine processes
      * would overload a laptop.
      */
     private static final int MAX_MEMBERS = 9;

@@ -30,7 +30,7 @@ public record SavedCluster(Path file) {
     /** The newest format version that members can read. */
     private static final int NEWEST_FORMAT = 3;
 
-    /** The overhead in bytes that a member counts for each version of a key, assuming that the key has a lease. */
+    /** The bytes that a member counts for each version of a leased key, in addition to the key and the value. */
     private static final int VERSION_BYTES = 184;
 
     private static final int DIGEST_BYTES = 32;

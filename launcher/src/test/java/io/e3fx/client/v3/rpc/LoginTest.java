@@ -29,7 +29,7 @@ class LoginTest {
     }
 
     @Test
-    void logsInAgainAfterATimeoutAtMostEveryThirtySeconds() {
+    void timeoutsCauseAtMostOneNewLoginPerThirtySeconds() {
         timeOut();
         assertThat(takeLoginCount()).isOne();
         timeOut();

@@ -41,7 +41,7 @@ class FailedMemberIT {
     }
 
     @Test
-    void clusterStartsDespiteCorruptMemberAndSuggestedWipeRepairsIt() throws Exception {
+    void clusterStartsWithCorruptMemberAndWipeRepairsThatMember() throws Exception {
         assertThat(CommandProcess.run(home, "up", "--detach").status()).isZero();
         ClusterFixture.fillLog(
                 new ClusterHome(home).cluster("default").readStatus().layout().endpoints());

@@ -132,7 +132,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void statusAndLsPrintJson() {
+    void statusAndLsCommandsPrintJson() {
         assertThat(run("status", "demo", "--json").out())
                 .startsWith(
                         "{\"name\":\"demo\",\"health\":\"stopped\",\"keptBy\":\"nobody\",\"ownerPid\":null,\"leader\":null,"
@@ -160,7 +160,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void reportsCorruptClusterFileWithoutFailingLs() throws Exception {
+    void lsReportsCorruptClusterFileButSucceeds() throws Exception {
         Files.writeString(folder.resolve("cluster.json"), "{\"form");
         Files.delete(folder.resolve("cluster.json.copy"));
 
@@ -238,7 +238,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void resetPromptsAndPreservesSizeAndPorts() {
+    void resetAsksForConfirmationAndPreservesSizeAndPorts() {
         Path data = folder.resolve("etcd1.etcd");
 
         CommandRun rejected = run("reset", "demo");
@@ -272,8 +272,8 @@ class StoppedClusterTest {
         assertThat(run("up", "demo", "--fresh").err()).contains("pass --yes");
         assertThat(folder.resolve("etcd1.etcd")).exists();
 
-        // Options that conflict with an existing cluster are also reported if its size is even, as it can be after
-        // 'add' or 'remove'.
+        // After 'add' or 'remove', a cluster can have an even number of members. Check that 'up' reports conflicting
+        // options for such a cluster too.
         Path even = Files.createDirectories(home.resolve("clusters").resolve("even"));
         Files.createDirectories(even.resolve("etcd1.etcd"));
         Files.writeString(
@@ -305,7 +305,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void ejectProtectsBuildFromDeletionOrWarnsIfItCannot() throws Exception {
+    void ejectMarksItsJarsToBeKeptAndWarnsIfThatFails() throws Exception {
         Path build = Files.createDirectories(home.resolve("build"));
         System.setProperty(EjectCommand.BUILD_FOLDER, build.toString());
         try {

@@ -117,8 +117,8 @@ class ExperimentIT {
             assertThat(new ExperimentRun(known, Experiment.KILL_LEADER, Duration.ofSeconds(1), _ -> {}).run())
                     .isEqualTo(new Outcome.Rejected(Outcome.Reason.ALREADY_RUNNING, List.of()));
 
-            // SIGTERM runs the same shutdown hook as Ctrl+C. Sending it through the handle keeps the output stream
-            // open.
+            // Send SIGTERM, which runs the same shutdown hook as Ctrl+C. Use the ProcessHandle, because
+            // Process.destroy() would close the output stream.
             process.toHandle().destroy();
 
             assertThat(out.lines()).anyMatch(line -> line.contains("Healing"));
@@ -129,7 +129,7 @@ class ExperimentIT {
     }
 
     @Test
-    void rejectsClusterWithKilledMember() throws Exception {
+    void killedMemberPreventsExperimentAndDelayedStartRestartsMember() throws Exception {
         assertThat(cluster.quorum().running()).isEqualTo(3);
         cluster.commandReceiver().executeCommand(new ClusterCommand.Kill("etcd3"));
         assertThat(run("kill-leader").err()).contains("stopped or paused: etcd3");

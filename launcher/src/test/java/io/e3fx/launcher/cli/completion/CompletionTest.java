@@ -31,7 +31,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class CompletionTest {
 
-    /** Scripts that print one completion candidate per line. The zsh script intercepts the completion functions. */
+    /**
+     * For each shell, a script that runs the completion and prints one candidate per line. The zsh script replaces
+     * zsh's completion helpers with stubs.
+     */
     private static final Map<Completion.Shell, String> DRIVERS =
             Map.of(Completion.Shell.BASH, """
                     source "$SCRIPT"
@@ -195,7 +198,7 @@ class CompletionTest {
         }
     }
 
-    /** Returns the candidates for the last of the given words, which follow {@code e3fx} on the command line. */
+    /** Returns the shell's completions for the last word of the command line {@code e3fx WORDS}. */
     private List<String> candidates(Completion.Shell shell, String... words) throws IOException, InterruptedException {
         String name = shell.name().toLowerCase(Locale.ROOT);
         Assumptions.assumeTrue(isInstalled(name), name + " is not installed");

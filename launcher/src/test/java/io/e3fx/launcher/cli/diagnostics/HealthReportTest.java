@@ -39,7 +39,7 @@ class HealthReportTest {
     }
 
     @Test
-    void metricsFromSeparateUrlApplyOnlyToMemberThatServesThem() throws Exception {
+    void separateMetricsUrlIsUsedOnlyForItsOwnMember() throws Exception {
         metricsUrl = Optional.of(cluster.member("m2").endpoint());
         kit.clock().schedule(Duration.ofSeconds(2), () -> cluster.member("m2").reportFsyncs(5, Duration.ofSeconds(2)));
 

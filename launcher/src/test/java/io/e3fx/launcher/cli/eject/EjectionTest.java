@@ -124,7 +124,7 @@ class EjectionTest {
     }
 
     @Test
-    void containerRunsAsDataOwnerOnHostNetwork() {
+    void containerUsesHostNetworkAndRunsAsOwnerOfData() {
         Map<?, ?> service = service(EJECTION, "etcd1");
 
         assertThat(service.get("network_mode")).isEqualTo("host");
@@ -147,7 +147,7 @@ class EjectionTest {
     }
 
     @Test
-    void unitsEscapeSystemdSpecifiersAndVariables() {
+    void systemdUnitsEscapeSpecifiersAndVariables() {
         assertThat(EJECTION.text(Format.SYSTEMD))
                 .contains("# e3fx-demo-etcd1.service\n[Unit]\n")
                 .contains("\nExecStart=/jdk/bin/java \"@/lib $$x/node/jvm.options\" ")

@@ -70,7 +70,7 @@ class QuotingTest {
     }
 
     @Test
-    void usesFishEscapes() {
+    void quotesWordsForFishShell() {
         assertThat(Quoting.fish("it's a \\")).isEqualTo("'it\\'s a \\\\'");
     }
 

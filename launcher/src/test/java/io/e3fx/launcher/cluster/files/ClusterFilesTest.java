@@ -201,7 +201,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void persistsProcessTableAndReadsItAsEmptyIfCorrupt() throws Exception {
+    void persistsProcessTableAndTreatsCorruptTableAsEmpty() throws Exception {
         ProcessTable runs = ProcessTable.EMPTY
                 .with("etcd1", run(7, Optional.empty()))
                 .with("etcd2", run(8, Optional.of(new Exit(true, OptionalInt.empty()))))

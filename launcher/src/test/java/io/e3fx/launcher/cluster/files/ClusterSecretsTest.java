@@ -47,7 +47,7 @@ class ClusterSecretsTest {
 
     @ParameterizedTest
     @CsvSource({"member, 365", "peer, 365", "client, 1826", "ca, 1826"})
-    void renewsCertificateAtHalfItsLifetimeWithTheSameKeys(String name, int days) throws Exception {
+    void renewsCertificateAtHalfItsLifetimeAndKeepsKeyPair(String name, int days) throws Exception {
         X509Certificate first = certificate(name);
         X509Certificate ca = certificate("ca");
 
@@ -61,7 +61,7 @@ class ClusterSecretsTest {
     }
 
     @Test
-    void replacesMissingCaButNotUnreadableOne() throws Exception {
+    void replacesCaIfItsKeyIsMissingButFailsIfKeyIsCorrupt() throws Exception {
         Files.writeString(access.key("ca"), "corrupt");
         assertThatThrownBy(() -> secrets.renew(NOW)).hasMessageContaining("ca.key");
 
@@ -84,7 +84,7 @@ class ClusterSecretsTest {
 
     @ParameterizedTest
     @CsvSource({"false, false, 1", "true, false, 2", "false, true, 2"})
-    void clusterFileUsesFormatTwoOnlyWithTlsOrAuth(boolean tls, boolean auth, int format) throws Exception {
+    void tlsOrAuthRaisesClusterFileFormatFrom1To2(boolean tls, boolean auth, int format) throws Exception {
         ClusterRecord cluster = ClusterRecord.bootstrap(ClusterSpec.defaultPorts())
                 .with(ClusterSettings.NONE.changedBy(ClusterSpec.ANY.withSecurity(new Security(tls, auth))));
         String text = ClusterRecordCodec.render(cluster);

@@ -17,8 +17,8 @@ class ProcessTableFileTest {
     private Path folder;
 
     /**
-     * An owner is notified of the exit of a member that it started, even after it has closed the cluster and another
-     * owner has taken over. It must not write that late event to the process table.
+     * A member may exit after the owner that started it has closed the cluster and a new owner has taken over. The old
+     * owner is still notified of that exit, but must not write it to the process table.
      */
     @Test
     void closedOwnerDoesNotOverwriteNextOwnersTable() {

@@ -37,7 +37,7 @@ class NodeLogTest {
     }
 
     @Test
-    void noMoreThanTenLinesAreShown() throws Exception {
+    void showsAtMostTenLines() throws Exception {
         log.beginRun();
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < 5000; i++) {

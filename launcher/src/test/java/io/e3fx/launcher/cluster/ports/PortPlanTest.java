@@ -80,7 +80,7 @@ class PortPlanTest {
     }
 
     @Test
-    void returnsToPreferredClientPortOnceFreeUnlessAnotherClusterOwnsIt() throws Exception {
+    void restartReclaimsOriginalClientPortIfFreeAndNotOwnedByAnotherCluster() throws Exception {
         ClusterRecord created = ClusterRecord.bootstrap(defaultPorts());
         ClusterRecord displaced = restarting(defaultPorts(), busy(2379)).applyTo(created);
         assertThat(displaced.entry("etcd1").ports().clientPort()).isEqualTo(2389);
@@ -107,7 +107,7 @@ class PortPlanTest {
     }
 
     @Test
-    void addedMemberContinuesCustomPortSequenceInStepsOfTen() throws Exception {
+    void addedMemberGetsNextCustomPortsInStepsOfTen() throws Exception {
         SequencedMap<String, MemberPorts> others = new LinkedHashMap<>();
         others.put("a", new MemberPorts(4021, 4032));
         others.put("b", new MemberPorts(4001, 4022));
@@ -133,7 +133,7 @@ class PortPlanTest {
     }
 
     @Test
-    void reportsSingleConflictWhenAnotherClusterOwnsPorts() throws Exception {
+    void reportsAllPortsOwnedByAnotherClusterAsOneConflict() throws Exception {
         PortPlan plan = PortPlan.bootstrapping(defaultPorts(), otherPorts("a", defaultPorts()), busy(2389));
 
         SequencedMap<String, MemberPorts> expected = new LinkedHashMap<>();

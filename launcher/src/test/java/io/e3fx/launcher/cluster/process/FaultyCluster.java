@@ -20,8 +20,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /**
- * Three member processes and the faults that can be injected into them. A member is addressed by its slot, 0 to 2, which a
- * replacement inherits. Only {@link #clientUrl} is thread-safe.
+ * Three member processes and the faults that can be injected into them. Members are identified by slot, an index from 0
+ * to 2. A member that replaces another takes its slot. Only {@link #clientUrl} is thread-safe.
  */
 public final class FaultyCluster implements AutoCloseable {
     public static final int SIZE = 3;
@@ -58,7 +58,7 @@ public final class FaultyCluster implements AutoCloseable {
         return members.get(slot).clientUrl();
     }
 
-    /** Waits for a leader and returns its slot. */
+    /** Waits for a leader and returns its slot, which is its index in the member list. */
     public int leader() throws Exception {
         ClusterFixture.await("a current member leads", TIMEOUT, () -> members.contains(cluster.leader(member(0))));
         return Math.max(0, members.indexOf(cluster.leader(member(0))));

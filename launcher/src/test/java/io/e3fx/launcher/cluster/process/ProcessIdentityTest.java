@@ -41,7 +41,8 @@ class ProcessIdentityTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void doesNotFindZombieProcess() throws Exception {
-        // The shell execs a program that never reaps its child.
+        // The shell starts a child and then replaces itself with sleep, which never reaps children. Killing the child
+        // therefore leaves a zombie.
         Process parent = new ProcessBuilder("sh", "-c", "sleep 60 & echo $!; exec sleep 60").start();
         try (BufferedReader out = parent.inputReader()) {
             ProcessHandle child =

@@ -26,7 +26,7 @@ class ClusterLayoutTest {
     }
 
     @Test
-    void initialClusterFlagOfInitialMemberOmitsAddedMembers() {
+    void initialMemberDoesNotListLaterMembersInInitialClusterFlag() {
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         ports.put("etcd1", new MemberPorts(2379, 2380));
         ClusterLayout layout = ClusterLayout.of(

@@ -101,7 +101,7 @@ class ClusterSpecTest {
     }
 
     @Test
-    void basePortStillMatchesAfterPortsChangeOrMembersAreAdded() {
+    void basePortStillMatchesAfterPortChangeOrAddedMember() {
         ClusterRecord shifted = existing(OptionalInt.of(4001), 4001, 4051, 4021);
         ClusterRecord grown = shifted.with(new ClusterRecord.Entry("x", new MemberPorts(7, 8), Origin.JOINED));
 

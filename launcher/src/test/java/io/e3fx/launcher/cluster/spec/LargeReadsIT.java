@@ -77,8 +77,8 @@ class LargeReadsIT {
         MemberLayout only = cluster.members().getFirst();
         List<String> command = new ArrayList<>(
                 NodeCommand.of(NodeRuntime.find(), cluster, only).arguments());
-        // Remove this flag, or the member would compact the deleted values as it nears the quota, before the watchers
-        // have read them.
+        // Disable automatic compaction near the quota. It would discard the deleted values before the watchers have
+        // read them.
         command.remove("--auto-compaction-near-quota");
         // Unlike most members in tests, this one works hard enough to need the optimizing compiler.
         command.add(command.indexOf("-jar"), "-XX:TieredStopAtLevel=4");
@@ -98,7 +98,7 @@ class LargeReadsIT {
 
     @ParameterizedTest(name = "values of {0} bytes")
     @ValueSource(ints = {250, 1_000_000})
-    void concurrentFullReadsAndWatchesAtTheQuotaAreAllServed(int valueBytes) throws Exception {
+    void memberFilledToQuotaServesConcurrentReadsAndWatchesOfAllKeys(int valueBytes) throws Exception {
         int keys = fillToQuota(valueBytes);
         long storedBytes = (long) keys * valueBytes;
 
@@ -133,7 +133,10 @@ class LargeReadsIT {
         assertThat(revision()).isEqualTo(deletion);
     }
 
-    /** A transaction must not exhaust the heap, because every member applies it, and replays it after a restart. */
+    /**
+     * A transaction that exhausts the heap is especially dangerous, because every member applies it and replays it
+     * after a restart.
+     */
     @Test
     void servesTransactionWithManyFullRangeReads() throws Exception {
         int keys = fillToQuota(1_200);
@@ -148,7 +151,7 @@ class LargeReadsIT {
     }
 
     @Test
-    void stalledClientsDoNotExhaustHeapWithOldVersions() throws Exception {
+    void stalledResponsesDoNotExhaustHeapByRetainingCompactedValues() throws Exception {
         List<InputStream> stalled = new ArrayList<>();
         for (int round = 0; round < 14; round++) {
             for (int key = 0; key < 15; key++) {

@@ -14,7 +14,7 @@ class MemberMemoryTest {
     private static final long MIB = 1 << 20;
 
     @Test
-    void choosesHeapThatFitsSnapshotOrSuggestsMoreMemoryOrFewerMembers() throws Exception {
+    void sizesHeapForSnapshotOrSuggestsRemedyIfItCannotFit() throws Exception {
         long machine = 16_384 * MIB;
         Optional<MemberMemory> small = Optional.of(MemberMemory.parse("2g"));
 

@@ -89,7 +89,10 @@ public final class StartedMembers implements AutoCloseable {
         }
     }
 
-    /** Stops all members. The last etcd member hangs waiting for its stopped peers, and is killed after a timeout. */
+    /**
+     * Stops all members, and kills any that has not exited after a timeout. This is needed for etcd, whose last member
+     * hangs while waiting for its stopped peers.
+     */
     public void stopAll() throws InterruptedException {
         processes.forEach(Process::destroy);
         for (Process process : processes) {

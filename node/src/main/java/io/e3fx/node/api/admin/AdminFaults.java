@@ -192,7 +192,7 @@ final class AdminFaults {
                 throw new BadRequestException(given.name() + " does not apply to " + kind.text());
             }
         }
-        // An empty prefix, as from an unset shell variable, would affect all keys and leases.
+        // Reject an empty prefix. It may come from an unset shell variable, and would affect all keys and leases.
         if (form.firstText("prefix").filter(String::isEmpty).isPresent()) {
             throw new BadRequestException("prefix must not be empty");
         }

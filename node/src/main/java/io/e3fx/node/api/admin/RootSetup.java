@@ -80,8 +80,8 @@ final class RootSetup {
     }
 
     /**
-     * Hashes the password. Reuses root's current hash if it matches, because a new hash would invalidate tokens and
-     * fail logins in flight.
+     * Hashes the password. If root already has this password, returns root's current hash instead. Storing a new hash
+     * would invalidate root's tokens and make logins in flight fail.
      */
     private CompletableFuture<String> hash(byte[] password) {
         Optional<String> current =
@@ -94,8 +94,8 @@ final class RootSetup {
     }
 
     /**
-     * Proposes the auth changes and yields whether the setup is complete. Checks the resulting state instead of each
-     * outcome, because the store also rejects a change that is already in effect.
+     * Proposes the auth changes. The future yields whether the resulting state shows a complete setup. The outcomes of
+     * the individual changes are ignored, because a rejection may only mean that the change was already in effect.
      */
     private CompletableFuture<Boolean> apply(String hash) {
         if (isDone(state(), hash)) {

@@ -23,9 +23,9 @@ record StoreFaults(ServedMember member) {
     private static final int MAX_LEASES_PER_ENTRY = 1000;
 
     /**
-     * Compacts all history, so that every watch fails when it resumes. An up-to-date watch resumes at the next
-     * revision, so that revision must be discarded too. This method therefore first adds two revisions, by creating and
-     * deleting a key.
+     * Compacts all history, so that every watch fails when it resumes. A watch that is up to date resumes at the
+     * current revision plus one. To compact that revision too, this method first advances the revision by two, by
+     * creating and deleting a key.
      */
     CompletableFuture<String> compact() {
         ByteString key = ByteString.of("/_e3fx/compact/" + UUID.randomUUID());
@@ -40,7 +40,8 @@ record StoreFaults(ServedMember member) {
     }
 
     /**
-     * Expires the given lease, or all leases. A non-empty prefix selects only leases that have a key with that prefix.
+     * Expires the lease with the given ID, or all leases if {@code id} is empty. If {@code prefix} is not empty, a
+     * lease is expired only if it has a key with that prefix.
      */
     CompletableFuture<String> expireLeases(Optional<Long> id, String prefix, Executor pool) {
         return member.consensus()

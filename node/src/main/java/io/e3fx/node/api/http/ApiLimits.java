@@ -5,12 +5,12 @@ import java.time.Duration;
 /**
  * Limits on client requests that apply to all APIs.
  *
- * @param bodyBytes the memory for request bodies across all connections, not counting the first 8 KiB of each body.
- *     Requests that do not fit are rejected. Defaults to an eighth of the heap, but at least 16 MiB so that the largest
- *     v2 request body fits
+ * @param bodyBytes the memory budget for request bodies, shared by all connections. The first 8 KiB of each body do not
+ *     count. Requests that do not fit are rejected. The default is an eighth of the heap, but at least 16 MiB so that
+ *     the largest v2 request body fits.
  * @param head limits on the request line and headers
- * @param idleTimeout how long a connection may be idle between requests or stall while receiving a response; watches may be
- *     idle indefinitely
+ * @param idleTimeout how long a client may be idle between requests, or may pause while reading a response. Watches may
+ *     be idle indefinitely.
  * @param rpc limits for gRPC and the gateway
  */
 public record ApiLimits(long bodyBytes, Head head, Duration idleTimeout, RpcLimits rpc) {
@@ -29,14 +29,17 @@ public record ApiLimits(long bodyBytes, Head head, Duration idleTimeout, RpcLimi
     /** The allowance for gRPC overhead on top of the request size, as in etcd. */
     private static final int ENVELOPE_BYTES = 512 << 10;
 
-    /** The memory for the response buffers of all v3 calls; beyond it, responses are sent in smaller pieces. */
+    /**
+     * Returns the memory budget for the response buffers of all v3 calls. When it is used up, responses are sent in
+     * smaller pieces.
+     */
     long responseBytes() {
         return bodyBytes / 4;
     }
 
     /**
-     * Returns a copy with the configured v3 limits. {@code maxStreams} takes effect only if it is below the current
-     * limit.
+     * Returns a copy with the configured v3 limits. {@code maxStreams} can lower the limit on concurrent streams, but
+     * not raise it.
      */
     public ApiLimits withRpc(int requestBytes, int maxStreams, RpcLimits.Keepalive keepalive) {
         int bytes = requestBytes + ENVELOPE_BYTES;

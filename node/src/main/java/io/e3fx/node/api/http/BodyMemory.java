@@ -3,8 +3,8 @@ package io.e3fx.node.api.http;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A memory budget for bodies being read or written, shared by all connections so that clients with large bodies cannot
- * fill the heap. Thread-safe and non-blocking.
+ * A memory budget for HTTP request and response bodies. All connections share it, so that large bodies cannot fill the
+ * heap. Thread-safe and non-blocking.
  */
 public final class BodyMemory {
     private final long maxBytes;

@@ -226,8 +226,8 @@ public final class GoSyntax {
     }
 
     /**
-     * Creates an error for an invalid character inside a token. Like Go, reports the end of input there as a space
-     * character.
+     * Creates an error for an invalid character inside a token. If the input ends inside the token, the error names a
+     * space as the invalid character, as Go does.
      */
     private SyntaxException errorInToken(String where) {
         int found = peek() == END ? ' ' : peek();

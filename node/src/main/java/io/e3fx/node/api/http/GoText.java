@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.text.GoFormat;
 
-/** Handles invalid UTF-8 and quotes characters the same way as Go, and therefore etcd. */
+/** Text conversions that match Go's, and therefore etcd's: replacing invalid UTF-8 and quoting characters. */
 public final class GoText {
     private GoText() {}
 

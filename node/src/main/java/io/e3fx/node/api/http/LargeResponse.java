@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a large response piece by piece, as fast as the client reads. Each piece is a task of its own, so that a fast
- * reader does not monopolize a thread.
+ * Writes a large response piece by piece, as fast as the client reads. Each piece is written in a separate task, so
+ * that a fast reader does not monopolize a thread.
  *
- * <p>The unsent remainder keeps an old version of the store reachable, and clients can hold any number of such versions
- * by not reading. The remainder is therefore softly referenced: when the heap runs short, the response fails instead of
- * the member.
+ * <p>The unsent remainder keeps an old version of the store in memory. Clients that stop reading could thus fill the
+ * heap with old versions. The remainder is therefore softly referenced: when the heap runs short, the response fails
+ * and the member survives.
  */
 public final class LargeResponse implements Callback {
     private static final Logger LOG = LoggerFactory.getLogger(LargeResponse.class);
@@ -30,8 +30,8 @@ public final class LargeResponse implements Callback {
     /**
      * Creates the writer, which sends nothing until {@link #start} is called.
      *
-     * @param pieces supplies the response in pieces. Writing stops at an empty piece or at a piece marked as last; only
-     *     the latter completes the response
+     * @param pieces supplies the response in pieces. A piece that is marked as last completes the response. Any other
+     *     empty piece stops this writer but leaves the response open
      */
     public LargeResponse(
             Content.Sink sink, Supplier<ServerExchange.Piece> pieces, Executor pool, Callback whenWritten) {

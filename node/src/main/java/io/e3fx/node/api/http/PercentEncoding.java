@@ -14,7 +14,7 @@ final class PercentEncoding {
         return high < 0 || low < 0 ? -1 : high << 4 | low;
     }
 
-    /** Escapes a path, given as one character per byte, as Go does. */
+    /** Percent-encodes a path as Go does. Each character of {@code path} stands for one byte. */
     static String encodePath(String path) {
         StringBuilder encoded = new StringBuilder(path.length() + 16);
         for (int i = 0; i < path.length(); i++) {

@@ -8,9 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks whether this member is ready to serve clients. As in etcd, it is ready once it has applied the log entry that
- * it published at startup. By then it has applied all earlier commits, so it cannot report an existing key as missing
- * or an old change as new. Thread-safe.
+ * Tracks whether this member is ready to serve clients. As in etcd, a member proposes its client URLs at startup, and
+ * is ready once it has applied that entry. By then it has applied all earlier commits, so it cannot report an existing
+ * key as missing or an old change as new. Thread-safe.
  */
 public final class Readiness {
     private final Duration timeout;

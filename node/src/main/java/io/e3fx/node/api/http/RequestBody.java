@@ -13,8 +13,8 @@ import org.eclipse.jetty.util.thread.Invocable;
  */
 public final class RequestBody implements Invocable.Task {
     /**
-     * Buffers up to this size do not count against the memory budget, like the connection's own buffers. Small writes
-     * therefore still succeed when large ones have exhausted the budget.
+     * A body buffer of up to this size is exempt from the shared memory budget, as the connection's own buffers are.
+     * Small requests therefore still succeed when large ones have exhausted the budget.
      */
     private static final int INITIAL_CAPACITY = 8 << 10;
 

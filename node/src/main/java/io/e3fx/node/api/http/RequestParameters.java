@@ -22,7 +22,7 @@ public record RequestParameters(List<Parameter> parameters) {
      * @param name the name, with each byte mapped to one character
      * @param value empty if there was no {@code =}
      */
-    @SuppressWarnings("ArrayRecordComponent") // An array is safe here, because parameters are never compared.
+    @SuppressWarnings("ArrayRecordComponent") // The array component breaks equals, but parameters are never compared.
     public record Parameter(String name, byte[] value) {}
 
     /** The form cannot be parsed. The message matches etcd's. */

@@ -12,7 +12,8 @@ import org.eclipse.jetty.server.Request;
  *
  * @param pool runs long tasks
  * @param completions sends responses on behalf of threads that must not write to connections
- * @param events sends streaming responses, separately so that they and other responses do not delay each other
+ * @param events sends streaming responses. It is separate from {@code completions}, so that neither kind of response
+ *     delays the other.
  * @param bodies the memory budget for request bodies
  * @param responses the memory budget for response buffers that clients have not read yet
  * @param faults empty if fault injection is disabled
@@ -38,9 +39,9 @@ public record Resources(
     }
 
     /**
-     * Returns the faults that may affect a request, and marks its connection to be closed by a disconnect fault.
-     * Returns empty, and marks nothing, if fault injection is disabled or the request comes from the launcher or the
-     * app.
+     * Returns the injected faults that may affect a request. Also registers the request's connection, so that a
+     * disconnect fault can close it. Does nothing and returns empty if fault injection is disabled, or if the request
+     * comes from the launcher or the app.
      */
     public Optional<ClientFaults> faultsFor(Request request) {
         if (faults.isEmpty() || MONITOR_USER_AGENT.equals(request.getHeaders().get(HttpHeader.USER_AGENT))) {

@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks sequentially on a pool thread, on behalf of threads that must not write to connections. A batch of
- * responses costs only one thread handoff. Each request or watcher has at most one queued task, so the limits on
- * requests and watchers also bound the queue. Thread-safe.
+ * Runs tasks one at a time on a pool thread. Threads that must not write to connections submit their writes here. Tasks
+ * that are queued together need only one thread handoff. The queue is bounded, because requests and watchers are
+ * limited in number and each has at most one queued task. Thread-safe.
  */
 public final class SerialExecutor implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(SerialExecutor.class);

@@ -87,7 +87,10 @@ public final class ServerExchange {
         return callback.recorded();
     }
 
-    /** Reads the request body. Once the body has been received or discarded, runs the handler for that outcome. */
+    /**
+     * Reads the request body. Then runs one of the {@code handlers}, depending on whether the body was received or
+     * discarded.
+     */
     public void readBody(RequestBody.Bounds bounds, RequestBody.Handlers handlers) {
         RequestBody.read(this, bounds, resources.bodies(), handlers);
     }

@@ -39,8 +39,8 @@ public final class StreamingResponse {
     /**
      * Sends the headers and starts streaming.
      *
-     * @param holds supplies, before each piece, a future that completes when the injected fault that stalls this
-     *     response ends; empty if there is no such fault
+     * @param holds called before each piece. If an injected fault stalls this response, it returns a future that
+     *     completes when the fault ends; otherwise it returns empty
      */
     public void begin(ContentType contentType, Source pieces, Supplier<Optional<CompletableFuture<Void>>> holds) {
         stall = holds;
@@ -85,7 +85,7 @@ public final class StreamingResponse {
                 return Action.SCHEDULED;
             }
             if (!detectsDisconnect) {
-                detectsDisconnect = true; // Not before the headers are sent: a half-closed client would miss them.
+                detectsDisconnect = true; // After the headers, or a half-closed client would get an error.
                 detectDisconnect();
             }
             hold.ifPresent(earlier -> earlier.cancel(false));

@@ -48,7 +48,8 @@ public final class TimedResponse extends Callback.Nested {
                     response.getStatus(),
                     System.nanoTime() - request.getHeadersNanoTime());
         }
-        // Do not record the read of a missing key as an error, because it is not an error in v3 either.
+        // v2 responds with 404 to a read of a missing key. Do not count that as an error, because the same read
+        // succeeds in v3.
         boolean isMiss = response.getStatus() == 404 && List.of("GET", "HEAD").contains(request.getMethod());
         endRecord(response.getStatus() >= 400 && !isMiss ? "HTTP " + response.getStatus() : "");
         super.succeeded();
@@ -69,7 +70,10 @@ public final class TimedResponse extends Callback.Nested {
         return Optional.ofNullable(recorded);
     }
 
-    /** Records a piece of a streaming response before the response ends. */
+    /**
+     * Adds the bytes that a streaming response has just sent to the per-client statistics, without waiting for the
+     * response to end.
+     */
     void streamed(int bytes) {
         RecordedCall call = recorded;
         if (call != null) {

@@ -11,15 +11,17 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.thread.Invocable;
 
 /**
- * Drains a request body that is not needed, as with a GET, an ignored content type or a rejected request. As in etcd,
- * the body is drained before the response is sent: a connection with unread bytes cannot be reused, and closing it
- * could make the client lose the response. A write request is executed only after its body has been drained, and not at
- * all if the body is truncated. Not thread-safe; Jetty calls it serially.
+ * Reads and discards a request body that is not needed, such as the body of a GET, of a rejected request, or with an
+ * ignored content type.
+ *
+ * <p>As in etcd, the body is drained before the response is sent. A connection with unread bytes would have to be
+ * closed, and the client could then lose the response. A write request is executed only after its body has been
+ * drained, and never if the body is truncated. Not thread-safe; Jetty calls it serially.
  */
 public final class UnreadBody implements Invocable.Task {
     /**
-     * The maximum number of bytes to drain, the same as for an oversized form body. A client that sends more may lose
-     * the response.
+     * The maximum number of bytes to drain. A client that sends more may lose the response. The same limit applies to
+     * draining an oversized form body.
      */
     private static final long MAX_BYTES = 64 << 20;
 

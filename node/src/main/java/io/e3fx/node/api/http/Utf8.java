@@ -30,13 +30,13 @@ public final class Utf8 {
             return isByteInRange(text, end, at + 1, 0x80, 0xbf) ? 2 : 0;
         }
         if (first >= 0xe0 && first <= 0xef) {
-            int low = first == 0xe0 ? 0xa0 : 0x80; // no overlong encodings
-            int high = first == 0xed ? 0x9f : 0xbf; // no surrogates
+            int low = first == 0xe0 ? 0xa0 : 0x80; // Excludes overlong encodings.
+            int high = first == 0xed ? 0x9f : 0xbf; // Excludes surrogates.
             return isByteInRange(text, end, at + 1, low, high) && isByteInRange(text, end, at + 2, 0x80, 0xbf) ? 3 : 0;
         }
         if (first >= 0xf0 && first <= 0xf4) {
             int low = first == 0xf0 ? 0x90 : 0x80;
-            int high = first == 0xf4 ? 0x8f : 0xbf; // up to U+10FFFF
+            int high = first == 0xf4 ? 0x8f : 0xbf; // Excludes code points above U+10FFFF.
             boolean valid = isByteInRange(text, end, at + 1, low, high)
                     && isByteInRange(text, end, at + 2, 0x80, 0xbf)
                     && isByteInRange(text, end, at + 3, 0x80, 0xbf);

@@ -19,11 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Reports a member's health as etcd 3.5 does (recorded case health). {@code exclude=NAME} ignores an alarm or a check
- * of {@code /livez} and {@code /readyz}; {@code verbose} lists the checks. Thread-safe.
+ * Reports a member's health as etcd 3.5 does (recorded case health). The query parameter {@code exclude=NAME} ignores
+ * the named alarm, or skips the named check of {@code /livez} or {@code /readyz}. The parameter {@code verbose} lists
+ * the checks. Thread-safe.
  */
 final class HealthEndpoints {
-    /** The paths that run one check each. */
+    /** The URL paths that each run a single health check. */
     static final Set<String> SINGLE_CHECKS = Set.of(
             "/livez/serializable_read",
             "/readyz/data_corruption",

@@ -18,10 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authorizes requests while auth is enabled (recorded case auth-flow). As in etcd, the receiving member decides from
- * its own applied state. A revoked permission therefore works until that member has applied the revocation, a write is
- * not checked again at apply time, and a running watch is unaffected by permission changes. Thread-safe and
- * non-blocking.
+ * Authorizes requests while auth is enabled (recorded case auth-flow). Thread-safe and non-blocking.
+ *
+ * <p>As in etcd, the member that receives a request checks it once, against its own applied state. A revoked permission
+ * therefore works until that member has applied the revocation. A write is not checked again when it is applied. A
+ * running watch is unaffected by permission changes.
  */
 final class AccessControl {
     private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
@@ -153,7 +154,10 @@ final class AccessControl {
                 failure -> respondFailure(exchange, failure));
     }
 
-    /** Authorizes against the current state, which may have changed during the password check. */
+    /**
+     * Returns whether the user still has access after the password check. That check is asynchronous, so the user's
+     * password or roles may have changed while it ran.
+     */
     private boolean stillAllows(V2User verified, Requirement requirement) {
         Auth auth = auth();
         return !auth.isEnabled()

@@ -102,7 +102,10 @@ final class AuthEndpoint {
         }
     }
 
-    /** Runs {@code granted} if the caller is root. While only v3 has auth enabled, changes require a v3 root user. */
+    /**
+     * Runs {@code granted} if the caller is root. If only v3 has auth enabled, v2 cannot authenticate the caller, so
+     * any request other than a GET requires a v3 root user.
+     */
     private void asRoot(ServerExchange exchange, Runnable granted) {
         Runnable next = () -> {
             V2Headers.addClusterId(exchange, context.clusterId());
@@ -120,8 +123,8 @@ final class AuthEndpoint {
     }
 
     /**
-     * Responds with 500 and returns false if the query is malformed. etcd does the same, although it ignores the
-     * parameters.
+     * Returns whether the query string is well formed, and responds with 500 if it is not. etcd also rejects a
+     * malformed query here, even though it uses none of the parameters.
      */
     static boolean hasReadableQuery(ServerExchange exchange) {
         try {

@@ -21,13 +21,13 @@ final class ConsensusFailure {
 
     private ConsensusFailure() {}
 
-    /** Responds to a key request with error 300. */
+    /** Logs the failure and responds with v2 error code 300 (Raft internal error), in the format of the keys API. */
     static void respond(ServerExchange exchange, Throwable failure) {
         log(failure);
         ErrorResponse.send(exchange, TIMED_OUT);
     }
 
-    /** Responds to a non-key request with a generic 500. */
+    /** Logs the failure and responds with a generic HTTP 500. Used for requests outside the keys API. */
     static void respondMessage(ServerExchange exchange, Throwable failure) {
         log(failure);
         exchange.respondMessage(500, "Internal Server Error");

@@ -7,8 +7,10 @@ import io.e3fx.node.api.http.ServerExchange;
 @FunctionalInterface
 interface Document {
     /**
-     * Continues rendering until the document is complete (returns true) or {@code out} holds at least {@code targetBytes}
-     * bytes (returns false).
+     * Renders the next part of the document. Stops at the end of the document, or once {@code out} holds at least
+     * {@code targetBytes} bytes.
+     *
+     * @return whether the document is complete
      */
     boolean writeTo(JsonBytes out, int targetBytes);
 

@@ -27,7 +27,7 @@ final class KeyJson {
     private static final byte[] CAUSE = ascii(",\"cause\":");
     private static final byte[] INDEX = ascii(",\"index\":");
 
-    /** The estimated JSON bytes of an event's {@code node} and {@code prevNode}, excluding keys and values. */
+    /** The estimated size of an event's JSON, excluding keys and values. Used to presize the buffer. */
     private static final int FIXED_FIELDS_BYTES = 400;
 
     private KeyJson() {}

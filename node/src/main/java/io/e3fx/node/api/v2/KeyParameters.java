@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The parameters of a key request. All are validated regardless of the HTTP method, in etcd's order, and the first
- * error fails the request (recorded case check-order). Immutable.
+ * The parameters of a v2 key request. Every parameter is validated, even if the HTTP method does not use it. They are
+ * checked in the same order as in etcd, and the first error fails the request (recorded case check-order). Immutable.
  */
 final class KeyParameters {
     private final long prevIndex;
@@ -83,7 +83,7 @@ final class KeyParameters {
                 : Optional.of(new V2Condition(prevValue, prevIndex));
     }
 
-    /** Returns the index as an unsigned number, or 0 if it was not given. */
+    /** Returns the {@code waitIndex} parameter as an unsigned number, or 0 if it was not given. */
     long waitIndex() {
         return waitIndex;
     }

@@ -110,7 +110,10 @@ final class KeysEndpoint {
                 parameters.isRecursive() ? AccessRequest.Depth.RECURSIVE : AccessRequest.Depth.NODE);
     }
 
-    /** If an injected fault of this kind affects the request, returns a future that completes when it may continue. */
+    /**
+     * If an injected fault of this kind affects the request, returns a future that completes when the request may
+     * continue.
+     */
     static Optional<CompletableFuture<Void>> hold(
             ClientFault.Kind kind, ServerExchange exchange, KeyParameters parameters) {
         return exchange.faults()

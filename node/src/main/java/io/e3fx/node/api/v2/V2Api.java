@@ -126,9 +126,9 @@ public final class V2Api implements Api {
     }
 
     /**
-     * Runs {@code granted} if auth is enabled and the request has the name and password of a user with the root role;
-     * otherwise responds with 401. The user must be a v2 user, unless auth is enabled only for v3; then it must be a v3
-     * user.
+     * Runs {@code granted} if auth is enabled and the request has the name and password of a user with the root role.
+     * Otherwise responds with 401. The credentials are normally checked against the v2 users. If only v3 has auth
+     * enabled, they are checked against the v3 users.
      */
     public void requireRootUser(ServerExchange exchange, Runnable granted) {
         access.requireRootUser(exchange, granted);

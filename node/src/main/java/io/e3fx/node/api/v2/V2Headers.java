@@ -15,7 +15,7 @@ final class V2Headers {
 
     private V2Headers() {}
 
-    /** Adds the cluster ID, which key and member responses carry. */
+    /** Adds the cluster ID header, which responses of the keys, members and auth APIs carry. */
     static void addClusterId(ServerExchange exchange, ClusterId clusterId) {
         exchange.addHeader(CLUSTER_ID, clusterId.text());
     }
@@ -30,7 +30,9 @@ final class V2Headers {
         exchange.addHeader(RAFT_TERM, applied.raftTerm());
     }
 
-    /** Adds the etcd index. Error responses carry this header, but not the Raft index or term. */
+    /**
+     * Adds only the etcd index header. Error responses use this directly, because they omit the Raft index and term.
+     */
     static void addEtcdIndex(ServerExchange exchange, long etcdIndex) {
         exchange.addHeader(ETCD_INDEX, etcdIndex);
     }

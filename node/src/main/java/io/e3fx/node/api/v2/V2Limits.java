@@ -5,10 +5,10 @@ import io.e3fx.node.api.http.RequestBody;
 /**
  * Limits of the v2 API.
  *
- * @param form the maximum form size (10 MiB, as in etcd); exceeding it yields error 210
- * @param json the maximum JSON body size for users, roles and members (1 MiB, ample yet cheap to buffer); exceeding it
- *     yields 413
- * @param chunkBytes the approximate number of bytes of a large listing rendered at a time
+ * @param form the maximum size of a form body: 10 MiB, as in etcd. A larger body gets etcd error 210.
+ * @param json the maximum size of a JSON body for users, roles and members: 1 MiB, which is ample yet cheap to buffer.
+ *     A larger body gets HTTP status 413.
+ * @param chunkBytes the approximate size of the chunks in which a large listing is rendered
  */
 public record V2Limits(RequestBody.Bounds form, RequestBody.Bounds json, int chunkBytes, Passwords passwords) {
     public static final V2Limits DEFAULT = new V2Limits(

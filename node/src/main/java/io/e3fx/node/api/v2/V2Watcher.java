@@ -48,7 +48,10 @@ final class V2Watcher {
         /** No event yet; the watcher is woken when one arrives. */
         record Nothing() implements Next {}
 
-        /** The watch has ended: its single event was delivered, the watcher was too slow, or the state was replaced. */
+        /**
+         * The watch has ended. Either a one-time watch delivered its event, the watcher fell too far behind, or a
+         * snapshot replaced the member's state.
+         */
         record Ended() implements Next {}
     }
 

@@ -13,9 +13,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Caches successful password checks, so that not every request needs bcrypt. Stores only an HMAC of the password and
- * its bcrypt hash, with a per-process key. An entry therefore stops matching when the password changes, and is useless
- * outside this process. Any change to users or roles clears the cache. Thread-safe.
+ * Caches successful password checks, so that not every request needs bcrypt. A cache entry is one HMAC over both the
+ * password and the stored bcrypt hash, so it stops matching when the password changes. Each process has its own HMAC
+ * key, so an entry is useless elsewhere. Any change to users or roles clears the cache. Thread-safe.
  */
 final class VerifiedPasswords {
     private static final String ALGORITHM = "HmacSHA256";
@@ -51,7 +51,7 @@ final class VerifiedPasswords {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
-            // The hash has a fixed length, so no separator is needed.
+            // The hash has a fixed length, so hash and password can be concatenated without a separator.
             mac.update(hash.text().getBytes(StandardCharsets.US_ASCII));
             return mac.doFinal(password);
         } catch (GeneralSecurityException e) {

@@ -28,8 +28,8 @@ interface WatchBody extends StreamingResponse.Source {
     }
 
     /**
-     * Sends one event from the history, then stays open without sending more. etcd does the same for a streaming watch
-     * that finds a past event.
+     * Sends one event from the history, then stays open without sending more. This imitates etcd, whose streaming watch
+     * behaves so if its first event is in the past.
      */
     record OnlyEvent(Iterator<V2Event> event) implements WatchBody {
         OnlyEvent(V2Event event) {

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The v2 watchers of this member (recorded cases watch-many, watch-past). The apply thread notifies the hub of each
- * change; the hub only adds it to bounded queues and wakes the affected watchers. Searching the history and registering
- * a watcher happen under one lock, so no event is missed in between. Thread-safe.
+ * Holds this member's v2 watchers (recorded cases watch-many, watch-past). The apply thread notifies the hub of each
+ * change. The hub only adds the change to the affected watchers' bounded queues and wakes those watchers.
+ *
+ * <p>A new watch searches the history and registers under one lock, so it misses no event between the two steps.
+ * Thread-safe.
  */
 public final class WatchHub implements StateListener {
     private final WatchLimits limits;
@@ -41,8 +43,9 @@ public final class WatchHub implements StateListener {
      * Returns a matching event from the history, or else registers a watcher.
      *
      * @param waitIndex the first index of interest, unsigned; 0 for future events only
-     * @param wakeUp called when {@link V2Watcher#next} has a result after returning {@link V2Watcher.Next.Nothing}. May
-     *     be called spuriously or before this method returns. Runs on the apply thread, so it must only schedule work
+     * @param wakeUp signals that {@link V2Watcher#next}, which last returned {@link V2Watcher.Next.Nothing}, should be
+     *     called again. It may run spuriously, or before this method returns. It runs on the apply thread, so it must
+     *     only schedule work
      */
     WatchRegistration register(WatchScope scope, long waitIndex, V2Watcher.Span span, Runnable wakeUp) {
         synchronized (lock) {
@@ -108,8 +111,9 @@ public final class WatchHub implements StateListener {
         List<V2Watcher> finished = new ArrayList<>();
         tree.forEachAffected(change, watcher -> {
             if (watcher.acceptsIndex(event.etcdIndex())) {
-                // A watcher cannot drain its queue until the whole log entry has been dispatched. So only the entry's
-                // first event is checked against the normal queue limit; later events get the higher burst limit.
+                // One log entry can produce many events, and a watcher is not woken until all of them have been
+                // dispatched. So the normal queue limit applies only to the watcher's first event from the entry. The
+                // higher burst limit applies to the rest.
                 boolean isFirst = notified.add(watcher);
                 int capacity = isFirst ? limits.maxQueuedEvents() : limits.maxBurstEvents();
                 if (watcher.offer(event, capacity)) {

@@ -4,8 +4,8 @@ package io.e3fx.node.api.v2;
  * Limits on v2 watchers.
  *
  * @param maxQueuedEvents how many events a watcher may lag before it is cancelled (100, as in etcd)
- * @param maxBurstEvents the higher queue limit while one log entry is applied, because an entry may change many keys and
- *     watchers cannot read meanwhile
+ * @param maxBurstEvents replaces {@code maxQueuedEvents} while a log entry is being applied. It is higher, because one
+ *     entry may produce many events before a watcher can read any
  * @param maxWatchers the maximum number of watchers; each holds a connection and a few hundred bytes
  */
 public record WatchLimits(int maxQueuedEvents, int maxBurstEvents, int maxWatchers) {

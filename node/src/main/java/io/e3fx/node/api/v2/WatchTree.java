@@ -117,7 +117,7 @@ final class WatchTree {
             branch.children.values().forEach(open::push);
             for (V2Watcher watcher : branch.watches) {
                 if (!applied.removedDescendant(watcher.key())) {
-                    break; // The other watchers of this branch have the same key, so skip them too.
+                    break; // The key was not removed. All watchers of this branch watch the same key, so skip them all.
                 }
                 action.accept(watcher);
             }

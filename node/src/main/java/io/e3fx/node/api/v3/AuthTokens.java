@@ -11,17 +11,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The simple tokens, which the Raft log replicates to every member. A token expires a fixed time after its last use on
- * this member, or when its user's password changes. Thread-safe.
+ * Holds the auth tokens of etcd's type "simple". Logins go through the Raft log, so every member knows every token. A
+ * token expires a fixed time after its last use on this member, or when its user's password changes. Thread-safe.
  *
- * <p>As in etcd, a token ends with a Raft index, so a member can detect that it has not applied the login yet.
+ * <p>As in etcd, a token ends with the Raft index of its login. A lagging member can therefore detect that it has not
+ * applied the login yet.
  */
 final class AuthTokens {
 
     /** The maximum number of tokens; adding another evicts the least recently used one. */
     private static final int MAX_TOKENS = 10_000;
 
-    /** The logins, keyed by the part of the token before the dot, least recently used first; guarded by this. */
+    /**
+     * The logins, least recently used first. The map key is the token without its Raft index suffix. Guarded by this.
+     */
     private final Map<String, Login> logins = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 

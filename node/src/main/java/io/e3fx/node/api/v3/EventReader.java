@@ -22,20 +22,20 @@ final class EventReader {
     static final int MAX_REVISIONS = 1000;
 
     /**
-     * No more revisions are added to a response that has reached this size (2.5 MiB). Even if the last revision is a
-     * maximum-size write, the response then stays within the 4 MiB that many clients accept.
+     * The size (2.5 MiB) at which a watch response takes no more revisions. Many clients accept at most 4 MiB, so this
+     * leaves space for one more write of the default maximum size.
      */
     private static final int MAX_BYTES = 5 << 19;
 
     /**
-     * A response stops growing at this many events, because small events take far more space on the heap than on the
-     * wire.
+     * The number of events at which a response takes no more revisions. The byte limit is not enough, because small
+     * events take far more space on the heap than on the wire.
      */
     static final int MAX_EVENTS = 4096;
 
     /**
-     * The size up to which events are encoded once for all watchers. Larger events would gain little, because encoding
-     * them mostly copies their values.
+     * Events up to this size are encoded once and shared by all watchers. Sharing larger events would save little,
+     * because encoding them is mostly a copy of their values.
      */
     private static final int MAX_ENCODED_BYTES = 4096;
 
@@ -113,7 +113,7 @@ final class EventReader {
                                 && events.size() < MAX_EVENTS))) {
             List<Event> found = events(keyspace, at, query);
             if (found instanceof LazyList) {
-                // A revision with many events gets its own response.
+                // A LazyList means that this revision has many events, so the revision gets a response of its own.
                 return events.isEmpty()
                         ? new Read(query, found, at, keyspace.nextChange(at + 1, query.keys()))
                         : new Read(query, List.copyOf(events), lastEventRevision, at);

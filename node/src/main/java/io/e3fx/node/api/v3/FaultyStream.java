@@ -16,9 +16,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Applies injected faults to a call: delays its requests, or loses the response to its write. */
+/** Applies injected faults to a gRPC call. A fault either delays the requests or drops the response to a write. */
 final class FaultyStream<Q extends Message, R extends Message> implements BidiStream<Q, R> {
-    /** The maximum number of delayed requests per stream. Further requests stay unread, so their delay starts later. */
+    /**
+     * The maximum number of requests that one stream delays at a time. Further requests are not read until there is
+     * space, and their delay starts only then.
+     */
     private static final int MAX_DELAYED = 128;
 
     private static final Set<String> WRITES = Set.of(

@@ -107,8 +107,8 @@ final class KvMessages {
             case NOT_EQUAL -> Compare.Result.NOT_EQUAL;
             case UNRECOGNIZED -> Compare.Result.UNKNOWN;
         };
-        // A request may set the wrong operand, such as a value for a VERSION comparison. The getters below then return
-        // 0 or an empty value, which is used as the operand.
+        // If the operand does not match the target, such as a value in a VERSION comparison, the comparison uses
+        // protobuf's default: 0 or an empty value.
         Compare.Target target = switch (message.getTarget()) {
             case VERSION -> new Compare.Version(message.getVersion());
             case CREATE -> new Compare.Create(message.getCreateRevision());
@@ -157,7 +157,10 @@ final class KvMessages {
         return io.e3fx.node.v3.ByteString.owning(message.toByteArray());
     }
 
-    /** Wraps the backing array directly, because protobuf would copy a read-only buffer. */
+    /**
+     * Converts the store's bytes to protobuf's without copying. It wraps the backing array, because protobuf would copy
+     * a read-only buffer.
+     */
     static ByteString message(io.e3fx.node.v3.ByteString bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes.unsafeArray());
     }
@@ -224,7 +227,8 @@ final class KvMessages {
     }
 
     /**
-     * Converts one result of a transaction. Its header has only the revision; a nested transaction has an empty header.
+     * Converts the result of one operation in a transaction. The result's header has only the revision, or is empty if
+     * the operation is a nested transaction.
      */
     private static Message responseOp(V3Response response) {
         ResponseHeader header =

@@ -27,7 +27,7 @@ record LockQueue(ByteString name) {
     V3Request.Txn join(long lease, ByteString value) {
         io.e3fx.node.v3.ByteString key = key(lease);
         V3Request.Put put = new V3Request.Put(key, KvMessages.bytes(value), lease, Set.of());
-        // Include a read of the queue, so that joining requires read permission, as in etcd.
+        // The transaction counts the queue's keys so that joining requires read permission, as it does in etcd.
         V3Request.Range count = get(keys(), Option.COUNT_ONLY);
         Compare hasValue =
                 new Compare(KeyRange.of(key), Compare.Result.EQUAL, new Compare.Value(KvMessages.bytes(value)));

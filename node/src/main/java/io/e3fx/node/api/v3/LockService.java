@@ -42,7 +42,10 @@ final class LockService {
                         this::unlock));
     }
 
-    /** Deletes the key without checking that it is a lock or that the caller holds it. */
+    /**
+     * Releases a lock by deleting its key. Does not check that the key belongs to a lock, or that the caller holds that
+     * lock.
+     */
     private void unlock(Call call, UnlockRequest message, Responder<UnlockResponse> responder) {
         KeyRange key = KeyRange.of(KvMessages.bytes(message.getKey()));
         waiting.steps()

@@ -17,8 +17,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Runs the store operations of the Lock and Election services. Any error ends the call with status UNKNOWN. etcd does
- * the same, because it implements these services as clients of its own API (recorded case lock-unknown-lease).
+ * Runs the store operations of the Lock and Election services. Any error ends the call with status UNKNOWN, as in etcd
+ * (recorded case lock-unknown-lease). etcd loses the original status because these services call its own API as a
+ * client.
  */
 record LockSteps(ServiceContext context) {
     /** The maximum number of operations in a lock or election transaction. */
@@ -42,14 +43,20 @@ record LockSteps(ServiceContext context) {
                                 call, request, step, (response, header) -> () -> next.accept(response, header)));
     }
 
-    /** Proposes a cleanup after a client has disconnected. The member acts on its own behalf and ignores the result. */
+    /**
+     * Proposes a request that cleans up after a disconnected client, and ignores the result. The request runs as the
+     * member itself, not as the client's user.
+     */
     void undo(V3Request<?> request) {
         ServedMember member = context.member();
         var _ = member.consensus()
                 .propose(new Command.V3Operation<>(request, member.clock().instant()));
     }
 
-    /** Performs a linearizable read, if the caller has permission to read the queue. */
+    /**
+     * Performs a linearizable read and passes the state to {@code next}. Calls {@code onRejected} instead if the read
+     * fails or the caller may not read the queue's keys.
+     */
     void read(Call call, LockQueue queue, Consumer<CallStatus> onRejected, Consumer<Applied> next) {
         context.read(
                 call,

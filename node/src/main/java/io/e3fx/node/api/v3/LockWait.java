@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the response type
  */
 final class LockWait<M> implements ResponseStream<M> {
-    /** The TTL of the lease granted to a client that supplies none. */
+    /** The TTL of the lease that is granted automatically if a Lock or Campaign request has no lease. */
     private static final long SESSION_TTL_SECONDS = 60;
 
     private final Waiting waiting;
@@ -38,7 +38,7 @@ final class LockWait<M> implements ResponseStream<M> {
     private boolean hasResponded;
 
     /**
-     * The dependencies that waiting calls share.
+     * The dependencies that all waiting Lock and Campaign calls share.
      *
      * @param steps runs store operations
      * @param feed wakes the calls when the store changes
@@ -55,7 +55,7 @@ final class LockWait<M> implements ResponseStream<M> {
     /**
      * Creates a call that starts waiting when {@link #join} is called.
      *
-     * @param response builds the response from the current header once the caller's key is first in the lock's queue
+     * @param response builds the response from the current header, once the caller's key is first in the queue
      */
     LockWait(Waiting waiting, LockQueue queue, Call call, BiFunction<Place, ResponseHeader, M> response) {
         this.waiting = waiting;

@@ -33,7 +33,10 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 
-/** etcd's Maintenance service, which reports on and operates on the receiving member. Alarms are in {@link Alarms}. */
+/**
+ * Implements etcd's Maintenance service, whose calls concern the member that receives them. {@link Alarms} implements
+ * the Alarm call.
+ */
 final class MaintenanceService {
     static final String SERVICE = "/etcdserverpb.Maintenance/";
 
@@ -122,8 +125,8 @@ final class MaintenanceService {
     }
 
     /**
-     * Responds once the memory of compacted versions has been freed. Unlike etcd, this store frees that memory
-     * automatically, even if no client asks for defragmentation.
+     * Handles a Defragment request. Unlike etcd, this store frees the memory of compacted versions automatically, so
+     * the request only waits until that has happened.
      */
     private void defragment(Call call, Responder<DefragmentResponse> responder) {
         asClusterRoot(
@@ -182,8 +185,8 @@ final class MaintenanceService {
     }
 
     /**
-     * Runs {@code reader} if the caller has the root role. Rejects other callers with the error text that etcd uses
-     * only for this service (recorded case auth-root-only).
+     * Runs {@code reader} if the caller has the root role, and otherwise rejects the call. As in etcd's Maintenance
+     * service, the error starts with "auth: " instead of "etcdserver: " (recorded case auth-root-only).
      */
     private void readAsRoot(Call call, Responder<?> responder, Consumer<Applied> reader) {
         ServiceContext.whenDone(
@@ -194,7 +197,10 @@ final class MaintenanceService {
                         () -> reader.accept(context.member().consensus().applied())));
     }
 
-    /** Like {@link ServiceContext#readAsClusterRoot}, with the error messages of {@link #readAsRoot}. */
+    /**
+     * Runs {@code granted} if the caller passes the root checks of {@link ServiceContext#readAsClusterRoot}. Rejections
+     * use the error messages of {@link #readAsRoot}.
+     */
     private void asClusterRoot(Call call, Responder<?> responder, Runnable granted) {
         readAsRoot(call, responder, applied -> context.checkV2Root(call, applied.state(), responder, granted));
     }

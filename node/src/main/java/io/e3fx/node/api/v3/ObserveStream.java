@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams each leader of an election, followed by every value that this leader proclaims afterwards. A leader is
- * skipped if it is gone before the client is ready for the next response.
+ * The response stream of the Election service's Observe call. It reports each leader, and then every value that this
+ * leader proclaims. A slow client misses any leader that is gone before the client reads the next response.
  */
 final class ObserveStream implements ResponseStream<LeaderResponse> {
     private final LockWait.Waiting waiting;

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class PartSender<M> implements ResponseStream<M>, Responder<PartSender.Parts<M>> {
     private static final Logger LOG = LoggerFactory.getLogger(PartSender.class);
 
-    /** The unsent remainder of a result. Called serially. */
+    /** An iterator over the parts of a result that have not been sent yet. It is never called concurrently. */
     interface Parts<M> {
         /** Returns the next part, or nothing after the last one. */
         Optional<M> next() throws IOException;

@@ -42,8 +42,8 @@ final class PasswordHashing {
             new CallStatus(StatusCode.UNKNOWN, "auth: token signing attempted with verify-only key");
 
     /**
-     * Replaces an invalid hash that a client supplies. It matches no password, because no real bcrypt hash ends in a
-     * slash: the two low bits of the last character are always clear.
+     * A hash that matches no password, stored in place of an invalid hash from a client. It ends in a slash, which no
+     * real bcrypt hash does: the two low bits of a real hash's last character are always zero.
      */
     private static final V3PasswordHash UNMATCHABLE = new V3PasswordHash("$2b$04$" + ".".repeat(52) + "/");
 
@@ -119,7 +119,10 @@ final class PasswordHashing {
                 });
     }
 
-    /** Issues a JWT with the auth revision at which the password was read. Any later auth change invalidates it. */
+    /**
+     * Issues a JWT. The token carries the auth revision at which the user's password was read, so any later auth change
+     * invalidates the token.
+     */
     private void issue(JsonWebTokens jwt, String user, Applied applied, Responder<AuthenticateResponse> responder) {
         var claims = new JsonWebTokens.Claims(user, applied.state().v3Auth().revision());
         jwt.issue(claims, context.callers().clock().instant())
@@ -191,8 +194,9 @@ final class PasswordHashing {
     }
 
     /**
-     * Decodes a password hash that a client supplies. Returns empty unless it is padded base64; line breaks are
-     * ignored, as in Go. As in etcd, content that is not a bcrypt hash is accepted, but matches no password.
+     * Decodes a client-supplied password hash from padded base64, or returns empty if the encoding is invalid. Line
+     * breaks are ignored, as in Go. As in etcd, the decoded content need not be a bcrypt hash; such content matches no
+     * password.
      */
     private static Optional<V3PasswordHash> decode(String hashedPassword) {
         String base64 = hashedPassword.replaceAll("[\r\n]", "");

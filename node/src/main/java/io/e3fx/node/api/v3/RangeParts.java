@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Splits a range for RangeStream. As in etcd, only the last part has the header, {@code more} and {@code count}. */
 final class RangeParts implements PartSender.Parts<RangeStreamResponse> {
-    /** No more keys are added to a part once it has reached this size, counting the memory overhead of each key. */
+    /** The size at which a part is full. The size of a key includes its memory overhead. */
     private static final int PART_BYTES = 128 << 10;
 
     private final V3Response.Range range;

@@ -38,8 +38,8 @@ final class ReadyWatchers {
     }
 
     /**
-     * Clears the pending wake-up, so that the next wake-up is delivered. The stream calls this before it polls the
-     * queue.
+     * Allows the next call of {@code wakeUp()} to wake the stream again. The stream calls this before it polls the
+     * queue, so that it misses no watcher that is added later.
      */
     void clearWakeUp() {
         isWoken.set(false);

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 final class RequiredLeader {
     private static final CallStatus NO_LEADER = new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: no leader");
 
-    /** The number of consecutive checks without a leader after which streams are ended, as in etcd. */
+    /** As in etcd, streams are ended once this many consecutive checks have found no leader. */
     private static final int MAX_FAILED_CHECKS = 3;
 
     private final Consensus consensus;
@@ -31,7 +31,7 @@ final class RequiredLeader {
     /** The lock on this set guards the set and the two fields below. */
     private final Set<LeaderBoundStream<?, ?>> streams = new HashSet<>();
 
-    /** Whether a check is scheduled. The first check that finds no streams resets this flag. */
+    /** Whether a leader check is scheduled. The checks repeat until no streams are left. */
     private boolean isChecking;
 
     private int checksWithoutLeader;

@@ -173,7 +173,10 @@ record ServiceContext(ServedMember member, Readiness storeReadiness, Callers cal
                                 reason -> responder.reject(Statuses.of(reason)), () -> reader.accept(applied)));
     }
 
-    /** Like {@link #read}, but requires root. While only v2 has auth enabled, that means a v2 root user. */
+    /**
+     * Like {@link #read}, but requires root. If only v2 has auth enabled, v3 cannot authenticate the caller, so the
+     * caller must be a v2 root user.
+     */
     void readAsClusterRoot(Call call, Consistency consistency, Responder<?> responder, Consumer<Applied> reader) {
         read(
                 call,
@@ -184,8 +187,8 @@ record ServiceContext(ServedMember member, Readiness storeReadiness, Callers cal
     }
 
     /**
-     * Requires a v2 root user if auth is enabled for v2 but not for v3. Runs {@code granted} if this check passes or
-     * does not apply.
+     * If only v2 has auth enabled, v3 cannot authenticate the caller, so this method requires a v2 root user. Runs
+     * {@code granted} if the caller is one, or if the check does not apply.
      */
     void checkV2Root(Call call, State state, Responder<?> responder, Runnable granted) {
         if (!EtcdApi.V3.isUnprotected(state)) {
@@ -209,8 +212,8 @@ record ServiceContext(ServedMember member, Readiness storeReadiness, Callers cal
     }
 
     /**
-     * Checks a permission, for streams that authorize each request. The future yields the rejection, if any, and is
-     * usually already complete.
+     * Checks the caller's permission. Used by streams that authorize each request separately. The future yields the
+     * error if the check fails, and is usually already complete.
      */
     CompletableFuture<Optional<CallStatus>> rejection(Call call, RequiredPermission required) {
         return startWhenReady(() -> stateForToken(call))
@@ -241,8 +244,8 @@ record ServiceContext(ServedMember member, Readiness storeReadiness, Callers cal
     }
 
     /**
-     * Wraps a responder to delay its response until this member has freed all compacted history. Each applied log entry
-     * frees part of that history.
+     * Wraps a responder so that it responds only after this member has freed all compacted history. The member frees
+     * that history in steps, as it applies log entries.
      */
     <M> Responder<M> afterSweep(Responder<M> responder) {
         return new Responder<>() {
@@ -270,7 +273,8 @@ record ServiceContext(ServedMember member, Readiness storeReadiness, Callers cal
     }
 
     /**
-     * Runs a cluster operation, without authorization, once this member is ready. Responds with an error if it fails.
+     * Runs a cluster operation once this member is ready, and responds with an error if the operation fails. Does not
+     * check the caller's permissions.
      */
     <T> void whenReady(Responder<?> responder, ClusterOperation<T> operation, Consumer<? super T> consumer) {
         whenDone(responder, startWhenReady(operation), consumer);

@@ -15,9 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Wakes readers when the store changes: registered calls on every revision, and watchers when their keys change.
- * Buffers no events, because each reader resumes from its own revision. Also forwards logins to {@link AuthTokens}.
- * Thread-safe.
+ * Wakes calls and watchers when the v3 store changes. A registered call is woken on every revision, and a watcher only
+ * when its keys change. The feed buffers no events, because they can be read from the store.
+ *
+ * <p>Also forwards logins to {@link AuthTokens}. Thread-safe.
  */
 public final class StoreFeed implements StateListener {
     /** The watcher limit, which bounds memory use. Each watcher takes a few hundred bytes. */
@@ -31,7 +32,7 @@ public final class StoreFeed implements StateListener {
     /** The watchers by key range. Guarded by {@code synchronized (watchers)}. */
     private final KeyIndex<Watcher> watchers = new KeyIndex<>();
 
-    /** Written only by the apply thread. */
+    /** The revision up to which watchers have been notified. Written only by the apply thread. */
     private volatile long revision;
 
     /**
@@ -44,8 +45,8 @@ public final class StoreFeed implements StateListener {
     }
 
     /**
-     * Returns the tracker of whether the v3 store is available. The store is available once the cluster uses
-     * {@link DataFormat#TWO} or later.
+     * Returns the {@code Readiness} on which requests wait until the v3 store is available. The store is available once
+     * the cluster uses {@link DataFormat#TWO} or later.
      */
     Readiness storeReadiness() {
         return storeReadiness;
@@ -115,8 +116,8 @@ public final class StoreFeed implements StateListener {
     }
 
     /**
-     * Notifies all watchers when the whole state is replaced, as by a snapshot. It is unknown which keys have changed,
-     * because those revisions may already be compacted.
+     * Notifies all watchers after the whole state was replaced, for example by a snapshot. The affected watchers cannot
+     * be singled out, because the revisions between the old and the new state may already be compacted.
      */
     @Override
     public void replaced(Applied applied) {

@@ -26,7 +26,7 @@ final class Watcher {
     /** The oldest unread revision that may have changed the watched keys, or {@code NOTHING} if there is none. */
     private final AtomicLong firstUnreadRevision = new AtomicLong(NOTHING);
 
-    /** The next revision to read; earlier ones were already read or not requested. */
+    /** The next revision to read. Each earlier revision has already been read, or precedes the start of the watch. */
     private volatile long nextRevision;
 
     private boolean isCatchingUp;
@@ -119,8 +119,8 @@ final class Watcher {
         /**
          * Changes to the watched keys.
          *
-         * @param events empty for a progress notification
-         * @param revision all later events have a higher revision
+         * @param events the changes; empty for a progress notification
+         * @param revision the revision up to which the watcher has now read all events
          * @param encoded see {@link EventReader.Read}
          */
         record Events(
@@ -133,7 +133,8 @@ final class Watcher {
     /**
      * Reads the events of the next revision, or of several revisions while catching up.
      *
-     * @param notifiedRevision the revision up to which {@link #markChanged} has already been called for all changes
+     * @param notifiedRevision the revision to report in a progress notification; {@link #markChanged} must already have
+     *     been called for every change up to that revision
      * @param store supplies the latest state
      */
     Update read(long notifiedRevision, Supplier<Keyspace> store) {

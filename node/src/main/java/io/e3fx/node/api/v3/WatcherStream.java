@@ -31,11 +31,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client's watch stream. It buffers no events: a watcher whose keys have changed is queued once, and reads from the
- * store when the client is ready for the next response.
+ * A client's watch stream. The stream buffers no events. When a watcher's keys change, the watcher is queued unless it
+ * is already in the queue. It reads its events from the store once the client is ready for the next response.
  */
 final class WatcherStream implements BidiStream<WatchRequest, Message> {
-    /** The watch ID of a response that applies to all watchers or rejects a create request. */
+    /**
+     * The watch ID in responses that belong to no single watcher: those for all watchers, and rejections of create
+     * requests.
+     */
     private static final long NO_ID = -1;
 
     private static final CallStatus FRAGMENTS_DROPPED =
@@ -75,17 +78,17 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private Optional<Message> pendingResponse = Optional.empty();
 
     /**
-     * The rest of a fragmented response, which clients expect before anything else. Softly referenced, because it may keep an
-     * old version of the store reachable for a client that does not read.
+     * The unsent fragments of a response, which must be sent before any other response. They may keep an old version of
+     * the store in memory while the client is not reading, so they are softly referenced.
      */
     private Optional<SoftReference<WatchFragmenter>> fragments = Optional.empty();
 
-    /** The revision at the time of a pending progress request. */
+    /** The store revision at which the client requested progress; empty if no such request is pending. */
     private OptionalLong progressRequestedAt = OptionalLong.empty();
 
     /**
-     * The number of watchers to serve before checking again whether all have caught up. Used only while a progress
-     * request is pending.
+     * While a progress request is pending, the stream checks from time to time whether all watchers have caught up.
+     * This is the number of watchers to serve before the next check.
      */
     private int watchersUntilCheck;
 
@@ -241,8 +244,8 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     }
 
     /**
-     * Returns the response of the next ready watcher, or a requested progress response once all watchers have caught
-     * up.
+     * Returns the next response to send. If the client has requested progress and all watchers have caught up, that is
+     * the progress response. Otherwise it is the response of the next ready watcher.
      */
     private Optional<Message> update() {
         while (true) {

@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code member/applied-index}: the last entry that this member applied from its log. Such an entry is
- * committed and synced, so no crash can remove it. The index is used to detect lost entries. The log itself cannot
- * reveal the loss, because an emptied segment looks like a segment that was still being created.
+ * The file {@code member/applied-index}, which is used to detect lost log entries. It holds the index of the last entry
+ * that this member applied from its log. That entry is committed and synced, so it must be in the log even after a
+ * crash. The log itself cannot reveal a loss, because an emptied segment looks like a segment that was still being
+ * created.
  *
- * <p>The file is overwritten in place and never synced. After a power failure it may be out of date or unreadable,
- * which only weakens the check. It holds the index, then the index XOR the data directory's ID as a checksum.
- * Thread-safe.
+ * <p>The index is overwritten in place without a sync. After a power failure it may be out of date or unreadable, which
+ * only weakens the check. The index is followed by a checksum: the index XOR the data directory's ID. Thread-safe.
  */
 public final class AppliedIndexFile implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(AppliedIndexFile.class);
@@ -59,14 +59,17 @@ public final class AppliedIndexFile implements Closeable {
     }
 
     /**
-     * Returns the recorded index. Returns empty if there is no file (earlier releases wrote none), and {@link
-     * RaftLog#INVALID_LOG_INDEX} if the file was reset or is unreadable.
+     * Returns the recorded index, or {@link RaftLog#INVALID_LOG_INDEX} if the file was reset or is unreadable. Returns
+     * empty if the file does not exist, as in a data directory of an earlier release.
      */
     public synchronized OptionalLong raftIndex() {
         return raftIndex;
     }
 
-    /** Records an applied entry, unless a later one is recorded. A failure leaves an earlier index, which is safe. */
+    /**
+     * Records the index of an applied entry, unless a higher index is already recorded. If the write fails, the file
+     * keeps an older index, which only weakens the check for lost entries.
+     */
     public synchronized void advance(long appliedIndex) {
         if (!isWritable || appliedIndex <= raftIndex.orElse(RaftLog.INVALID_LOG_INDEX)) {
             return;

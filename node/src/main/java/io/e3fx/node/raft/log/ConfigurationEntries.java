@@ -7,10 +7,12 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Rewrites append requests so that Ratis 3.3.0 uses the last configuration in its log, as Raft requires (dissertation,
- * section 4.1). This works around two bugs. First, Ratis discards all configurations from a request's first index
- * onward, even if the log already contains the entries. Second, when a request replaces conflicting entries, Ratis also
- * discards the configurations in that request.
+ * Rewrites append requests to work around two bugs in Ratis 3.3.0. Raft requires a member to use the last cluster
+ * configuration in its log (dissertation, section 4.1), but Ratis can forget that configuration.
+ *
+ * <p>First, Ratis discards all configurations from a request's first index onward, even if the request only repeats
+ * entries that the log already has. Second, when a request replaces conflicting entries, Ratis also discards the
+ * configurations in that request.
  */
 final class ConfigurationEntries {
 

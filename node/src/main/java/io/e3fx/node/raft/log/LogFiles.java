@@ -83,8 +83,8 @@ public record LogFiles(Path folder, List<LogFile> all) {
     }
 
     /**
-     * Checks that there is no gap between the newest snapshot and the log. Ratis itself would start despite a gap, even
-     * with no snapshot at all, and then never apply another entry.
+     * Checks that there is no gap between the newest snapshot and the log. Ratis does not check this, even if the
+     * snapshot is missing: it would start, but never apply another entry.
      *
      * @param snapshots the snapshot directory, for the error message
      * @param snapshotIndex the newest snapshot's index, or {@link RaftLog#INVALID_LOG_INDEX} if there is none
@@ -103,11 +103,11 @@ public record LogFiles(Path folder, List<LogFile> all) {
     }
 
     /**
-     * Returns the index of the last entry that can be read without a gap after the snapshot. Counts the entries in each
-     * segment instead of trusting the index in its file name.
+     * Returns how far the log continues after the snapshot without a gap. Counts the entries in each segment instead of
+     * trusting the segment's file name.
      *
-     * @return lower than {@code snapshotIndex} if the log ends before the snapshot; {@link RaftLog#INVALID_LOG_INDEX}
-     *     if there are no segments to read
+     * @return the index of the last readable entry, or {@link RaftLog#INVALID_LOG_INDEX} if there are no segments to
+     *     read. It is lower than {@code snapshotIndex} if the log ends before the snapshot.
      * @throws IOException with a one-line message if a segment is corrupt
      */
     long lastReadableIndex(long snapshotIndex) throws IOException {
@@ -128,9 +128,9 @@ public record LogFiles(Path folder, List<LogFile> all) {
     }
 
     /**
-     * Deletes a log that ends before the snapshot, and returns whether it did. A crash just after installing a leader's
-     * snapshot leaves such a log. If the log were kept, Ratis would append to its open segment and then reject the gap
-     * in indexes.
+     * Deletes the log if it ends before the snapshot, and returns whether it did. Such a log remains if the member
+     * crashes just after installing a leader's snapshot. Ratis would append new entries to it, and then fail on the gap
+     * between the old and new indexes.
      */
     boolean deleteIfSuperseded(long snapshotIndex) throws IOException {
         if (all.isEmpty() || all.getLast().firstIndex() > snapshotIndex) {
@@ -148,7 +148,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
     }
 
     /**
-     * Passes all entries, oldest first, through {@code step}. Ratis must not be running.
+     * Reduces all entries, oldest first, to one value with {@code step}. Ratis must not be running.
      *
      * @throws IOException with a one-line message if the log is corrupt
      */

@@ -15,8 +15,8 @@ public final class LogRecovery {
     private LogRecovery() {}
 
     /**
-     * Rejects a log that has lost entries in a way that a crash cannot explain. Call this before {@link #run}, so that
-     * a rejected log is left unchanged.
+     * Throws an exception if the log has lost entries and a crash cannot be the cause. Call this before {@link #run},
+     * so that such a log is not modified by repairs.
      *
      * @param appliedIndex see {@link AppliedIndexFile#raftIndex}
      * @throws IOException with a one-line message
@@ -48,8 +48,9 @@ public final class LogRecovery {
         files.checkStart(storage.snapshots(), snapshotIndex);
         long lastIndex = files.lastReadableIndex(snapshotIndex);
         if (appliedIndex.isEmpty()) {
-            // Earlier releases did not record the applied index, so treat a blank open segment as the sign of lost
-            // entries. Ignore a segment that begins after the snapshot, because a crash can leave such a segment blank.
+            // Earlier releases did not record the applied index. Without it, an empty open (last) log segment is the
+            // only sign of lost entries. This does not apply to a segment that begins after the snapshot, because a
+            // crash can leave such a segment empty.
             Optional<LogFiles.LogFile> open = files.open().filter(file -> file.firstIndex() <= snapshotIndex);
             return open.isPresent() && RaftLogTail.isBlank(open.get().path())
                     ? Optional.of(open.get().path() + " is empty")

@@ -143,13 +143,15 @@ final class RaftLogTail {
         long position = HEADER.length;
         Content content = Content.EMPTY;
         if (end > position && !read(0, HEADER.length).equals(ByteBuffer.wrap(HEADER))) {
-            // Report corruption, because Ratis would treat a segment with a zeroed header as empty and delete it.
+            // The header is invalid, so report corruption. If it were zeroed and left to Ratis, Ratis would treat the
+            // segment as empty and delete it.
             return content.stoppedAt(0, false);
         }
         while (position < end) {
             OptionalLong length = lengthAt(position);
             if (length.isEmpty()) {
-                // The length prefix is invalid. The record is torn if the data ends here or has a zeroed sector.
+                // The length prefix is invalid. Treat this as a torn write if the data ends within the prefix, or if
+                // hasHole finds an unwritten sector. Otherwise it is corruption.
                 return content.stoppedAt(position, end - position < MAX_LENGTH_BYTES || hasHole(position));
             }
             long checksumAt = position + length.getAsLong();
@@ -188,7 +190,10 @@ final class RaftLogTail {
         return expected.limit() == CHECKSUM_BYTES && expected.getInt() == (int) checksum.getValue();
     }
 
-    /** Whether {@code position} is followed by an all-zero sector and by no valid record. */
+    /**
+     * Whether the data from {@code position} on looks like a torn write: it contains an all-zero sector and no further
+     * valid record.
+     */
     private boolean hasHole(long position) throws IOException {
         long sector = (position + SECTOR_BYTES - 1) / SECTOR_BYTES * SECTOR_BYTES;
         while (sector + SECTOR_BYTES <= end) {

@@ -38,8 +38,8 @@ import org.apache.ratis.util.ProtoUtils;
  */
 public final class SerialFollower extends ForwardingServer {
     /**
-     * Schedules the next poll of the flush index. Polling is needed in the rare case that Ratis completes an append
-     * before the entries are synced, because it does not signal the sync.
+     * Schedules the next poll of the flush index. In rare cases, Ratis completes an append before its entries are
+     * synced. Ratis does not signal the later sync, so this class polls for it.
      */
     private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
 
@@ -54,21 +54,25 @@ public final class SerialFollower extends ForwardingServer {
     private final Duration syncTimeout;
     private final Lock requestLock = new ReentrantLock();
 
-    /** The appends awaiting a response; bounded by the leader's in-flight limit per connection. */
+    /**
+     * The appends to which this follower has not responded yet. The map is bounded, because the leader limits its
+     * in-flight appends per connection.
+     */
     private final Map<Object, CompletableFuture<AppendEntriesReplyProto>> pendingReplies = new ConcurrentHashMap<>();
 
     /**
-     * The latest append, which the next response waits for. An append that has already failed does not fail later ones.
-     * That is safe because a log failure stops the member, and the leader retries after any other failure. Written
-     * under the lock.
+     * The latest append. The response to the next append is delayed until this one completes. If this append has
+     * already failed, later appends ignore its failure. That is safe, because a log failure stops the member, and the
+     * leader retries after any other failure. Written only while holding {@code requestLock}.
      */
     private volatile CompletableFuture<AppendEntriesReplyProto> newest =
             CompletableFuture.completedFuture(AppendEntriesReplyProto.getDefaultInstance());
 
     /**
      * The latest append that truncates the log. Until it completes, later requests must not advance the commit index.
-     * Ratis's flush index still includes the replaced entries, so the new entries could be committed before they are
-     * synced. {@link AppliedIndexFile} must never record such an entry. Guarded by the lock.
+     * During the truncation, Ratis's flush index still counts the replaced entries, so Ratis could commit their
+     * replacements before they are synced. {@link AppliedIndexFile} must never record an unsynced entry. Guarded by
+     * {@code requestLock}.
      */
     private CompletableFuture<AppendEntriesReplyProto> truncation = newest;
 
@@ -99,12 +103,12 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Waits until the log and this member's own vote are durable, before the member campaigns. While a log truncation
-     * is pending, Ratis's flush index is too high. A member elected in that state would count its unsynced entries
-     * toward the quorum.
+     * Delays this member's campaign until its log and its vote for itself are durable. The log must be durable because
+     * Ratis's flush index is too high while a truncation is pending. A member elected in that state would count its
+     * unsynced entries toward the quorum.
      *
-     * <p>The wait is aborted if the member stops being a candidate, because the thread that ends the candidacy holds a
-     * lock while it waits for this call to return.
+     * <p>The wait is aborted if the member stops being a candidate. The thread that ends the candidacy waits for this
+     * call while holding a lock, so this call must return promptly.
      *
      * @throws IOException if this member must not request votes
      */
@@ -180,16 +184,17 @@ public final class SerialFollower extends ForwardingServer {
         }
         CompletableFuture<AppendEntriesReplyProto> first =
                 super.appendEntriesAsync(ConfigurationEntries.withOnlyFirstEntry(rest));
-        // If there is only one entry, the second request must not commit it either, so use withOnlyFirstEntry again.
-        // That request adds nothing to the log, so Ratis would commit the entry without waiting for the truncation.
+        // With only one entry, the second request adds nothing to the log, so Ratis would commit that entry without
+        // waiting for the truncation. withOnlyFirstEntry prevents this by lowering the request's commit index.
         AppendEntriesRequestProto again =
                 rest.getEntriesCount() == 1 ? ConfigurationEntries.withOnlyFirstEntry(rest) : rest;
         return first.thenCombine(super.appendEntriesAsync(again), (_, reply) -> reply);
     }
 
     /**
-     * Adjusts a response so that it acknowledges the original request. Used when all entries were removed from the
-     * request because the log already had them.
+     * Turns a heartbeat response into an acknowledgement of the entries up to index {@code last}. This is needed if the
+     * log already has all entries of an append: Ratis then receives the request without entries, and responds as if to
+     * a heartbeat.
      */
     private static AppendEntriesReplyProto acknowledging(AppendEntriesReplyProto reply, long last) {
         AppendEntriesReplyProto.Builder response = reply.toBuilder().setIsHearbeat(false);
@@ -203,8 +208,8 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Caps the commit index at the request's last entry if the request has no previous-entry field, because such a
-     * request verifies nothing about the rest of the follower's log.
+     * If the request has no {@code previousLog}, caps its commit index at its last entry. Such a request does not prove
+     * that the rest of the follower's log matches the leader's, so it must not commit the rest.
      */
     private static AppendEntriesRequestProto withCappedCommitIndex(AppendEntriesRequestProto request) {
         if (request.hasPreviousLog()) {
@@ -232,7 +237,8 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Installs a snapshot and fails any appends pending on the replaced log, which Ratis would drop without a response.
+     * Installs a snapshot chunk. Once the complete snapshot has replaced the log, this method fails all pending
+     * appends, because Ratis would never respond to them.
      */
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
@@ -269,7 +275,8 @@ public final class SerialFollower extends ForwardingServer {
                     .setLeaderTerm(request.getLeaderTerm())
                     .setPreviousLog(end.toProto())
                     .setLeaderCommit(end.getIndex())
-                    // With this flag, the heartbeat does not change whether the member may campaign.
+                    // Set the initializing flag, so that this synthetic heartbeat does not change whether the member
+                    // may campaign.
                     .setInitializing(true)
                     .build();
             await(super.appendEntriesAsync(heartbeat), () -> true, "cannot apply the leader's commit index");
@@ -277,9 +284,9 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Strips the leader's configuration from every chunk except the last chunk of a needed snapshot. Ratis adopts the
-     * configuration immediately, even from a stale leader, but the follower must keep its own configuration until the
-     * snapshot is complete.
+     * Removes the leader's Raft configuration from a snapshot chunk, unless the chunk completes a snapshot that this
+     * follower needs. The follower must keep its own configuration until the snapshot is complete. Ratis would adopt
+     * the configuration from any chunk, even one from a stale leader.
      */
     private InstallSnapshotRequestProto withConfigurationAtEnd(InstallSnapshotRequestProto request) throws IOException {
         RaftServer.Division division = division(request.getServerRequest());

@@ -42,9 +42,9 @@ public final class SnapshotFiles implements StateMachineStorage {
     private final int retained;
 
     /**
-     * Caches the newest snapshot, which Ratis's log appenders query on every iteration; empty if there is none. Null
-     * means that the directory must be listed. It is null before the first read and while a leader's snapshot is being
-     * installed.
+     * The newest snapshot, cached because Ratis's log appenders ask for it on every iteration. Empty means that there
+     * is no snapshot. Null means unknown, so the directory must be listed. The value is null before the first read, and
+     * while a snapshot from the leader is being installed.
      */
     private final AtomicReference<@Nullable Optional<SingleFileSnapshotInfo>> cachedLatest = new AtomicReference<>();
 
@@ -88,9 +88,9 @@ public final class SnapshotFiles implements StateMachineStorage {
     }
 
     /**
-     * Moves the newest snapshot back into place after a crash during a snapshot installation. Ratis first moves
-     * the local snapshots aside and then moves the leader's snapshot into place, so a crash in between leaves no
-     * snapshot in place.
+     * Recovers from a crash during the installation of a leader's snapshot, by moving the newest local snapshot back
+     * from {@code aside}. Ratis moves the local snapshots aside before it moves the leader's snapshot in. A crash
+     * between these steps leaves the member without a snapshot.
      */
     private void restoreFrom(Path aside) throws IOException {
         Optional<Found> ours = listSnapshots(aside).stream().findFirst();
@@ -104,8 +104,10 @@ public final class SnapshotFiles implements StateMachineStorage {
     }
 
     /**
-     * Writes and syncs a snapshot, and deletes the oldest ones. Fails while Ratis is swapping in a leader's snapshot,
-     * because recreating the directory would break that installation.
+     * Writes and syncs a snapshot, and deletes the oldest ones.
+     *
+     * <p>Fails if the snapshot directory is missing, which happens while Ratis installs a snapshot from the leader.
+     * Recreating the directory here would break that installation.
      *
      * @return the snapshot file
      */
@@ -152,8 +154,9 @@ public final class SnapshotFiles implements StateMachineStorage {
     }
 
     /**
-     * Returns the newest snapshot, which is guaranteed to be synced. Ratis also calls this from {@code
-     * RaftLog.onSnapshotInstalled}, before it deletes the log that a leader's snapshot supersedes.
+     * Returns the newest snapshot, which is guaranteed to be synced. The guarantee matters when a snapshot from the
+     * leader is installed: {@code RaftLog.onSnapshotInstalled} calls this method and then deletes the log that the
+     * snapshot replaces.
      */
     @Override
     public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
@@ -165,7 +168,10 @@ public final class SnapshotFiles implements StateMachineStorage {
         }
     }
 
-    /** Returns the last entry of the newest snapshot, or {@link TermIndex#INITIAL_VALUE} if there is none. */
+    /**
+     * Returns the term and index of the last log entry that the newest snapshot covers, or
+     * {@link TermIndex#INITIAL_VALUE} if there is no snapshot.
+     */
     public TermIndex newestEntry() throws IOException {
         return newest().map(Found::termIndex).orElse(TermIndex.INITIAL_VALUE);
     }
@@ -201,8 +207,8 @@ public final class SnapshotFiles implements StateMachineStorage {
 
     @Override
     public void format() {
-        // Nothing to do: a new log starts with an empty snapshot directory, and an existing log is never discarded
-        // here.
+        // Nothing to do. Ratis calls this only when it creates a new log. A snapshot that already exists, such as one
+        // from --initial-snapshot, must be kept.
     }
 
     @Override

@@ -14,8 +14,10 @@ import org.apache.ratis.server.RaftServer;
 
 /**
  * The {@code raft-meta} file, in which Ratis stores the current term and vote. A member that loses them could vote
- * twice in a term (Raft paper, figure 2: persistent state). Ratis replaces the file by renaming a synced temporary
- * file, but does not sync the directory. So a power failure may restore an older version.
+ * twice in a term (Raft paper, figure 2: persistent state).
+ *
+ * <p>This class guards against such a loss. Ratis replaces the file by a rename but does not sync the directory, so a
+ * power failure may bring back an older version.
  */
 final class TermFile {
     private final Path file;
@@ -44,8 +46,11 @@ final class TermFile {
     }
 
     /**
-     * Raises a stale term to the log's last term; must be called before Ratis reads the file. This member may already
-     * have voted in that term, so it records a vote for itself to prevent a second vote.
+     * Raises the stored term if it is lower than the term of the last log entry. Must be called before Ratis reads the
+     * file.
+     *
+     * <p>This member may already have voted in the higher term. To prevent a second vote, this method also stores a
+     * vote for the member itself.
      *
      * @param term the term of the member's last entry
      * @return whether the file was stale

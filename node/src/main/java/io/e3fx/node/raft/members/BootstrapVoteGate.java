@@ -7,9 +7,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Prevents an initial member from voting until enough other initial members have persisted its data directory ID. If
- * the member later loses the directory, which records its votes, the peers detect the new ID and prevent the member
- * from voting twice. Thread-safe.
+ * Prevents an initial member from voting until enough other initial members have persisted its data directory ID.
+ *
+ * <p>A member that loses its data directory forgets its votes, and could vote twice in one term. Peers that know the
+ * old ID can detect the loss and reject the member. Thread-safe.
  */
 final class BootstrapVoteGate {
     private final MemberId self;

@@ -4,9 +4,12 @@ import io.e3fx.node.cluster.MemberId;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Prevents a member from campaigning while it is not a voter, because Ratis shuts down a server that campaigns without
- * being in its configuration. A member that is being added or removed must keep running and granting votes, or the
- * other members may never reach a quorum. Confined to the membership thread, except for {@link #isClosed()}.
+ * Prevents a member from campaigning while it is not a voter, because Ratis shuts down a non-voter that campaigns.
+ *
+ * <p>Such a shutdown would hit a member that is being added or removed. That member must keep running, because the
+ * others may need its vote for a quorum.
+ *
+ * <p>Confined to the membership thread, except for {@link #isClosed()}.
  */
 final class ElectionGate {
     private final MemberId self;
@@ -47,8 +50,8 @@ final class ElectionGate {
     }
 
     /**
-     * Whether this member must not request votes. The transport checks this too, because Ratis could request votes at
-     * startup, before its elections can be paused. Thread-safe.
+     * Returns whether this member must not request votes. At startup, Ratis could request votes before this gate can
+     * pause its elections. The transport therefore checks this method before it sends a vote request. Thread-safe.
      */
     boolean isClosed() {
         return position == Position.CLOSED;
@@ -78,9 +81,10 @@ final class ElectionGate {
     }
 
     /**
-     * Decides whether this member may campaign, based on the latest configuration even if it is uncommitted. Waiting
-     * for the commit could prevent any election: after a restart, no configuration is known to be committed, and this
-     * member may be the only one whose log is long enough to win.
+     * Decides whether this member may campaign. Uses the latest Raft configuration, even if it is uncommitted.
+     *
+     * <p>Waiting for the commit could leave the cluster without a leader. After a restart, nothing is known to be
+     * committed until a leader is elected, and this member may be the only one whose log is long enough to win.
      */
     private Position wanted() {
         boolean isFromLog = ratis.isConfigurationFromLog();

@@ -17,10 +17,10 @@ final class FollowerRole {
     private FollowerRole() {}
 
     /**
-     * Makes a Ratis server that started as a non-voter a follower, so that it votes but does not campaign. Does nothing
-     * if the server started as a voter.
+     * Changes the role of a Ratis server that started as a non-voter to follower. The server then votes, but does not
+     * campaign. Does nothing if the server started as a voter.
      *
-     * @return whether the role was changed, in which case elections are paused
+     * @return true if the role was changed; the server's own election attempts are then paused
      */
     static boolean assume(RaftServer.Division division) {
         // Lock the division, as Ratis itself does whenever it changes the role.

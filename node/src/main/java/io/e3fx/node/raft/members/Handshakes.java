@@ -35,7 +35,10 @@ final class Handshakes {
     private final Map<MemberId, Contact> contacts = new ConcurrentHashMap<>();
     private final long startNanos;
 
-    /** Until this time, handshakes are sent more often, because a caller is waiting for responses from all peers. */
+    /**
+     * The time until which handshakes are sent at a shorter interval. It is set when a caller waits for responses from
+     * all peers.
+     */
     private volatile long fastUntilNanos;
 
     /** Calls another member. */
@@ -88,7 +91,10 @@ final class Handshakes {
         });
     }
 
-    /** Calls a peer. A failure to start the call counts as a missing response, since the next attempt may succeed. */
+    /**
+     * Sends a handshake to a peer. If the call cannot even be started, it is treated like a call that got no response,
+     * because the next attempt may succeed.
+     */
     private CompletableFuture<View> sendHandshake(MemberId other, Handshake handshake) {
         try {
             return caller.sendHandshake(other, handshake);
@@ -113,8 +119,9 @@ final class Handshakes {
     }
 
     /**
-     * Records an incoming handshake. If the peer was unreachable or has not accepted this member, schedules a handshake
-     * to it for the next tick. Doing so unconditionally would make the two members call each other on every tick.
+     * Records an incoming handshake. If the peer was unreachable or has not accepted this member, this member calls
+     * back on the next tick. It does not always call back, because the two members would then call each other on every
+     * tick.
      *
      * @return whether the peer was unreachable
      */
@@ -165,8 +172,8 @@ final class Handshakes {
     }
 
     /**
-     * Whether the peer has accepted a handshake from this member since this process started. The verdicts WELCOME and
-     * UNKNOWN both count as acceptance.
+     * Whether the peer has accepted a handshake from this member since this process started. A handshake counts as
+     * accepted if the peer responded with WELCOME or UNKNOWN.
      */
     boolean isAcceptedBy(MemberId other) {
         Contact contact = contacts.get(other);
@@ -191,7 +198,10 @@ final class Handshakes {
         private long connectedSinceNanos;
         private boolean hasAccepted;
 
-        /** Completes when the next call finishes, not counting a call already in flight. */
+        /**
+         * Completes when the next handshake that is started finishes. A handshake that is already in flight does not
+         * complete it.
+         */
         private CompletableFuture<Void> next = new CompletableFuture<>();
 
         private CompletableFuture<Void> current = new CompletableFuture<>();

@@ -23,8 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The latest membership that this member has seen, stored in a file next to the log. A starting member cannot apply its
- * log until it finds a leader, so it needs this file to reach peers whose URLs have changed. Thread-safe.
+ * The latest membership that this member has seen, stored in a file next to the log. Thread-safe.
+ *
+ * <p>A starting member needs its peers' current URLs to find the leader. It cannot get them from its log, because it
+ * applies the log only after it has found the leader.
  */
 public final class KnownMembers {
     private static final Logger log = LoggerFactory.getLogger(KnownMembers.class);
@@ -73,8 +75,8 @@ public final class KnownMembers {
     }
 
     /**
-     * Whether the cluster has registered this member's data directory. Also true if this member is known to be removed,
-     * because its vote may be needed to complete the removal.
+     * Whether the cluster has registered this member's data directory ID. Also true if this member knows that it was
+     * removed, because its vote may be needed to complete the removal.
      */
     boolean isAdmitted(RaftSettings.Self self) {
         Membership known = membership();
@@ -133,8 +135,8 @@ public final class KnownMembers {
     }
 
     /**
-     * Records an initial member's data directory ID unless it is already known, and blocks until it is durable. At most
-     * one ID is stored per initial member.
+     * Stores an initial member's data directory ID, and blocks until the ID is on disk. Does nothing if an ID is
+     * already known for that member.
      */
     synchronized void recordDataId(MemberId member, DataId dataId) throws IOException {
         if (!needsDataId(member)) {

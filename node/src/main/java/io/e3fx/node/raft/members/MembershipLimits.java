@@ -8,11 +8,12 @@ import java.time.Duration;
  * @param tickInterval the interval between membership checks
  * @param handshakes the handshake intervals
  * @param voters the timeouts for voter changes
- * @param healthInterval how long all members must have been connected before a change: 5 s, as in etcd
- * @param bootstrapTimeout how long an initial member waits for all peers to record its data directory before a majority
- *     suffices; a handshake takes milliseconds, and members started together are up within three seconds
+ * @param healthInterval how long all members must have been connected before a membership change: 5 s, as in etcd
+ * @param bootstrapTimeout how long an initial member waits for all peers to record its data directory ID. After that, a
+ *     majority is enough. Members that are started together are up within three seconds, and a handshake takes only
+ *     milliseconds.
  * @param leaveDelay how long a removed member keeps running to respond to the removal request: 1 s, as in etcd
- * @param shutdownTimeout how long shutdown waits for a running check, which may be writing a small file
+ * @param shutdownTimeout how long shutdown waits for a running membership check, which may be writing a small file
  */
 public record MembershipLimits(
         Duration tickInterval,
@@ -35,8 +36,8 @@ public record MembershipLimits(
      * The intervals between handshakes with a peer.
      *
      * @param usual the normal interval
-     * @param fast the interval while a caller awaits responses, and at startup for peers that have not accepted this
-     *     member
+     * @param fast a shorter interval, used while a caller is waiting for handshake responses. At startup, it is also
+     *     used for peers that have not yet accepted this member.
      * @param fastPeriod how long the shorter interval applies
      */
     public record HandshakeIntervals(Duration usual, Duration fast, Duration fastPeriod) {
@@ -47,10 +48,11 @@ public record MembershipLimits(
     /**
      * The timeouts for voter changes.
      *
-     * @param nudge the interval at which no-op entries are appended while a member is being added, because Ratis tracks
-     *     a new member's progress only through entries
-     * @param change the time after which a change is abandoned if another is waiting
-     * @param pause the delay before a failed step is retried, and before replication to a voter counts as stalled
+     * @param nudge how often a no-op entry is appended while a member is being added. Ratis needs new entries to track
+     *     that member's progress.
+     * @param change how long a voter change may run before it is abandoned in favour of a waiting one
+     * @param pause the delay before a failed step is retried. It is also the time after which replication to a voter
+     *     counts as stalled.
      */
     public record VoterTimeouts(Duration nudge, Duration change, Duration pause) {
         static final VoterTimeouts DEFAULT =

@@ -66,8 +66,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             Thread.ofPlatform().daemon().name("members").factory());
 
     /**
-     * Removed members that are no longer voters. Their Raft messages are rejected, because they are stale or would
-     * trigger elections.
+     * The removed members that are no longer voters. This member rejects their Raft messages, which are either stale or
+     * would trigger needless elections.
      */
     private volatile Set<MemberId> formerMembers = Set.of();
 
@@ -136,8 +136,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Creates the check that delays the first election until enough peers have responded. A peer that is the leader
-     * does not count, because no member should campaign while there is a leader.
+     * Creates the check that delays the first election until enough peers have responded as followers. A response from
+     * a leader does not count, because no election is needed while there is a leader.
      */
     private StartupQuorum startupQuorum(RaftSettings.Timing timing) {
         return new StartupQuorum(
@@ -148,8 +148,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Starts the periodic checks on a dedicated thread; Ratis must be running. Any check, even the first, may shut that
-     * thread down if this member has been removed or rejected.
+     * Starts the periodic checks on a dedicated thread. Ratis must already be running. If a check finds that this
+     * member has been removed or rejected, the thread is shut down, possibly before this method returns.
      */
     public void start() {
         if (parts.control().assumeFollowerRole()) {
@@ -169,8 +169,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Marks this member as stopping, so that it fails when a peer asks for its Raft term. A leader that is also
-     * stopping then does not transfer leadership to this member.
+     * Marks this member as stopping, so that a stopping leader does not pick it as the next leader. The leader notices
+     * because this member now rejects requests for its Raft term.
      */
     public void markStopping() {
         isStopping = true;
@@ -185,7 +185,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 .map(all -> all.isDone(parts.known().clusterInfo().voters()))
                 .orElse(true);
         if (!mayVote() || !isComplete) {
-            // A deferred vote request blocks Ratis, so defer it only while this member is still a candidate.
+            // This member may not request votes yet. Deferring the request blocks Ratis, so defer only while this
+            // member is still a candidate, and otherwise deny it.
             return startupQuorum.isPresent() && parts.control().isCandidate()
                     ? VoteRequests.Eligibility.DEFERRED
                     : VoteRequests.Eligibility.DENIED;
@@ -346,8 +347,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Records a call from a peer. If the peer was unreachable until now, sends it a handshake immediately, because the
-     * startup of both members may be waiting for that handshake.
+     * Records a call from a peer. If the peer was unreachable until now, sends it a handshake immediately. Both members
+     * may need that handshake to finish starting.
      */
     private void onCallFrom(MemberId caller) {
         if (!handshakes.receivedFrom(caller) || !isStarted) {
@@ -371,8 +372,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Persists this member's own data directory ID, so that it need not wait for the other initial members after a
-     * restart.
+     * Persists this member's own data directory ID. After a restart, the stored ID lets this member skip the bootstrap
+     * wait for the other initial members.
      */
     private void recordOwnDataId() {
         try {
@@ -388,7 +389,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         Verdict verdict = verdict(parts.known(), handshake);
         boolean isBehind = verdict == Verdict.REMOVED && votes.raftIndex() < known.raftIndex();
         if (!votes.isReadyLeader()) {
-            // Report the current applied index, not that of the last tick, because a learner's promotion depends on it.
+            // Replace the applied index from the last periodic check with the current one. If this member is a learner,
+            // the caller uses the index to decide whether it can be promoted.
             votes = votes.withRaftIndex(parts.consensus().applied().raftIndex());
         }
         return new View(
@@ -396,8 +398,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 self.dataId(),
                 DataFormat.NEWEST.number(),
                 verdict,
-                // Respond as a follower if this voter list may predate the caller's removal. The caller then ignores
-                // the list, because a removed member trusts only a leader's list.
+                // A removed caller trusts a leader's voter list to tell it whether it is still a voter. If this list
+                // may predate the removal, respond as a follower, so that the caller ignores it.
                 isBehind ? votes.asFollower() : votes);
     }
 
@@ -419,7 +421,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             return Optional.of("member " + sender + " was removed");
         }
         if (isOnlyVoter()) {
-            // Reject all senders: after --force-new-cluster, unknown members of the old cluster may still call.
+            // The only voter needs no Raft requests, so reject them all. After --force-new-cluster, members of the old
+            // cluster that this member does not know may still send some.
             return Optional.of("this member is the only voter");
         }
         if (isAdmitted || (mayVote() && handshakes.isAcceptedBy(sender))) {
@@ -427,16 +430,17 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
         boolean isKnown = parts.known().membership().member(sender).isPresent();
         if (!isKnown && self.entry() == RaftSettings.Entry.JOINED) {
-            return Optional.empty(); // Accept, because this member's data directory was checked when it joined.
+            return Optional.empty(); // This member's data directory was already checked when it joined.
         }
-        // This member's data directory is unregistered, so it may have lost its votes. Require a handshake first.
+        // The cluster has not registered this member's data directory, so this member may have lost an earlier
+        // directory along with its votes. Reject Raft messages until a handshake has completed.
         var _ = handshakes.receivedFrom(sender);
         return Optional.of("the peer handshake is not complete yet");
     }
 
     /**
-     * Whether this member is the only voter, in which case no other member can be a leader or candidate. Queries Ratis
-     * only if the last tick saw a single voter.
+     * Returns whether this member is the only voter, in which case no other member can be a leader or candidate. Checks
+     * the cached voters first, so that larger clusters need not query Ratis.
      */
     private boolean isOnlyVoter() {
         return parts.known().clusterInfo().voters().size() == 1

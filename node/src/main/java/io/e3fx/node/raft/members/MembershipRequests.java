@@ -24,8 +24,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Implements {@link MembershipChanges}: runs etcd's checks on the receiving member, proposes the change and, for a
- * removal, waits until a leader has removed the voter. Thread-safe and non-blocking.
+ * Implements {@link MembershipChanges} on the member that receives the request. It runs etcd's safety checks and then
+ * proposes the change. A removal completes only after a leader has removed the member from the voters. Thread-safe and
+ * non-blocking.
  */
 final class MembershipRequests implements MembershipChanges {
     private final MemberId self;
@@ -40,7 +41,7 @@ final class MembershipRequests implements MembershipChanges {
         /** Whether a peer has responded to every handshake for at least {@code duration}. */
         boolean isConnectedFor(MemberId member, Duration duration);
 
-        /** The last entry that another member has applied; empty if it did not respond to the last call. */
+        /** Returns a peer's applied Raft index, or empty if the peer did not respond to the last call. */
         OptionalLong appliedRaftIndex(MemberId member);
 
         /** Whether all members can read this data format. */
@@ -99,7 +100,8 @@ final class MembershipRequests implements MembershipChanges {
             }
         }
         if (change instanceof Command.AddLearner add && add.needsFormatThree()) {
-            // Validate before proposing, because even a rejected command would upgrade the data format.
+            // This command needs data format 3, and would upgrade the cluster to it even if the state machine rejected
+            // the command. So validate the command before proposing it.
             if (membership.addLearner(add.member(), add.peerUrls(), add.maxLearners())
                     instanceof Membership.Change.Rejected(var problem)) {
                 return CompletableFuture.completedFuture(Optional.of(problem));

@@ -18,10 +18,10 @@ final class StartupQuorum {
     private final long startNanos;
 
     /**
-     * The startup timeouts.
+     * How long a starting member waits for its peers.
      *
-     * @param all how long to wait for all peers before a majority suffices
-     * @param max the maximum total wait
+     * @param all the time to wait for all peers; after that, a majority is enough
+     * @param max the time after which the member stops waiting, even without a majority
      */
     record Timeouts(Duration all, Duration max) {}
 

@@ -21,12 +21,12 @@ import org.slf4j.LoggerFactory;
  * Reconciles Ratis's voters with the membership while this member is the leader. Each tick starts from the current
  * state, so it also finishes changes that an earlier leader left incomplete.
  * <ul>
- * <li>Voters are added or removed one at a time, so old and new majorities always overlap. This holds even if a leader
- *     fails between the two entries that Ratis writes per change, after which its successor uses only the new voters.
+ * <li>Voters are added or removed one at a time, so old and new majorities always overlap. Joint consensus is not
+ *     enough: if a leader fails between the two entries of a change, Ratis's next leader uses only the new voters.
  * <li>Voters that are no longer members are removed first, unless no voter would remain. If this member was removed, it
  *     transfers leadership.
- * <li>A member becomes a voter (a learner becomes a listener) once it responds, its data directory is registered, and
- *     it has caught up.
+ * <li>A member becomes a voter once it responds, its data directory is registered, and it has caught up. A learner
+ *     becomes a Ratis listener under the same conditions.
  * <li>A promoted learner is first removed as a listener and then added as a voter. Ratis can do both in one change, but
  *     a leader elected during that change fails to start.
  * <li>The leader steps down if it has stopped replicating to a reachable voter. After a replication failure Ratis
@@ -103,15 +103,15 @@ final class VoterReconciler {
         this.nanoTime = nanoTime;
     }
 
-    /** Returns the voter status as of the last tick. */
+    /** Returns the voters and this member's Raft status, as of the last tick. */
     Votes votes() {
         return votes;
     }
 
     /** Takes at most one reconciliation step. */
     void tick() {
-        // Read the applied state before Ratis' configuration, so that the voters published below are never older than
-        // the Raft index published with them.
+        // The Votes record built below pairs a Raft index with the voters, and the voters must be at least as new as
+        // that index. So read the applied state before Ratis' configuration.
         Applied applied = cluster.applied();
         Membership membership = applied.state().membership();
         VoterConfiguration before = ratis.configuration();
@@ -123,8 +123,8 @@ final class VoterReconciler {
         } else {
             isStalled = false;
         }
-        // Include the member being added in the votes, even if its step has just completed. This keeps a removal of
-        // that member from being confirmed too early.
+        // Report the member that is being added, even if its step has just completed. That member is not a voter while
+        // it catches up, so a concurrent removal of it could otherwise appear complete too early.
         Optional<MemberId> newcomer = step == null ? Optional.empty() : step.newcomer;
         VoterConfiguration now = ratis.configuration();
         votes = new Votes(
@@ -153,7 +153,7 @@ final class VoterReconciler {
                             .filter(ClusterMember::isLearner)
                             .isEmpty())
                     .findAny();
-            // If no current voter would remain, a new one must be added first.
+            // Remove a voter only if at least one other voter stays. Otherwise a new voter must be added first.
             if (!leaving.isEmpty() && !staying.isEmpty()) {
                 removeNext(configuration, leaving, staying);
             } else if (formerLearner.isPresent()) {
@@ -168,8 +168,8 @@ final class VoterReconciler {
     }
 
     /**
-     * Whether this leader has stopped replicating to a reachable voter or learner. A short gap does not count, because
-     * Ratis starts replicating to a member slightly after the configuration has changed.
+     * Whether this leader has stopped replicating to a reachable voter or learner. A brief lack of replication is
+     * ignored, because it is normal just after a configuration change.
      */
     private boolean hasStalledReplication(VoterConfiguration configuration) {
         Set<MemberId> expected = new HashSet<>(configuration.current());
@@ -276,7 +276,9 @@ final class VoterReconciler {
             this.nudgedNanos = now;
         }
 
-        /** Whether the step is finished. A failed step stays active for a while, to delay the retry. */
+        /**
+         * Whether the next step may begin. After a failure, this remains false for a short time, to delay the retry.
+         */
         boolean isOver(long now, VoterConfiguration configuration, MembershipLimits.VoterTimeouts timeouts) {
             if (!future.isDone()) {
                 return false;

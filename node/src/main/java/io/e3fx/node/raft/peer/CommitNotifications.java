@@ -3,8 +3,9 @@ package io.e3fx.node.raft.peer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Decides when a follower needs a separate message with the commit index. Under write load, the next append carries the
- * index soon enough, and omitting the separate message halves the number of messages. Not thread-safe.
+ * Decides when the leader must send a follower a message only to report the commit index. Under write load this is
+ * unnecessary, because the next append carries the index soon enough. Skipping these messages then halves the message
+ * count. Not thread-safe.
  */
 final class CommitNotifications {
     private long sentIndex = RaftLog.INVALID_LOG_INDEX;
@@ -16,14 +17,17 @@ final class CommitNotifications {
         sentIndex = Math.max(sentIndex, committed);
     }
 
-    /** Requests that this commit index be sent immediately, because a request on the follower is waiting for it. */
+    /**
+     * Requests that this commit index be sent to the follower immediately, because a request there is waiting for the
+     * index.
+     */
     void makeDue(long committed) {
         dueIndex = Math.max(dueIndex, committed);
     }
 
     /**
-     * Records the current commit index. The index that the previous call recorded now becomes due for a separate
-     * message, unless an append has already carried it.
+     * Records the current commit index. An append has until the next call of this method to carry that index to the
+     * follower. If none does, the index must be sent in a separate message.
      *
      * @return whether the commit index has advanced, in which case this method must be called again later
      */
@@ -35,7 +39,8 @@ final class CommitNotifications {
     }
 
     /**
-     * Whether the commit index must be sent in a separate message.
+     * Whether the follower needs a separate message with the commit index, because no append has carried the index in
+     * time.
      *
      * @param followerCommitIndex the commit index that the follower has reported
      */

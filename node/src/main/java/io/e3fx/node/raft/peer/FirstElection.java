@@ -11,10 +11,13 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Speeds up the first election after startup. When all members start together, each would wait an election timeout to
- * find that there is no leader. Instead, one deterministically selected member campaigns immediately, and requests
- * votes once its handshakes are complete. Only its first timeout is shortened; votes, pre-votes and terms follow Raft.
- * An existing leader is not disrupted, because its followers reject other candidates. Thread-safe.
+ * Speeds up the first election after startup. Thread-safe.
+ *
+ * <p>Normally, members that start together all wait an election timeout before one campaigns. With this class, one
+ * deterministically selected member campaigns immediately, and requests votes once its handshakes are complete.
+ *
+ * <p>Only that member's first timeout is shortened; votes, pre-votes and terms still follow Raft. An existing leader is
+ * not disrupted, because its followers reject other candidates.
  */
 public final class FirstElection {
     /** The shortened first election timeout. It is not zero, so that Ratis can finish starting. */
@@ -23,14 +26,17 @@ public final class FirstElection {
     private final RaftProperties properties;
     private final AtomicBoolean isShort = new AtomicBoolean(true);
 
-    /** Wraps Ratis's live properties, which Ratis rereads on each use. */
+    /**
+     * Creates an instance that adjusts the timeouts in {@code properties}. Changes take effect while Ratis runs,
+     * because it rereads the properties on each use.
+     */
     FirstElection(RaftProperties properties) {
         this.properties = properties;
     }
 
     /**
-     * Whether this member campaigns first, which is the case if it has the lowest ID among the initial members that are
-     * still voters.
+     * Whether this member should campaign first. Of the initial members that are still voters, the one with the lowest
+     * ID does.
      */
     public static boolean isFirst(MemberId self, ClusterInfo clusterInfo) {
         return clusterInfo.initialMembers().membership().members().stream()
@@ -50,7 +56,8 @@ public final class FirstElection {
     /** Restores the normal timeouts once this member campaigns, so that peers have the usual time to respond. */
     void onCampaign() {
         if (isShort.compareAndSet(true, false)) {
-            // Raise the upper bound first: Ratis may pick a random timeout between the bounds at any time.
+            // Raise the maximum first, so that the minimum never exceeds it. Ratis may pick a random timeout between
+            // the two at any moment.
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
                     properties, RaftServerConfigKeys.Rpc.timeoutMax(properties, null));
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(

@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates the log to one follower while this member is the leader. Entries and commit indexes are sent directly by
- * whichever thread has just appended an entry, received a response or applied committed entries. Ratis's appender
- * thread sends heartbeats and snapshots. Thread-safe.
+ * Replicates the log to one follower while this member is the leader. Ratis's appender thread sends heartbeats and
+ * snapshots. Entries and commit indexes do not wait for that thread. They are sent by whichever thread has just
+ * appended an entry, received a response or applied committed entries. Thread-safe.
  */
 final class LogSender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(LogSender.class);
@@ -59,8 +59,8 @@ final class LogSender extends LogAppenderBase {
     private int round;
 
     /**
-     * Whether the follower has confirmed a matching log in this round. Until then, only one request is in flight at a
-     * time.
+     * Whether the follower has confirmed, in the current replication round, that its log matches the leader's. Until it
+     * has, only one request is in flight at a time.
      */
     private boolean isLogMatched;
 
@@ -68,8 +68,8 @@ final class LogSender extends LogAppenderBase {
     private final CommitNotifications commits = new CommitNotifications();
 
     /**
-     * Whether the appender thread will wake up after {@link #COMMIT_PAUSE_MS} anyway, so that a commit need not wake
-     * it.
+     * Whether the appender thread is already due to wake up within {@link #COMMIT_PAUSE_MS}. If so, a commit does not
+     * need to wake it.
      */
     private volatile boolean isWakingSoon;
 
@@ -96,7 +96,7 @@ final class LogSender extends LogAppenderBase {
 
         private final Timestamp time = Timestamp.currentTime();
 
-        /** The encoded request; released once sent, because it may be large. */
+        /** The encoded request. It may be large, so the reference is dropped once the request has been sent. */
         private byte[] content;
 
         Sent(int round, AppendEntriesRequestProto request) {
@@ -174,8 +174,8 @@ final class LogSender extends LogAppenderBase {
     }
 
     /**
-     * Sends any pending entries or commit index. If the caller holds Ratis's server lock, leaves the sending to the
-     * appender thread, because sending may need that lock.
+     * Sends any pending entries or commit index. Sending may need Ratis's server lock. If the caller holds that lock,
+     * this method leaves the sending to the appender thread.
      */
     @Override
     public void notifyLogAppender() {
@@ -183,7 +183,8 @@ final class LogSender extends LogAppenderBase {
             try {
                 sendPending();
             } catch (RaftLogIOException | RuntimeException e) {
-                // The appender thread will hit the same failure, and Ratis handles it there.
+                // Let the appender thread retry. It will get the same exception, and Ratis handles exceptions on that
+                // thread.
                 log.debug("not sent", e);
                 wake();
             }
@@ -192,7 +193,9 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    /** Sends pending updates. Only one thread sends at a time; other threads leave their work to it and never block. */
+    /**
+     * Sends pending updates. If another thread is already sending, returns immediately and lets that thread send them.
+     */
     private void sendPending() throws RaftLogIOException {
         if (pendingSignals.getAndIncrement() > 0) {
             return;
@@ -250,8 +253,8 @@ final class LogSender extends LogAppenderBase {
             wake();
             return null;
         }
-        // Send the commit index in a message of its own only if no request is in flight. Each response triggers this
-        // check again.
+        // While a request is in flight, do not send a separate message just for the commit index. This check runs again
+        // when the response arrives.
         boolean isCommitDue = inFlight.isEmpty() && commits.isDue(getFollower().getCommitIndex());
         if (!isHeartbeatDue && !hasEntries && !isCommitDue) {
             return null;
@@ -324,7 +327,8 @@ final class LogSender extends LogAppenderBase {
             inFlight.remove(sent);
             isLogMatched |= sent.round == round;
         }
-        // Update the follower directly, because going through Ratis's LeaderState would wake all senders.
+        // Update the follower's indexes directly. Updating them through Ratis's LeaderState would wake the senders of
+        // all followers.
         getFollower().updateCommitIndex(reply.getFollowerCommit());
         if (getFollower().updateMatchIndex(reply.getMatchIndex())) {
             getFollower().updateNextIndex(reply.getMatchIndex() + 1);
@@ -338,7 +342,10 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    /** Schedules a failed request to be resent. It may already have arrived, but duplicates are harmless. */
+    /**
+     * Schedules a failed request to be resent. The follower may have received the original, but a duplicate is
+     * harmless.
+     */
     private synchronized void sendAgain(Sent sent) {
         if (!sent.isHeartbeat() && sent.round == round) {
             resumeFrom(Math.max(inFlight.getFirst().firstIndex, getFollower().getMatchIndex() + 1));
@@ -352,7 +359,10 @@ final class LogSender extends LogAppenderBase {
         getFollower().setNextIndex(nextIndex);
     }
 
-    /** Sends a snapshot in chunks. Nothing else is sent in the meantime, since each chunk acts as a heartbeat. */
+    /**
+     * Sends a snapshot in chunks. Nothing else is sent during the transfer. Heartbeats are not needed, because each
+     * chunk acts as one.
+     */
     private void install(SnapshotInfo snapshot) throws InterruptedException {
         setInstalling(true);
         try {
@@ -366,7 +376,7 @@ final class LogSender extends LogAppenderBase {
                     return;
                 }
                 if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
-                    break; // Not an error: Ratis sends the snapshot even to a new voter that has caught up.
+                    break; // Ratis offers a snapshot to every new voter, even one that caught up as a learner.
                 }
             }
             getFollower().setSnapshotIndex(snapshot.getTermIndex().getIndex());

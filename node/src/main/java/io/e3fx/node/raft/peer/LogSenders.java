@@ -80,8 +80,8 @@ public final class LogSenders {
     }
 
     /**
-     * Sends the commit index to all followers: immediately to {@code waiting}, which has a client waiting for the
-     * commit, and after a short delay to the others.
+     * Sends the commit index to all followers. The follower {@code waiting} gets it immediately, because one of its
+     * clients awaits the commit. The others get it after a short delay.
      */
     public void committed(MemberId waiting) {
         for (LogSender sender : byFollower.values()) {

@@ -37,8 +37,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * Handles calls on the peer port, both Ratis's and our own. Ratis messages addressed to another member are rejected.
- * Ratis does not check this, so a wrong address could make one member's vote or log count twice.
+ * Handles calls on the peer port, both Ratis's and our own.
+ *
+ * <p>It rejects Ratis messages that are addressed to another member, because Ratis does not. With a misconfigured
+ * address, one member could otherwise respond for two, and count twice towards a quorum.
  */
 public final class PeerCallHandler implements PeerServer.Service {
     private final ClusterId clusterId;
@@ -86,7 +88,9 @@ public final class PeerCallHandler implements PeerServer.Service {
          */
         CompletableFuture<Long> readIndex(MemberId follower);
 
-        /** Transfers leadership; fails with {@link NotPossibleException} if the leader is unchanged. */
+        /**
+         * Transfers leadership to the member. Fails with {@link NotPossibleException} if the transfer did not happen.
+         */
         CompletableFuture<Void> transferLeadership(MemberId member);
 
         /**
@@ -205,7 +209,7 @@ public final class PeerCallHandler implements PeerServer.Service {
         } catch (RuntimeException e) {
             throw rejected("invalid batch for this protocol version");
         }
-        // The proposer gets the outcome when it applies the batch, so the response is empty.
+        // The response is empty, because the proposing member learns the outcome by applying the batch itself.
         return leader.appendBatch(batch).thenApply(_ -> new byte[0]);
     }
 

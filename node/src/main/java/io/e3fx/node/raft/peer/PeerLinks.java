@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerLinks implements AutoCloseable {
     /**
-     * The number of consecutive handshake timeouts that trigger a reconnect. A single timeout may be due to a pause of
-     * this process.
+     * The number of consecutive handshake timeouts that trigger a reconnect. One timeout is not enough, because it may
+     * only mean that this process was paused.
      */
     private static final int MAX_TIMEOUTS = 2;
 
@@ -87,8 +87,9 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     /**
-     * Asks whether a member would reject an entry of this size. A member that does not support this call runs an older
-     * release, which accepts no large entries. The result is false for an unreachable member, whose limit is unknown.
+     * Asks whether a member would reject a large log entry of this size. The result is true if the member does not
+     * support this call, because it then runs an older release that accepts no large entries. The result is false if
+     * the member is unreachable, because its size limit is unknown.
      */
     public CompletableFuture<Boolean> rejectsEntry(MemberId member, int entryBytes) {
         return call(member, PeerCalls.MAX_ENTRY_BYTES, new byte[0], attemptTimeout)

@@ -23,7 +23,8 @@ public final class PeerMessages {
      * A handshake request.
      *
      * @param from the caller
-     * @param dataId the ID of the caller's data directory, which holds its votes
+     * @param dataId the ID of the caller's data directory; a changed ID shows that the caller has forgotten its Raft
+     *     votes
      * @param to the intended recipient
      */
     public record Handshake(ClusterId cluster, MemberId from, DataId dataId, MemberId to) {
@@ -61,7 +62,7 @@ public final class PeerMessages {
      * A member's current term.
      *
      * @param dataId the ID of the member's data directory
-     * @param term an upper bound on the terms in which the member has voted or accepted entries
+     * @param term the term; the member has neither voted nor accepted entries in any higher term
      */
     public record Term(MemberId member, DataId dataId, long term) {
         byte[] toBytes() {
@@ -119,7 +120,8 @@ public final class PeerMessages {
      *
      * @param member the responder
      * @param dataId the responder's data directory ID
-     * @param newestFormat the responder's newest data format, as a number because the caller may not support it
+     * @param newestFormat the newest data format that the responder supports. It is a plain number, because a caller
+     *     that runs an older release may not know the format
      * @param votes the responder's view of the voters
      */
     public record View(MemberId member, DataId dataId, int newestFormat, Verdict verdict, Votes votes) {
@@ -211,8 +213,8 @@ public final class PeerMessages {
         }
 
         /**
-         * Whether this view is from a leader that has applied {@code removalIndex} and has finished removing {@code
-         * member} from the voters.
+         * Returns whether this view proves that {@code member} is no longer a voter. The view must come from a leader
+         * that has applied the entry at {@code removalIndex} and has finished changing the voters.
          */
         public boolean confirmsRemoval(MemberId member, long removalIndex) {
             return isReadyLeader

@@ -30,8 +30,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 /** Implements Ratis's server transport on top of the peer connections. Thread-safe. */
 final class RaftRpc implements RaftServerRpc {
     /**
-     * The timeout for election calls to a peer. It is longer than any election round, because Ratis itself interrupts a
-     * vote request when the round ends.
+     * The timeout for election calls to a peer. It can be generous, because Ratis interrupts a vote request as soon as
+     * the election round ends.
      */
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
 
@@ -67,8 +67,8 @@ final class RaftRpc implements RaftServerRpc {
     }
 
     /**
-     * Records the addresses from the Raft log as a fallback for removed members. Current members' addresses come from
-     * the membership.
+     * Remembers the peer addresses from the Raft log, so that removed members can still be reached. Current members are
+     * reached at their addresses in the membership.
      */
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {

@@ -21,15 +21,14 @@ public final class RatisPeers {
     }
 
     /**
-     * Returns the peer as recorded in the Raft log. Connections use the current address from {@link
-     * io.e3fx.node.peer.PeerNetwork} instead.
+     * Converts a member to the peer that Ratis records in the Raft log. The peer's address is only a fallback;
+     * connections take the current address from {@link io.e3fx.node.peer.PeerNetwork}.
      */
     public static RaftPeer peer(ClusterMember member) {
         MemberUrl url = member.peerUrls().getFirst();
         return peer(member.id(), url.host(), url.port());
     }
 
-    /** Returns a Ratis peer with the given address. */
     public static RaftPeer peer(MemberId member, String host, int port) {
         return RaftPeer.newBuilder()
                 .setId(peerId(member))

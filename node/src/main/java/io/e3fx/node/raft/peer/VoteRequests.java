@@ -6,7 +6,10 @@ import java.time.Duration;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 
-/** Sends vote requests once this member is allowed to campaign. Thread-safe; may block until Ratis interrupts. */
+/**
+ * Sends vote requests once this member is allowed to campaign. A call may block until Ratis interrupts the calling
+ * thread. Thread-safe.
+ */
 public final class VoteRequests {
 
     private static final Duration PAUSE = Duration.ofMillis(10);
@@ -42,11 +45,17 @@ public final class VoteRequests {
 
     /** Whether a member may ask for votes. */
     public enum Eligibility {
-        /** The member is not a voter, or its peers have not recorded its data directory. */
+        /**
+         * The member must not request votes, because it is not a voter or its peers have not recorded its data
+         * directory ID.
+         */
         DENIED,
         /** The member must wait before it requests votes; see {@link FirstElection}. */
         DEFERRED,
-        /** The member may request votes, but other initial members may not be ready to vote. */
+        /**
+         * The member may request votes, but the cluster is still bootstrapping, so its peers might not be ready to
+         * vote.
+         */
         BOOTSTRAPPING,
         ALLOWED
     }
@@ -63,7 +72,8 @@ public final class VoteRequests {
         first.onCampaign();
         awaitEligibility();
         preparation.prepare(request);
-        // Retry during bootstrap: the peer may be allowed to vote soon, and giving up costs an election timeout.
+        // During bootstrap, retry a failed request, because the peer may soon be allowed to vote. Giving up would delay
+        // the election by an election timeout.
         long end = System.nanoTime() + first.electionTimeout().toNanos();
         while (true) {
             try {

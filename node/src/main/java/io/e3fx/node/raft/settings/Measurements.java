@@ -5,13 +5,24 @@ import java.time.Duration;
 
 /** Receives Raft metrics. Called frequently on Ratis and transport threads; must not block or throw. */
 public interface Measurements {
-    /** This member sent an append request with entries, {@code bytes} long, to a follower. */
+    /**
+     * Records that this member sent an append request with log entries to a follower.
+     *
+     * @param bytes the size of the request
+     */
     void appendSent(MemberId follower, long bytes);
 
-    /** This member received an append request with entries, {@code bytes} long, from a leader. */
+    /**
+     * Records that this member received an append request with log entries from a leader.
+     *
+     * @param bytes the size of the request
+     */
     void appendReceived(MemberId leader, long bytes);
 
-    /** A follower responded to an append request with entries, which includes syncing them to disk. */
+    /**
+     * Records that a follower responded to an append request with log entries. The round trip includes the follower's
+     * fsync of the entries.
+     */
     void appendResponded(MemberId follower, Duration roundTrip);
 
     void heartbeatResponded(MemberId follower, Duration roundTrip);

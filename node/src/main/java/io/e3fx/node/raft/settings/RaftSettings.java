@@ -100,8 +100,8 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
         }
 
         /**
-         * Returns how long a linearizable read waits for a peer before it falls back to committing a no-op entry. A
-         * peer that takes longer is probably down, so waiting for it would be no faster than the fallback.
+         * Returns how long a linearizable read waits for a peer's response. After that time the peer is probably down,
+         * so the read commits a no-op entry instead.
          */
         public Duration readIndexTimeout() {
             return Duration.ofMillis(electionTimeout.toMillis() / 2);

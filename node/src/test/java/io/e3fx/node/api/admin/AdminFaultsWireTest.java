@@ -67,8 +67,8 @@ final class AdminFaultsWireTest extends WireTest {
                             .response()
                             .body())
                     .contains("/a/k");
-            // Wait until the faults hold back all three responses. Seeing the write above is not enough, because it
-            // becomes visible before its response is held back.
+            // Wait until the faults hold back all three responses. The assertion above does not prove this, because a
+            // write becomes visible before the fault catches its response.
             await(() -> node.faults().clients().holdCount() == 3);
             request("DELETE", FAULTS + "?only=peers");
             assertThat(List.of(writer.isSilent(), watcher.isSilent(), reader.isSilent()))

@@ -91,8 +91,9 @@ final class BodyMemoryTest {
     }
 
     /**
-     * Uses up the memory budget with an unfinished request, and returns the rejection of a second request. Retries,
-     * because the second request may get the memory first.
+     * Uses up the memory budget by sending only part of a large request. Returns the error response that a second large
+     * request then gets. Starts over if the second request is not rejected, which happens if it reserves its memory
+     * first.
      */
     private Response occupyBudget() throws IOException {
         long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();

@@ -86,7 +86,8 @@ public final class EchoService {
     }
 
     /**
-     * Sends {@code limit} numbered responses of 64 KiB each. Then ends, with an error if the request's key is "refuse".
+     * Sends as many numbered 64 KiB responses as the request's {@code limit} specifies. The stream then ends with an
+     * error if the request's key is "refuse", and with OK otherwise.
      */
     private final class Counting implements ResponseStream<RangeResponse> {
         private static final int BYTES = 64 << 10;

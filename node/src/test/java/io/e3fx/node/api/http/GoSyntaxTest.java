@@ -44,7 +44,7 @@ class GoSyntaxTest {
 
     @ParameterizedTest
     @CsvSource({"-, in numeric literal", "1e+, in exponent of numeric literal"})
-    void reportsTruncatedTokenAsInvalidSpaceCharacter(String text, String where) {
+    void truncatedTokenGivesGoErrorAboutInvalidSpace(String text, String where) {
         assertProblem(text, "invalid character ' ' " + where);
         assertProblem("tru", "invalid character ' ' in literal true (expecting 'e')");
         assertProblem("\"\\", "invalid character ' ' in string escape code");

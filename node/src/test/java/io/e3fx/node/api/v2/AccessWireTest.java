@@ -180,7 +180,7 @@ final class AccessWireTest {
     }
 
     @Test
-    void wrongPasswordFloodGets503WhileVerifiedUsersAreServed() throws IOException {
+    void floodOfWrongPasswordsGets503AndDoesNotBlockVerifiedUser() throws IOException {
         List<RawClient> flood = new ArrayList<>();
         change(user("slow", SLOW, "r"));
         assertThat(send("GET", "/v2/keys/pub/a", AL).status()).isEqualTo(404);

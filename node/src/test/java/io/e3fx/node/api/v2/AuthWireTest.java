@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests {@code /v2/auth} apart from authorization. The recorded cases cover the rest. */
+/**
+ * Tests the {@code /v2/auth} endpoints, in addition to the cases recorded from etcd. Permission checks are not tested
+ * here.
+ */
 final class AuthWireTest extends WireTest {
     private static final String TOO_LONG = "the request body is longer than 1048576 bytes";
 
@@ -52,7 +55,7 @@ final class AuthWireTest extends WireTest {
     }
 
     @Test
-    void returnsListLargerThanOneChunk() throws IOException {
+    void sendsCompleteResponseThatSpansSeveralChunks() throws IOException {
         String patterns = IntStream.range(0, 10_000)
                 .mapToObj("\"/some/key/%d\""::formatted)
                 .collect(Collectors.joining(","));

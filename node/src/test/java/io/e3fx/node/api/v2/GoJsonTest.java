@@ -77,7 +77,7 @@ class GoJsonTest {
     }
 
     @Test
-    void nullIsAnEmptyRequest() throws Exception {
+    void jsonNullParsesAsEmptyRequest() throws Exception {
         UserRequest empty = new UserRequest("", "", TextList.ABSENT, List.of(), List.of());
 
         assertThat(user("null")).isEqualTo(empty);
@@ -131,7 +131,7 @@ class GoJsonTest {
     }
 
     @Test
-    void repeatedObjectsAreMerged() throws Exception {
+    void mergesObjectsThatHaveSameFieldName() throws Exception {
         RoleRequest request = role("""
                         {"role":"r",
                          "grant":{"kv":{"read":["/a"]}},

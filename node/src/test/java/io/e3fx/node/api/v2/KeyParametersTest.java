@@ -72,7 +72,7 @@ final class KeyParametersTest {
                 "stream=y&quorum=z&dir=w, 209 invalid value for \"dir\"",
                 "stream=y&quorum=z, 209 invalid value for \"quorum\"",
             })
-    void reportsFirstErrorInEtcdOrder(String query, String problem) {
+    void validatesParametersInSameOrderAsEtcd(String query, String problem) {
         assertThat(problem("PUT", "", query)).isEqualTo(problem);
     }
 

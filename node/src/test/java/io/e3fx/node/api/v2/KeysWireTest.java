@@ -82,7 +82,7 @@ final class KeysWireTest extends WireTest {
     }
 
     @Test
-    void parameterErrorsReportIndexZero() throws IOException {
+    void invalidParameterErrorHasEtcdIndexZero() throws IOException {
         Response response = client.send("GET", "/v2/keys/a?recursive=maybe").response();
 
         assertThat(response.status()).isEqualTo(400);

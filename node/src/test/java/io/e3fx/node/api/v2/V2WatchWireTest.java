@@ -78,7 +78,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void streamSendsNothingAfterEventFromHistory() throws IOException {
+    void streamThatStartsWithPastEventSendsNoFurtherEvents() throws IOException {
         set("a", "1");
         watcher.send("GET", "/v2/keys/a?wait=true&stream=true&waitIndex=4").head();
         assertThat(watcher.chunk()).contains("\"modifiedIndex\":4");
@@ -115,7 +115,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void keepsServingAfterClientClosesStreamThatReplayedPastEvent() throws IOException {
+    void closingStreamAfterPastEventDoesNotAffectOtherClients() throws IOException {
         set("a", "1");
         watcher.send("GET", "/v2/keys/a?wait=true&stream=true&waitIndex=4").head();
         watcher.chunk();
@@ -140,7 +140,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void disconnectAfterPipeliningCancelsWatch() throws IOException {
+    void disconnectCancelsWatchEvenIfPipelinedRequestsArePending() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true").head();
         watcher.send("GET", "/v2/keys/none");
         assertThat(watcher.isSilent()).isTrue();
@@ -214,7 +214,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void replacingMemberStateEndsWatchWithoutEvent() throws IOException {
+    void installingSnapshotEndsWatchWithoutEvent() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true&stream=true").head();
 
         node.consensus().replaceWith(node.consensus().applied().state());

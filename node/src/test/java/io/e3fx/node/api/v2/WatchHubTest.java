@@ -101,7 +101,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void hiddenKeysAreVisibleToWatchersAtOrBelowThem() {
+    void hiddenDirectoryIsVisibleOnlyToWatchersOfItOrItsDescendants() {
         V2Watcher at = waiting("/d/_h", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
         V2Watcher below = waiting("/d/_h/x", WatchScope.Depth.NODE, 0, Span.STREAM);
         V2Watcher above = waiting("/d", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
@@ -142,7 +142,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void refreshesDoNotNotify() {
+    void ttlRefreshDoesNotNotifyWatchers() {
         set("/a", "1");
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 0, Span.STREAM);
 
@@ -292,7 +292,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void closingFinishedWatcherKeepsDescendantWatcherRegistered() {
+    void closingFinishedWatcherDoesNotUnregisterWatcherOfChildKey() {
         V2Watcher finished = waiting("/a", WatchScope.Depth.RECURSIVE, 0, Span.ONCE);
         set("/a/b", "1");
         waiting("/a/b", WatchScope.Depth.NODE, 0, Span.ONCE);
@@ -378,7 +378,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void comparesSegmentsRatherThanStringPrefixes() {
+    void matchesWatchedPathByWholeSegments() {
         assertThat(isNotified("/a/b", WatchScope.Depth.RECURSIVE, "/a//b/c")).isTrue();
         assertThat(isNotified("/a/b", WatchScope.Depth.RECURSIVE, "/ab")).isFalse();
     }

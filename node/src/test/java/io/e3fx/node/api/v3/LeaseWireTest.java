@@ -57,7 +57,7 @@ class LeaseWireTest {
     }
 
     @Test
-    void oneStreamHandlesRenewalsIncludingUnknownLeases() throws Exception {
+    void keepAliveStreamRenewsLeaseAndReturnsZeroTtlForUnknownLease() throws Exception {
         var _ = grant(7, 60);
         var stream = server.call(
                 SERVICE + "KeepAlive",

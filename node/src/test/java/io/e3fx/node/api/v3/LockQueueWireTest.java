@@ -114,7 +114,7 @@ class LockQueueWireTest {
     }
 
     @Test
-    void lockAndElectionErrorsHaveStatusUnknown() throws Exception {
+    void lockAndElectionErrorsUseGrpcCodeUnknown() throws Exception {
         assertUnknown(lock(5).end(), "etcdserver: requested lease not found");
         assertUnknown(leader().end(), "election: no leader");
         assertUnknown(proclaim(ProclaimRequest.getDefaultInstance()).end(), "\"leader\" field must be provided");

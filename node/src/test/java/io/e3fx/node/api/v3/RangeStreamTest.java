@@ -86,7 +86,7 @@ class RangeStreamTest {
     }
 
     @Test
-    void rejectsCustomSortRevisionFilterAndMissingKey() {
+    void rejectsRequestWithCustomSortOrRevisionFilterOrNoKey() {
         assertThat(error(all().setSortOrder(RangeRequest.SortOrder.DESCEND))).endsWith("custom sort orders");
         assertThat(error(all().setMinModRevision(2))).endsWith("revision filters");
         assertThat(error(all().clearKey())).endsWith("key is not provided");

@@ -33,11 +33,12 @@ import org.springframework.security.crypto.bcrypt.BCrypt;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RpcPermissionsTest {
     /**
-     * The expected permissions. The columns are: the method; who may call it with v3 auth enabled; who may call it with
-     * only v2 auth enabled; the request.
+     * The expected permissions. Each row has four columns: the method, who may call it if v3 auth is enabled, who may
+     * call it if only v2 auth is enabled, and the request.
      *
-     * <p>Roles cover the keys that start with "a". Lease 7 holds the key "ae/7", which is the leader of the election
-     * "ae". Unlike e3fx, etcd 3.5.30 requires root for the Status method (docs/etcd.md).
+     * <p>The test roles grant access to the keys that start with "a". The key "ae/7" is attached to lease 7, and is the
+     * leader key of the election "ae". The Status row differs from etcd 3.5.30, which requires root for that method
+     * (docs/etcd.md).
      */
     private static final String TABLE = """
             KV/Range                   | READ      | ANYONE | key: "a"
@@ -111,7 +112,10 @@ class RpcPermissionsTest {
 
     private static final String ANONYMOUS = "";
 
-    /** The users READ, WRITE and READWRITE each have one role of the same name, with that permission. */
+    /**
+     * The users who call each method. READ, WRITE and READWRITE are named after the permission that they hold. Each
+     * holds it through a role of the same name.
+     */
     private static final List<String> CALLERS = List.of(ANONYMOUS, "roleless", "READ", "WRITE", "READWRITE", "root");
 
     private static final V2PasswordHash V2_HASH = new V2PasswordHash(BCrypt.hashpw("p", BCrypt.gensalt("$2b", 4)));
@@ -122,7 +126,7 @@ class RpcPermissionsTest {
         READ,
         WRITE,
         READWRITE,
-        /** Only root and the user named WRITE may call the method, because the request names that user or its role. */
+        /** The request is about the user WRITE or that user's role, so only that user and root may send it. */
         WRITER,
         ROOT;
 

@@ -122,7 +122,8 @@ final class V3Server implements AutoCloseable {
     }
 
     /**
-     * Serves on the port given as the only argument until the process exits. For replaying the recorded cases by hand.
+     * Runs the server until the process exits, so that the recorded cases can be replayed by hand. The only argument is
+     * the port.
      */
     public static void main(String[] args) throws IOException {
         V3Server member = new V3Server(Integer.parseInt(args[0]), System::nanoTime, WatchSettings.DEFAULT);

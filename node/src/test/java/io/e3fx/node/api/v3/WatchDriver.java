@@ -21,7 +21,7 @@ import java.util.concurrent.Semaphore;
 
 /** Drives a watch stream directly, without a client or server. */
 final class WatchDriver implements Call {
-    /** One permit for each wake-up that the stream requested. */
+    /** Counts the stream's wake-up requests: each one releases a permit. */
     final Semaphore wakeUps = new Semaphore(0);
 
     final BidiStream<WatchRequest, Message> stream;

@@ -82,7 +82,9 @@ class WatchModelTest {
         }
     }
 
-    /** Picks a start revision: either now or a nearby revision. */
+    /**
+     * Picks a random start revision for a watch: either 0, which means "from now", or one near the current revision.
+     */
     private long start(Random random) {
         long near = store.keyspace().revision() + 5 - random.nextInt(40);
         return random.nextBoolean() ? 0 : Math.max(near, 0);

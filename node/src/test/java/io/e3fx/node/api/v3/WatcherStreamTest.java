@@ -60,7 +60,7 @@ class WatcherStreamTest {
     }
 
     @Test
-    void sendsPastEventsInOneResponseAndNewEventsPerRevision() {
+    void batchesPastRevisionsButSendsEachNewRevisionSeparately() {
         store.apply(putting("a", "1"), putting("a", "2"), putting("b", "1"));
         assertCreated(key("a").setStartRevision(2), "0@4 created");
         assertResponses("0@4 a=1 a=2");
@@ -193,7 +193,7 @@ class WatcherStreamTest {
     }
 
     @Test
-    void noPutAndNoDeleteFiltersSuppressEvents() {
+    void filtersSuppressPutOrDeleteEvents() {
         assertCreated(key("a").addFilters(FilterType.NOPUT), "0@1 created");
         assertCreated(key("a").addFilters(FilterType.NODELETE), "1@1 created");
 

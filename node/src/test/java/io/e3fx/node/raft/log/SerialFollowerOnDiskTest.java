@@ -34,8 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class SerialFollowerOnDiskTest {
     /**
-     * A resent entry must not be acknowledged before it is synced. The test resends each entry twice, first alone and
-     * then with the next entry, as a leader does after a rejection.
+     * A follower must not acknowledge an entry before fsyncing it, even if the entry arrives again. The test resends
+     * each entry first alone and then with the next entry, as a leader does after a rejection.
      */
     @Test
     void acknowledgesOnlySyncedEntries(@TempDir Path folder) throws Exception {
@@ -54,8 +54,8 @@ class SerialFollowerOnDiskTest {
     }
 
     /**
-     * Tests the workaround for a Ratis bug: if a request starts at the beginning of the log, Ratis commits one entry
-     * too many. That entry is in the follower's log, but was not sent by this leader.
+     * Tests the workaround for a Ratis bug. If an AppendEntries request starts at the beginning of the log, the
+     * follower commits one entry more than the leader has sent.
      */
     @Test
     void commitsOnlyEntriesSentByLeader(@TempDir Path folder) throws Exception {
@@ -65,8 +65,8 @@ class SerialFollowerOnDiskTest {
             leader.send(0).get(30, SECONDS);
             leader.send(1).get(30, SECONDS);
 
-            // A request without entries must commit nothing, because the leader's entries 0 and 1 may differ from the
-            // follower's.
+            // A request without entries must commit nothing, because it does not prove that the follower's entries 0
+            // and 1 match the leader's.
             leader.sendCommitted(5).get(30, SECONDS);
             assertThat(log.getLastCommittedIndex()).isEqualTo(RaftLog.INVALID_LOG_INDEX);
             leader.sendCommitted(5, 0).get(30, SECONDS);

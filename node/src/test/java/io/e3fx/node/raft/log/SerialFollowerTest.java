@@ -92,7 +92,7 @@ class SerialFollowerTest {
     }
 
     @Test
-    void heartbeatCommitsNothingUntilTruncationIsSynced() throws Exception {
+    void heartbeatDoesNotAdvanceCommitIndexUntilLogTruncationIsSynced() throws Exception {
         existing = TermIndex.valueOf(TERM - 1, 3);
         CompletableFuture<AppendEntriesReplyProto> truncation = inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
@@ -161,8 +161,9 @@ class SerialFollowerTest {
     }
 
     /**
-     * A member must sync its log before it campaigns. While a log truncation is pending, Ratis treats the replacement
-     * entries as synced, so a member elected at that time would count unsynced entries toward the quorum.
+     * A member must sync its log before it campaigns. While a log truncation is pending, Ratis wrongly treats the
+     * entries that replace the truncated ones as synced. If the member became leader at that time, it would count its
+     * unsynced copies toward the quorum.
      */
     @Test
     void syncsLogAndOwnVoteBeforeCampaigning() throws Exception {
@@ -186,8 +187,8 @@ class SerialFollowerTest {
     }
 
     /**
-     * A candidate must stop waiting for its log sync when a new leader appears. Otherwise it would block the thread
-     * that appends the leader's entries, which waits for the candidacy to end.
+     * A candidate must stop waiting for its log sync when a new leader appears. The thread that appends the new
+     * leader's entries waits for the candidacy to end, and would otherwise be blocked too.
      */
     @Test
     void stopsWaitingForSyncWhenCandidacyEnds() throws Exception {
@@ -267,7 +268,7 @@ class SerialFollowerTest {
     }
 
     @Test
-    void doesNotRequestCommittedEntriesAgain() throws Exception {
+    void appendRejectionNeverAsksLeaderToResendCommittedEntries() throws Exception {
         appends.add(CompletableFuture.completedFuture(rejection(0, 299)));
         appends.add(CompletableFuture.completedFuture(rejection(310, 299)));
         RaftServer follower = new SerialFollower(ratis());

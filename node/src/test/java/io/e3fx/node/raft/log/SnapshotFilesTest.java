@@ -80,7 +80,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void requiresRetentionOfAtLeastOne() throws Exception {
+    void canRetainOneSnapshotButNotZero() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 1);
         files.write(at(1, 1));
         files.write(at(1, 2));
@@ -213,7 +213,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void restoresLocalSnapshotAfterCrashBetweenRenames() throws Exception {
+    void restoresLocalSnapshotAfterCrashWhileInstallingLeaderSnapshot() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(1, 2));
         files.write(at(1, 3));
@@ -237,7 +237,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void deletingAbortedTransfersKeepsUnfinishedLocalSnapshot() throws Exception {
+    void cleanupOfAbortedTransfersSparesLocalSnapshotBeingWritten() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         transfer(files, "snapshot-1", at(2, 9));
         transfer(files, "snapshot-2", at(2, 9));

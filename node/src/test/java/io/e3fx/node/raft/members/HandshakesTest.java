@@ -89,7 +89,7 @@ class HandshakesTest {
     }
 
     @Test
-    void fastHandshakesEndAfterStartupEvenIfPeersRejectThisMember() {
+    void switchesToSlowIntervalAfterStartupEvenIfPeersRejectThisMember() {
         nanos += 1000;
         tick();
         respondToAll(Verdict.OTHER_DATA);
@@ -112,7 +112,7 @@ class HandshakesTest {
     }
 
     @Test
-    void handshakesEarlyWhenContactedByPreviouslyUnreachablePeer() {
+    void sendsHandshakeEarlyWhenPreviouslyUnreachablePeerCalls() {
         tick();
         responses.get(0).complete(view(sent.get(0).to(), Verdict.WELCOME));
         responses.get(1).completeExceptionally(new IllegalStateException());
@@ -122,7 +122,7 @@ class HandshakesTest {
     }
 
     @Test
-    void doesNotHandshakeEarlyWhenContactedByPeerThatAcceptedUs() {
+    void sendsNoEarlyHandshakeWhenCallingPeerHasAcceptedUs() {
         tick();
         respondToAll(Verdict.WELCOME);
         assertThat(handshakes.receivedFrom(THIRD)).isFalse();
@@ -131,7 +131,7 @@ class HandshakesTest {
     }
 
     @Test
-    void handshakesEarlyWhenContactedByPeerThatHasNotAcceptedUs() {
+    void sendsHandshakeEarlyWhenCallingPeerHasNotAcceptedUs() {
         tick();
         respondToAll(Verdict.OTHER_DATA);
         assertThat(handshakes.receivedFrom(THIRD)).isFalse();
@@ -140,7 +140,7 @@ class HandshakesTest {
     }
 
     @Test
-    void refreshWaitsForHandshakesSentAfterIt() {
+    void refreshWaitsForNewHandshakesNotThoseAlreadyInFlight() {
         tick();
         CompletableFuture<Void> requested = handshakes.refresh();
         respondToAll(Verdict.WELCOME);
@@ -185,7 +185,7 @@ class HandshakesTest {
     }
 
     @Test
-    void staysAcceptedByPeerAfterLaterHandshakeFails() {
+    void remembersAcceptanceByPeerWhenLaterHandshakeFails() {
         tick();
         respondToAll(Verdict.OTHER_DATA);
         assertThat(handshakes.isAcceptedBy(OTHER)).isFalse();
@@ -215,7 +215,7 @@ class HandshakesTest {
     }
 
     @Test
-    void dropsRemovedMembers() {
+    void forgetsHandshakeResultsOfRemovedMembers() {
         tick();
         respondToAll(Verdict.WELCOME);
         Membership two = ((Membership.Change.Done) THREE.remove(OTHER)).next();

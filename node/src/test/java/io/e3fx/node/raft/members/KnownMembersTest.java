@@ -39,7 +39,7 @@ class KnownMembersTest {
     }
 
     @Test
-    void keepsFirstDirectoryId() throws IOException {
+    void ignoresSecondDirectoryIdOfSameMember() throws IOException {
         KnownMembers known = known();
         known.recordDataId(A, FIRST);
         known.recordDataId(A, SECOND);
@@ -67,7 +67,7 @@ class KnownMembersTest {
     }
 
     @Test
-    void discardsDirectoryIdIfWriteFails() throws IOException {
+    void discardsDirectoryIdThatCannotBePersisted() throws IOException {
         KnownMembers known = known();
         Files.createDirectories(folder.resolve("peers.tmp").resolve("obstacle"));
         assertThatThrownBy(() -> known.recordDataId(A, FIRST)).isInstanceOf(IOException.class);

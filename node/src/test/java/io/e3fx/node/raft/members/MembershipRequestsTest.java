@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The expected errors and messages come from the etcd 3.4 source. */
+/** Tests requests that change the membership. The expected errors and messages come from the etcd 3.4 source. */
 class MembershipRequestsTest {
     private static final Instant NOW = Instant.EPOCH;
     private static final String NOT_ENOUGH = "etcdserver: re-configuration failed due to not enough started members";
@@ -67,7 +67,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void rejectsSecondUnstartedMember() {
+    void rejectsAddWhileAnotherMemberIsUnstarted() {
         FakeConsensus three = healthy(3);
         three.apply(add(NEW));
         assertRejected(strict(three).request(add(new MemberId(100))), UNHEALTHY);
@@ -78,7 +78,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void promotesCaughtUpLearnerAndRemovesLearnerUnconditionally() {
+    void learnerMustCatchUpToBePromotedButNotToBeRemoved() {
         FakeConsensus consensus = healthy(3);
         assertAccepted(strict(consensus).request(new Command.AddLearner(NEW, urls("new"), NOW)));
         Command.MemberChange promotion = new Command.PromoteMember(NEW, NOW);

@@ -44,7 +44,10 @@ class StartupQuorumTest {
         assertThat(startupQuorum.isDone(THREE)).isTrue();
     }
 
-    /** The wait is limited because, after a restart, the member may be waiting for peers that are no longer voters. */
+    /**
+     * A restarted member may be waiting for peers that are no longer voters and will never respond, so its wait must
+     * time out.
+     */
     @Test
     void stopsWaitingAfterMaxTimeout() {
         nanos += 29;

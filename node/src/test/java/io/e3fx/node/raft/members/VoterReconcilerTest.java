@@ -173,7 +173,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void addsSuccessorBeforeRemovingLastVoter() {
+    void addsNewVoterBeforeRemovingLastVoter() {
         ratis.current = Set.of(A);
         cluster.apply(new Command.AdmitMember(B, DATA, NOW));
         cluster.apply(new Command.RemoveMember(A, NOW));

@@ -8,7 +8,7 @@ class CommitNotificationsTest {
     private final CommitNotifications notifications = new CommitNotifications();
 
     @Test
-    void sendsCommitIndexSeparatelyIfStillUnsentAtNextCheck() {
+    void notificationIsDueIfCommitIndexStaysUnsentForTwoChecks() {
         assertThat(notifications.sample(7)).isTrue();
         assertThat(notifications.isDue(6)).isFalse();
         assertThat(notifications.sample(7)).isFalse();
@@ -18,7 +18,7 @@ class CommitNotificationsTest {
     }
 
     @Test
-    void needsNoNotificationWhileWritesCarryCommitIndex() {
+    void sendsNoSeparateNotificationWhileAppendsCarryCommitIndex() {
         for (long index = 1; index < 10; index++) {
             assertThat(notifications.sample(index)).isTrue();
             notifications.markSent(index - 1);

@@ -165,7 +165,7 @@ class PeerCallHandlerTest {
     }
 
     @Test
-    void rejectsRatisMessagesForOtherMembers() throws Exception {
+    void rejectsVoteRequestWithWrongRecipientOrUnknownSender() throws Exception {
         assertVoteRejected("1234", id.text(), "this is member " + id);
         assertVoteRejected(id.text(), "no member", "the sender is not a member");
     }

@@ -53,7 +53,7 @@ class PeerMessagesTest {
     }
 
     @Test
-    void removalIsConfirmedOnlyByLeaderThatHasCompletedIt() {
+    void onlyLeaderConfirmsRemovalAndOnlyAfterVoterChangeCompletes() {
         Votes through = new Votes(true, 1, 10, Set.of(Y), true, Optional.of(Y));
         assertThat(through.confirmsRemoval(X, 10)).isTrue();
         assertThat(through.confirmsRemoval(X, 11)).isFalse();

@@ -141,7 +141,7 @@ class PeerSecurityTest {
     }
 
     @Test
-    void presentsOwnCertificateToPeersEvenWhenNotRequestingTheirs() throws Exception {
+    void presentsCertificateToPeersEvenIfOwnClientAuthIsDisabled() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = cluster.ids().getFirst();
             cluster.useTls(id, member("ec"));

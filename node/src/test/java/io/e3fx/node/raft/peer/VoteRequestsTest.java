@@ -24,8 +24,9 @@ class VoteRequestsTest {
     private int failures;
 
     /**
-     * Ratis may campaign before the member has paused its elections. Such a vote request must not be sent, because
-     * Ratis shuts down if a peer responds that the candidate is not a voter.
+     * A member that may not campaign pauses Ratis's elections, but Ratis may already have started one. The vote
+     * requests of that election must not be sent, because Ratis shuts down if a peer responds that the candidate is not
+     * a voter.
      */
     @Test
     void ineligibleMemberRequestsNoVotes() throws IOException {
@@ -75,7 +76,7 @@ class VoteRequestsTest {
     }
 
     @Test
-    void retriesVoteRequestForOneElectionTimeoutDuringBootstrap() throws IOException {
+    void bootstrappingMemberRetriesVoteRequestUntilElectionTimeout() throws IOException {
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
         failures = 60;
         new VoteRequests(this::send, () -> Eligibility.BOOTSTRAPPING, first(), NOTHING).requestVote(request);

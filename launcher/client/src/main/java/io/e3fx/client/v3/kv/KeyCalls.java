@@ -42,8 +42,11 @@ public final class KeyCalls {
     }
 
     /**
-     * Builds the request for a write. A TTL requires granting a lease first, so the request has a placeholder instead
-     * of a lease ID: the negated TTL in seconds, which matches no lease.
+     * Builds the request for a write.
+     *
+     * <p>A write with a TTL needs a lease that has not been granted yet. Its request therefore holds a placeholder as
+     * the lease ID: the negated TTL in seconds. When the user copies the request as a command, {@code ShellSteps} adds
+     * a step that grants the lease, and replaces the placeholder with that lease's ID.
      *
      * @return absent if the write needs several requests or has no v3 equivalent
      */

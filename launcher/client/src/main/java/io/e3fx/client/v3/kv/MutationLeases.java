@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 final class MutationLeases {
 
     /**
-     * The maximum number of leases whose existence is checked with one request each. For more leases, a single request
-     * lists all leases.
+     * Up to this many leases are checked for existence one request at a time. If there are more, a single request lists
+     * all leases instead.
      */
     private static final int MAX_SINGLE_CHECKS = 8;
 
@@ -86,14 +86,14 @@ final class MutationLeases {
         return lease;
     }
 
-    /** Whether {@link #of} would grant a separate lease for this write. */
+    /** Whether calling {@link #of} for this write would grant a new lease that no other write shares. */
     boolean needsOwnGrant(Write write) {
         return write.ttl() instanceof Ttl.Seconds && !granted.containsKey(write);
     }
 
     /**
-     * Protects the leases of these writes from being revoked. The writes may have been applied, so revoking could
-     * delete keys.
+     * Marks the leases of these writes as used, so that they are not revoked during cleanup. The writes may have been
+     * applied, and revoking their leases would then delete their keys.
      */
     void markUsed(List<TxnPart> parts) {
         parts.forEach(part -> unused.remove(granted.getOrDefault(leaseOwner(part.write()), 0L)));
@@ -137,8 +137,8 @@ final class MutationLeases {
                 }
             }
         } catch (RejectedException | UnexpectedReplyException _) {
-            // The user is not permitted to list leases, or the server does not support it. The caller finds the failing
-            // write by splitting the transaction instead.
+            // The leases cannot be checked, because the user lacks permission or the server lacks support. The caller
+            // then splits the transaction to find the write whose lease is missing.
         }
         missing.forEach(lease -> gone.put(lease, error));
         return !missing.isEmpty();

@@ -42,9 +42,9 @@ final class MutationRun {
     private static final long DEFAULT_MAX_REQUEST_BYTES = 3 << 19;
 
     /**
-     * A mutation with more operations than this, or more bytes than {@link #MAX_TRIED_BYTES}, is split without first
-     * being tried as one transaction. The byte limit is 10 MiB because few clusters accept more: etcd warns if
-     * {@code --max-request-bytes} is set higher.
+     * The maximum number of operations for which a single transaction is attempted. A larger mutation is split from the
+     * start, as is one that exceeds {@link #MAX_TRIED_BYTES}. That limit is 10 MiB, because etcd warns about a higher
+     * {@code --max-request-bytes} and so few clusters accept more.
      */
     private static final int MAX_TRIED_OPS = 20_000;
 
@@ -75,8 +75,8 @@ final class MutationRun {
     private long maxGroups = Integer.MAX_VALUE;
 
     /**
-     * A revision that precedes the next transaction, or 0 until one has been read. If the transaction's outcome is
-     * unknown, the search for its writes starts here.
+     * A revision from before the next transaction is sent, or 0 until one has been read. If the transaction's outcome
+     * is unknown, the history after this revision is searched for its writes.
      */
     private long seenRevision;
 
@@ -156,7 +156,8 @@ final class MutationRun {
             }
             ops += ops(writes);
             bytes += bytes(writes);
-            // Limit the new leases per transaction, because their TTLs start to run before the transaction is sent.
+            // Limit the leases that are granted for one transaction. They are granted before it is sent, so with too
+            // many, the first ones could expire before they are used.
             grants += writes.stream().filter(leases::needsOwnGrant).count();
             boolean fits = ops <= maxOps
                     && bytes <= maxBytes
@@ -243,7 +244,8 @@ final class MutationRun {
             putBack(again);
             report(outcomes);
         } else if (batch.size() > 1) {
-            // The guard of a prefix delete failed, but the response does not say which one. Split the batch to find it.
+            // One of the prefix deletes failed its guard, but the response does not say which. Split the batch to find
+            // that delete.
             split(batch);
         } else {
             Write write = parts.getFirst().write();
@@ -316,9 +318,9 @@ final class MutationRun {
     }
 
     /**
-     * Whether a delete of the directory "/a/" should also delete the key "/a". That key is included only if it is
-     * readable and exists. Always including it would make the delete fail for a user whose permission covers only the
-     * prefix "/a/".
+     * Whether deleting the directory "/a/" should also delete the key "/a". True only if that key exists and the user
+     * may read it. If the key were always included, the delete would fail for a user who may access only the prefix
+     * "/a/".
      */
     private boolean withOwnKey(Write write) throws EtcdException, InterruptedException {
         if (!(write instanceof Write.DeletePrefix) || write.key().equals(Key.EMPTY)) {

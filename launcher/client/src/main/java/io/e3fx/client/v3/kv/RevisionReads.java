@@ -38,8 +38,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Reads the changes of one revision by comparing ranges with the previous revision. Unlike setting {@code prev_kv} on a
- * range delete, this allows a size limit and does not alter the request. Immutable.
+ * Finds out what a write changed, by reading the affected ranges at its revision and at the previous one. Setting
+ * {@code prev_kv} on a range delete is avoided, because that would alter the request, and the response size could not
+ * be limited. Immutable.
  */
 final class RevisionReads {
 
@@ -93,9 +94,9 @@ final class RevisionReads {
     }
 
     /**
-     * Returns the changes that the request made. Reads every range that the request could have written, at this
-     * revision and the previous one, and compares the results. No other request wrote at this revision, so it does not
-     * matter which transaction branches ran.
+     * Returns the changes that the request made. Compares this revision with the previous one in every range that the
+     * request could have written. For a transaction, that includes both branches. Every difference is due to this
+     * request, because no other request wrote at this revision.
      */
     Changes changedBy(RawRequest request) throws InterruptedException {
         List<RequestOp> writes =
@@ -131,8 +132,8 @@ final class RevisionReads {
     }
 
     /**
-     * Reads the ranges at a revision. Throws {@link TooLargeException} as soon as a page shows that they exceed the
-     * bounds.
+     * Reads the ranges at a revision. Throws {@link TooLargeException} as soon as the number of keys or the size of the
+     * values is known to exceed {@code bounds}.
      */
     private Map<ByteString, KeyValue> read(List<ByteRange> ranges, long at) throws EtcdException, InterruptedException {
         Map<ByteString, KeyValue> found = new HashMap<>();

@@ -18,15 +18,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** Sends a transaction, or determines from past revisions whether it was applied. Immutable. */
+/**
+ * A v3 transaction of guarded writes. If its response is lost, this class can read past revisions to determine whether
+ * it was applied. Immutable.
+ */
 final class Transaction {
 
     /**
      * The result of a transaction.
      *
-     * @param found for each write, the previous state of its key. For a directory delete, the element is the
-     *     placeholder {@code SOME_KEYS}, or empty if the delete was applied and found no keys
-     * @param revision the revision of the response, or the one at which the transaction was applied
+     * @param found for each write, the previous state of its key. A directory delete has no single key, so its element
+     *     is the placeholder {@code SOME_KEYS}. That element is empty only if the delete was applied and found no keys
+     * @param revision the revision in the response header or, if the response was lost, the revision at which the
+     *     transaction was applied
      */
     record Result(boolean isApplied, List<Optional<KeyValue>> found, long revision) {}
 
@@ -56,8 +60,8 @@ final class Transaction {
     }
 
     /**
-     * Whether the transaction created a revision. Deleting a directory that is already gone succeeds without creating
-     * one.
+     * Returns whether the transaction changed the store. A transaction can succeed without a change if it only deletes
+     * directories that are already gone.
      */
     boolean hasChanged(Result result) {
         return result.isApplied()
@@ -92,8 +96,9 @@ final class Transaction {
     }
 
     /**
-     * Returns the first revision above {@code after} that changed the key or emptied the directory. Returns a value
-     * above {@code newest} if there is none.
+     * Returns the first revision above {@code after} at which the part's key changed. If the part deletes a directory,
+     * looks for the revision at which its keys were gone. Returns a value above {@code newest} if there is no such
+     * revision.
      */
     private long nextChange(TxnPart part, long after, long newest) throws EtcdException, InterruptedException {
         if (part.write() instanceof Write.DeletePrefix tree) {
@@ -147,7 +152,8 @@ final class Transaction {
     }
 
     /**
-     * If the transaction created the given revision, returns the previous state of its keys; otherwise returns empty.
+     * Checks whether this transaction created the given revision. If so, returns the state of its keys just before that
+     * revision. Otherwise returns empty.
      */
     private Optional<List<Optional<KeyValue>>> appliedAt(long revision) throws EtcdException, InterruptedException {
         List<RangeRequest> requests = new ArrayList<>();
@@ -178,7 +184,10 @@ final class Transaction {
         return Optional.of(found);
     }
 
-    /** Whether a directory has no keys that pass the filters of this request. */
+    /**
+     * Returns whether {@code request} finds no keys in the directory that {@code tree} deletes. The request supplies
+     * the revision and filters; this method sets its range.
+     */
     private boolean isEmpty(TxnPart tree, RangeRequest.Builder request) throws EtcdException, InterruptedException {
         List<RangeRequest> requests = tree.operations().stream()
                 .map(RequestOp::getRequestDeleteRange)

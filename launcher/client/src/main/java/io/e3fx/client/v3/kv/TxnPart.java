@@ -80,7 +80,10 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
         return comparesKey() && compares.getFirst().getTarget() == CompareTarget.MOD;
     }
 
-    /** Whether this part's guard on a single key is satisfied by the key's current state. */
+    /**
+     * Whether this part's compares would succeed against the given state of its key. Only for a part that guards a
+     * single key.
+     */
     boolean holds(Optional<KeyValue> current) {
         return compares.stream().allMatch(compare -> switch (compare.getTarget()) {
             case CREATE -> current.isPresent() == (compare.getResult() == CompareResult.GREATER);

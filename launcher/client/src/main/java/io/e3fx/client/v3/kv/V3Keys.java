@@ -226,8 +226,8 @@ public class V3Keys implements KeyValues, Revisions {
     }
 
     /**
-     * Adds TTLs to the event of a single write, because the editor displays them. Mutations skip this, since it would
-     * cost one request per lease.
+     * Adds TTLs to the event of a single write, because the editor displays them. The events of a bulk {@code Mutation}
+     * get no TTLs, because each lease would cost a request.
      */
     private WriteEvent withTtls(Write write, WriteEvent event) throws InterruptedException {
 

@@ -69,7 +69,10 @@ public final class KeyExpirations {
         }
     }
 
-    /** Whether a lease exists, even if it is in its last second. */
+    /**
+     * Returns whether a lease exists. A TTL of 0 counts as existing, because etcd reports 0 during a lease's last
+     * second.
+     */
     public static boolean exists(V3Calls calls, long lease) throws EtcdException, InterruptedException {
         return ttlSeconds(calls, lease) >= 0;
     }

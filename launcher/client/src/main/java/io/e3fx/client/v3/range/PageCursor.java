@@ -19,7 +19,10 @@ public final class PageCursor {
      * far larger than earlier ones.
      */
     public enum Paging {
-        /** Large pages, for few requests. Only the first page is small, so that its keys arrive quickly. */
+        /**
+         * Large pages, to minimize the number of requests. Only the first page is small, so that its keys arrive
+         * quickly.
+         */
         LARGE(100, 5_000, 8),
         /** Small pages, so that each request is cheap for the member. */
         SMALL(16, 1_000, 4),
@@ -29,8 +32,8 @@ public final class PageCursor {
          */
         NAMES(500, 10_000, 8),
         /**
-         * For callers that abort if the first page reports too many keys. Such a scan is short, so its range is never
-         * narrowed.
+         * Paging for callers that abort the scan if its first page reports too many keys. Such a scan is always short,
+         * so its requests are never restricted to a key prefix.
          */
         BOUNDED(16, 5_000, 5_000);
 
@@ -49,8 +52,8 @@ public final class PageCursor {
     private static final int PAGE_BYTES = 1 << 20;
 
     /**
-     * The number of remaining pages above which requests are narrowed to a key prefix. For fewer pages, narrowing is
-     * not worth the extra request that it costs.
+     * If more pages than this remain, requests are restricted to a key prefix, which makes them cheaper for etcd. A
+     * shorter scan would not gain enough, because the restriction costs an extra request.
      */
     private static final int MANY_PAGES = 4;
 
@@ -63,8 +66,8 @@ public final class PageCursor {
     private ByteString next = ByteString.EMPTY;
 
     /**
-     * The prefix to which requests are currently narrowed. Narrow requests are cheaper, because etcd walks its index to
-     * the end of the range regardless of the limit.
+     * The key prefix to which requests are currently restricted. A narrower range makes a request cheaper, because etcd
+     * walks its index to the end of the range, even if the request has a small limit.
      */
     private ByteString window = ByteString.EMPTY;
 
@@ -81,7 +84,7 @@ public final class PageCursor {
         return !ranges.isEmpty();
     }
 
-    /** Returns the total number of keys in all ranges whose first page has been read. */
+    /** Returns the number of keys known to exist so far. The first page of each range reports that range's total. */
     long knownKeys() {
         return knownKeys;
     }
@@ -126,8 +129,8 @@ public final class PageCursor {
     }
 
     /**
-     * Whether requests may be narrowed to a {@link #window}. For {@link Paging#LARGE}, this requires that the page size
-     * has stopped growing and that the range is not narrowed already.
+     * Whether requests may be restricted to a key prefix ({@link #window}). {@link Paging#LARGE} allows this only after
+     * the page size has stopped growing, and only if requests are not restricted yet.
      */
     private boolean mayNarrow(long lastPageKeys) {
         ByteRange range = ranges.getFirst();

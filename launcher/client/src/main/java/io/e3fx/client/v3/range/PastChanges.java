@@ -32,13 +32,23 @@ import java.util.function.Predicate;
 /**
  * Reads past changes from one member, using a watch that starts at an earlier revision. Confined to one thread.
  *
- * <p>The watch has caught up once it delivers one of these: the range's last change, a batch of events that is not
- * full, or a reliable progress notification. For a range without changes, etcd sends no events. If no reliable progress
- * notification arrives either, the read ends after a timeout and is reported as unconfirmed.
+ * <p>etcd does not announce the end of the past events. The read is known to be complete once the watch delivers one of
+ * these:
+ *
+ * <ul>
+ *   <li>the range's last change
+ *   <li>a batch of events that is smaller than etcd's maximum
+ *   <li>a progress notification, from a server that never sends one ahead of pending events
+ * </ul>
+ *
+ * <p>For a range without changes, none of these may arrive. The read then times out and is reported as unconfirmed.
  */
 public final class PastChanges {
 
-    /** How long to wait for a watch response. etcd syncs watchers every 100 ms; busy members take longer. */
+    /**
+     * How long to wait for a watch response. etcd sends past events to watchers every 100 ms, but a busy member takes
+     * longer.
+     */
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
     /**
@@ -76,7 +86,9 @@ public final class PastChanges {
         this.sink = sink;
     }
 
-    /** Delivers the changes to the key and to the range below it, as far as the user may read them. */
+    /**
+     * Delivers the changes to the watched key and to the keys in {@code below}. Skips keys that the user may not read.
+     */
     public Coverage read(Optional<ByteRange> below) throws EtcdException, InterruptedException {
         ByteString name = Pairs.bytes(watched.bytes());
         boolean isConfirmed = true;
@@ -89,14 +101,15 @@ public final class PastChanges {
         return new Coverage(before == EMPTY_REVISION ? 1 : before + 1, newest, compacted > 0, isConfirmed);
     }
 
-    /** The revision before the first one to read. */
+    /** Returns the revision after which changes are read. */
     private long baseRevision() {
         return Math.max(Math.max(compacted, EMPTY_REVISION), newest - maxRevisions);
     }
 
     /**
      * Returns the ranges to watch for a key such as {@code /app} and its prefix {@code /app/}. Normally one range
-     * covers both. If other keys sort between them, such as {@code /app-old/a}, each gets its own range.
+     * covers both. If an unrelated key such as {@code /app-old/a} sorts between them, returns separate ranges to
+     * exclude that key.
      */
     private List<ByteRange> ranges(ByteString name, ByteRange below) throws EtcdException, InterruptedException {
         if (!name.isEmpty()) {
@@ -117,9 +130,10 @@ public final class PastChanges {
         OptionalLong last = lastChange(range);
         boolean requestsProgress = last.isEmpty() && RangeWatch.hasOrderedProgress(calls);
         while (seen < last.orElse(newest)) {
-            // Start one revision before the first wanted one, for two reasons. First, this detects a compaction at
-            // exactly the wanted revision, which drops that revision's deletions and previous values. Second, a watch
-            // that is reopened after a full batch always gets a response, because it repeats the last revision.
+            // Start the watch at seen, although only seen + 1 and later are wanted. A compaction at exactly seen + 1
+            // drops that revision's deletions and previous values, and etcd reports it only to a watch that starts
+            // earlier. The overlap also helps when the watch is reopened after a full batch of events: etcd repeats the
+            // last revision, so a response is certain to arrive.
             long start = seen;
             try (RangeWatch stream = RangeWatch.open(
                     calls, List.of(range), watched.toString(calls.separator()), start, /* wantsPrevious= */ true)) {
@@ -135,7 +149,10 @@ public final class PastChanges {
         return true;
     }
 
-    /** Advances {@link #seen} until the watch has caught up, is compacted or times out. */
+    /**
+     * Delivers the watch's events and advances {@link #seen}. Returns when the watch catches up, reports a compaction
+     * or times out.
+     */
     private void follow(
             RangeWatch stream,
             ByteRange range,
@@ -216,8 +233,8 @@ public final class PastChanges {
     }
 
     /**
-     * Finds when a key was last deleted, by looking it up at each revision. These are index lookups, which do not block
-     * writes.
+     * Finds the revision at which a key was last deleted, by checking whether it existed at each earlier revision. etcd
+     * serves these count-only reads from its index, so they do not block writes.
      */
     private OptionalLong lastDeletion(ByteRange key) throws EtcdException, InterruptedException {
         for (long top = newest - 1; top >= seen; top -= MAX_TXN_OPS) {
@@ -230,7 +247,8 @@ public final class PastChanges {
             try {
                 found = calls.call(V3Method.READING_TXN, txn.build()).value().getResponsesList();
             } catch (RejectedException _) {
-                // The revision is compacted, or the server's --max-txn-ops is below the default.
+                // Give up: either a requested revision is compacted, or the transaction exceeds the server's
+                // --max-txn-ops.
                 return OptionalLong.empty();
             }
             for (int i = 0; i < found.size(); i++) {
@@ -256,8 +274,8 @@ public final class PastChanges {
                     }
                     calls.scheduler().sleep(PROGRESS_INTERVAL);
                 }
-                // If the key count has changed, events must be coming, so keep waiting. etcd is slow to build the
-                // response for a large deletion.
+                // Close the watch only if the key count is the same at both revisions. A different count means that
+                // events are still to come: etcd is slow to build the response for a large deletion.
                 if (count(range, since) == count(range, newest)) {
                     stream.close();
                 }

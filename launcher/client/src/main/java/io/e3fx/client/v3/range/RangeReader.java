@@ -16,12 +16,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads ranges at one revision. If that revision is compacted, the reader switches to the current revision, unless the
- * reader is {@linkplain #pin pinned} or its {@link V3Calls} has a fixed revision. Confined to one thread.
+ * Reads ranges at one revision. If that revision is compacted, the reader normally switches to the current revision. It
+ * fails instead if it is {@linkplain #pin pinned}, or if its {@link V3Calls} has a fixed revision. Confined to one
+ * thread.
  */
 public final class RangeReader {
 
-    /** The default of etcd's {@code --max-txn-ops}. The API does not report the actual limit. */
+    /**
+     * The initial guess at the cluster's {@code --max-txn-ops}. It is etcd's default, because the API does not report
+     * the actual limit.
+     */
     private static final int DEFAULT_MAX_TXN_OPS = 128;
 
     /** The size limit of a page. A larger page is dropped unread and requested again with fewer keys. */
@@ -41,7 +45,10 @@ public final class RangeReader {
         this.revision = isPinned ? calls.pinnedRevision() : revision;
     }
 
-    /** Pins the reader to the revision of the first response, so that reads fail once that revision is compacted. */
+    /**
+     * Pins the reader to the revision of its first response. If that revision is compacted, reads fail instead of
+     * switching to the current revision.
+     */
     void pin() {
         isPinned = true;
     }
@@ -109,7 +116,10 @@ public final class RangeReader {
                 .toList();
     }
 
-    /** Moves to the current revision after a compaction, and rethrows any other error. */
+    /**
+     * Recovers from a compaction error by switching to the current revision. Rethrows the error if it has another cause
+     * or the reader is pinned.
+     */
     private void skipCompaction(RejectedException rejected) throws RejectedException {
         if (isPinned || revision == 0 || !rejected.is(EtcdException.Reason.COMPACTED)) {
             throw rejected;

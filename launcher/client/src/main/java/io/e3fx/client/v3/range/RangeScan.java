@@ -92,7 +92,8 @@ public final class RangeScan {
     }
 
     /**
-     * Makes reads fail once the revision of the first response is compacted, instead of continuing at a newer revision.
+     * Pins the scan to the revision of its first response. If that revision is compacted, the scan fails instead of
+     * continuing at a newer revision.
      */
     public void pin() {
         reader.pin();

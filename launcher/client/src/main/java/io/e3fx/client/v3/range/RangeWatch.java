@@ -39,7 +39,10 @@ public final class RangeWatch implements AutoCloseable {
 
     private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})\\.(\\d{1,9})");
 
-    /** The first etcd version in which a progress notification cannot overtake the events of an unsynced watcher. */
+    /**
+     * The first etcd version that never sends a progress notification ahead of the pending events of an unsynced
+     * watcher.
+     */
     private static final int[] ORDERED_PROGRESS_VERSION = {3, 5, 13};
 
     private final V3Calls.Opened<WatchResponse> opened;
@@ -51,8 +54,10 @@ public final class RangeWatch implements AutoCloseable {
     }
 
     /**
-     * Watches the ranges from revision {@code since} on. {@code subject} names the watched keys in errors. The caller
-     * closes the result.
+     * Opens a watch on the ranges. The caller must close it.
+     *
+     * @param subject describes the watched keys in error messages
+     * @param since the first revision to watch
      */
     public static RangeWatch open(
             V3Calls calls, List<ByteRange> ranges, String subject, long since, boolean wantsPrevious)
@@ -174,7 +179,8 @@ public final class RangeWatch implements AutoCloseable {
             Arrays.setAll(parts, i -> Integer.parseInt(version.group(i + 1)));
             return Arrays.compare(parts, ORDERED_PROGRESS_VERSION) >= 0;
         } catch (RejectedException _) {
-            // The Status call may require the root role. Without the version, assume that progress is not ordered.
+            // The Status call may require the root role. The version is then unknown, so assume that progress
+            // notifications can overtake events.
             return false;
         }
     }

@@ -27,13 +27,16 @@ public final class WriteWatch implements AutoCloseable {
     private final RangeWatch watch;
     private final boolean isRestricted;
 
-    /** Watches the readable keys with this prefix, at a member that has a quorum. */
+    /**
+     * Watches the keys with this prefix that the user may read. A preliminary read selects a member that has a quorum.
+     */
     public WriteWatch(V3Calls calls, Bytes prefix) throws EtcdException, InterruptedException {
         Reply<?> now = calls.call(V3Method.RANGE, calls.probeRequest());
         ByteRange all = ByteRange.withPrefix(Pairs.bytes(prefix));
         List<ByteRange> readable = calls.readableOf(all);
         isRestricted = !all.without(readable).isEmpty();
-        // If nothing is readable, let the cluster reject the watch.
+        // If the user may read none of the keys, request the whole prefix, so that the cluster reports the permission
+        // error.
         List<ByteRange> ranges = readable.isEmpty() ? List.of(all) : readable;
         long since = now.etcdIndex().orElse(0) + 1;
         watch = RangeWatch.open(
@@ -49,7 +52,7 @@ public final class WriteWatch implements AutoCloseable {
         return isRestricted;
     }
 
-    /** Waits for the changes of the next response; absent when the stream has ended. */
+    /** Waits for the next watch response and returns its changes; empty if the stream has ended. */
     public Optional<List<Change>> next() throws EtcdException, InterruptedException {
         Optional<WatchResponse> response = watch.response();
         if (response.isPresent()) {

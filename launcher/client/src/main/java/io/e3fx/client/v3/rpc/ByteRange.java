@@ -50,12 +50,12 @@ public record ByteRange(ByteString from, ByteString end) {
         return key.concat(ZERO);
     }
 
-    /** Returns the lower bound as the API encodes it. */
+    /** Returns the lower bound as the {@code key} field of a request. */
     public ByteString key() {
         return from.isEmpty() ? ZERO : from;
     }
 
-    /** Returns the upper bound as the API encodes it. */
+    /** Returns the upper bound as the {@code range_end} field of a request. */
     public ByteString rangeEnd() {
         return end.isEmpty() ? ZERO : end;
     }
@@ -69,14 +69,14 @@ public record ByteRange(ByteString from, ByteString end) {
         return new ByteRange(key, end);
     }
 
-    /** Narrows this range to the common prefix of two of its keys. */
+    /** Narrows this range to the keys that start with the longest common prefix of {@code first} and {@code second}. */
     public ByteRange narrowToCommonPrefix(ByteString first, ByteString second) {
         int mismatch = Arrays.mismatch(first.toByteArray(), second.toByteArray());
         return intersection(withPrefix(mismatch < 0 ? first : first.substring(0, mismatch)))
                 .orElse(this);
     }
 
-    /** Whether the given range, which must not start earlier, overlaps or adjoins this one. */
+    /** Whether {@code later} overlaps or adjoins this range. It must not start before this range. */
     boolean touches(ByteRange later) {
         return end.isEmpty() || ORDER.compare(later.from, end) <= 0;
     }

@@ -120,7 +120,7 @@ public record GatewayCall(String path, MethodDescriptor method, boolean isRead, 
         };
     }
 
-    /** Sends the call. For a streaming method, returns only the first message. */
+    /** Sends the request. For a server-streaming method, returns the first response and closes the stream. */
     public RawReply send(V3Calls calls) throws EtcdException, InterruptedException {
         V3Method<DynamicMessage> rpc = new V3Method<>(
                 "/" + method.getService().getFullName() + "/" + method.getName(),

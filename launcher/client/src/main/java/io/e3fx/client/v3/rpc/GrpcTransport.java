@@ -112,8 +112,8 @@ final class GrpcTransport implements V3Transport {
     }
 
     /**
-     * Distinguishes a leaderless member from an unresponsive one. etcd checks {@code hasleader} before anything else,
-     * so this needs no login.
+     * Checks whether a member has no leader or is just unresponsive, by sending a request with {@code hasleader}
+     * metadata. No login is needed, because etcd checks that metadata first.
      *
      * @throws GrpcException only if the member reports that it has no leader
      */

@@ -55,7 +55,8 @@ final class JettyChannel implements GrpcChannel {
     private static final int WINDOW_BYTES = 8 << 20;
 
     static {
-        // Preset this value, because Jetty would start JMX to compute it. That adds 100 ms to every ctl command.
+        // Set this property so that Jetty does not start JMX to compute it. Starting JMX would add 100 ms to every ctl
+        // command.
         System.setProperty("org.eclipse.jetty.util.referencesPerCacheLine", "16");
     }
 
@@ -114,8 +115,8 @@ final class JettyChannel implements GrpcChannel {
         }
         AsyncRequestContent content = new AsyncRequestContent(CONTENT_TYPE);
         for (int i = 0; i < start.messages().size(); i++) {
-            // Send END_STREAM with the last message rather than in a separate frame. If the stream is still open after
-            // etcd has responded, etcd resets it and Jetty drops the response.
+            // Send END_STREAM with the last message. A separate END_STREAM frame could arrive after etcd has responded.
+            // etcd would then reset the stream, and Jetty would drop the response.
             boolean isLast =
                     start.idleTimeout().isPositive() && i == start.messages().size() - 1;
             content.write(isLast, start.messages().get(i), Callback.NOOP);

@@ -18,8 +18,8 @@ import org.eclipse.jetty.util.Callback;
 final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
 
     /**
-     * A connection is closed after this many consecutive silent intervals. Until then, a PING is sent after each silent
-     * interval.
+     * A connection is closed if the server sends nothing for this many consecutive check intervals while a response is
+     * pending. A PING is sent after each of the earlier intervals.
      */
     private static final int SILENT_INTERVALS = 3;
 
@@ -28,8 +28,8 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
     /**
      * Creates the transport.
      *
-     * @param idleTimeout should be at least 15 s, because a PING may be sent after each third of it, and etcd allows
-     *     only one PING every 5 s
+     * @param idleTimeout should be at least 15 s. The PING interval is a third of this timeout, and etcd allows only
+     *     one PING every 5 s.
      */
     KeepAliveTransport(HTTP2Client client, Duration idleTimeout) {
         super(client);
@@ -63,8 +63,8 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
         }
 
         /**
-         * Whether a pending request has an extended timeout. Defragment has one, for example, because it may stall the
-         * server.
+         * Whether a pending request has a longer timeout than usual. An example is Defragment, during which the server
+         * may not respond.
          */
         private boolean hasLongRunningRequest() {
             return session.getStreams().stream().anyMatch(stream -> stream.getIdleTimeout() > idleTimeout.toMillis());
@@ -72,8 +72,8 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
 
         @Override
         public void run() {
-            // The client is waiting for a response if a stream is open, or if it has sent bytes since the last check.
-            // The second test covers a request that has timed out, whose stream is already closed.
+            // The client is waiting for a response if a stream is open. A timed-out request has no open stream, so
+            // bytes sent since the last check also count as waiting.
             boolean isWaiting = !session.getStreams().isEmpty() || connection.getBytesOut() != bytesOut;
             silentIntervals = isWaiting && connection.getBytesIn() == bytesIn ? silentIntervals + 1 : 0;
             bytesIn = connection.getBytesIn();

@@ -38,7 +38,7 @@ final class Login {
     }
 
     /**
-     * Returns the user's token, and logs in if necessary; absent without credentials or while authentication is
+     * Returns the user's token, logging in if necessary. Returns empty if there are no credentials or authentication is
      * disabled. A rejected password is never sent again.
      */
     Optional<String> token(Endpoint endpoint) throws IOException, GrpcException, InterruptedException {
@@ -57,9 +57,10 @@ final class Login {
     }
 
     /**
-     * Logs in again after a request timed out. The token may be the cause: it contains a Raft index, and a cluster that
-     * was restored from an older snapshot waits for that index instead of rejecting the token. The old token is kept if
-     * the login fails, for example without a quorum.
+     * Logs in again after a request timed out, because a stale token can cause timeouts. A token contains a Raft index.
+     * A cluster that was restored from an older snapshot waits to reach that index instead of rejecting the token.
+     *
+     * <p>If the login fails, for example without a quorum, the old token is kept.
      */
     void renewAfterTimeout(Endpoint endpoint) throws InterruptedException {
         lock.lockInterruptibly();
@@ -100,7 +101,10 @@ final class Login {
         }
     }
 
-    /** Whether the error means that the token is invalid, because it has expired or users or roles have changed. */
+    /**
+     * Whether the error means that the token is no longer valid. That happens when the token expires, or when users or
+     * roles change.
+     */
     boolean isOutdated(GrpcException error) {
         return user.isPresent()
                 && (error.status() == GrpcException.UNAUTHENTICATED

@@ -45,9 +45,7 @@ public final class Pairs {
                 pair.getVersion());
     }
 
-    /**
-     * Builds the event, without TTLs, for a change from {@code before} to {@code after}.
-     */
+    /** Builds the event for a change from {@code before} to {@code after}. The entries in the event have no TTL. */
     public static WriteEvent event(Key key, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
         Optional<Stored> previous = before.map(pair -> withValue(key, pair));
         if (after.isPresent()) {
@@ -61,7 +59,7 @@ public final class Pairs {
         return new WriteEvent(EventType.DELETE, "delete", withoutValue(key, gone), previous);
     }
 
-    /** Converts a watch event, without TTLs. */
+    /** Converts a watch event. The entries in the result have no TTL. */
     public static WriteEvent event(Key key, Event event) {
         KeyValue pair = event.getKv();
         Optional<Stored> before = event.hasPrevKv() ? Optional.of(withValue(key, event.getPrevKv())) : Optional.empty();

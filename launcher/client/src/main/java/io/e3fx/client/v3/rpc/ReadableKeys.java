@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The keys that the user's roles give access to. The readable ranges are cached to restrict range requests, because the
- * cluster rejects a whole request if it covers any unreadable key. Thread-safe.
+ * The keys that the user's roles give access to. The cluster rejects a whole request if it covers any unreadable key.
+ * So the readable ranges are cached here, and requests are narrowed to them. Thread-safe.
  */
 public final class ReadableKeys {
 
@@ -27,14 +27,14 @@ public final class ReadableKeys {
     private volatile Optional<List<ByteRange>> readable = Optional.empty();
 
     /**
-     * The ranges that the last {@link #refresh} read, kept so that the next refresh can detect a change.
-     * {@link #readable} cannot serve this purpose, because a new login replaces it.
+     * The ranges that the last {@link #refresh} read, with which the next refresh compares its result. They are kept
+     * apart from the {@link #readable} cache, which a new login also replaces.
      */
     private volatile Optional<List<ByteRange>> refreshed = Optional.empty();
 
     /**
-     * Returns the sorted, disjoint ranges that the user may read. Without a user, assumes all keys and leaves
-     * enforcement to the cluster.
+     * Returns the sorted, disjoint ranges that the user may read. If the connection has no user, returns the whole
+     * keyspace, and the cluster rejects any read that is not allowed.
      */
     List<ByteRange> readable(V3Calls calls) throws EtcdException, InterruptedException {
         Optional<List<ByteRange>> known = readable;
@@ -46,7 +46,7 @@ public final class ReadableKeys {
         return known.get();
     }
 
-    /** Forgets the ranges, because users or roles were changed. */
+    /** Clears the cached ranges. Call this when users or roles may have changed. */
     void forget() {
         readable = Optional.empty();
     }
@@ -65,7 +65,7 @@ public final class ReadableKeys {
         return user.isEmpty() || mayReadAll(calls) ? ALL : ofUser(user.get(), Permission.Type.READ, calls);
     }
 
-    /** Reads the keys that the user may write; nothing is cached. */
+    /** Asks the cluster which key ranges the user may write. The result is not cached. */
     public static WritableKeys writable(V3Calls calls) throws EtcdException, InterruptedException {
         Optional<String> user = calls.userName();
         return user.isEmpty() || isUnrestricted(calls)
@@ -97,9 +97,10 @@ public final class ReadableKeys {
     }
 
     /**
-     * Checks whether the user may read all keys, by requesting them at a future revision. etcd checks the permission
-     * before the revision, so no keys are read. Reading the user or a role instead would write to the Raft log, and
-     * would not show whether auth is disabled.
+     * Checks whether the user may read all keys, without reading any. It requests all keys at a future revision. etcd
+     * checks permissions first, so the error shows whether access is denied.
+     *
+     * <p>Looking up the user's roles instead would write to the Raft log, and would not show whether auth is disabled.
      */
     private static boolean mayReadAll(V3Calls calls) throws EtcdException, InterruptedException {
         RangeRequest probe = RangeRequest.newBuilder()
@@ -127,8 +128,8 @@ public final class ReadableKeys {
                     .value()
                     .getRolesList();
         } catch (RejectedException e) {
-            // With certificate authentication, the common name may match no user. Assume access to all keys, and leave
-            // it to the cluster to reject each request.
+            // With certificate authentication, the lookup fails if no user has the certificate's common name. In that
+            // case, do not narrow any request, and let the cluster enforce the permissions.
             if (calls.credentials().isEmpty()) {
                 return ALL;
             }

@@ -44,12 +44,12 @@ import java.util.stream.Collectors;
  * all other requests. The snapshot has no members, and its leases never expire. Thread-safe.
  */
 public final class SnapshotTransport implements V3Transport {
-    /** A placeholder, whose host name never resolves (RFC 2606). */
+    /** A placeholder endpoint, because a snapshot has no server. Its host name never resolves (RFC 2606). */
     public static final Endpoint ENDPOINT = Endpoint.parse("http://snapshot.invalid");
 
     /**
-     * The etcd version to report. It is the first version that orders progress notifications after events, as this
-     * transport does.
+     * The etcd version that this transport reports. Like etcd since 3.5.13, it sends a progress notification only after
+     * all earlier events.
      */
     private static final String BEHAVES_AS = "3.5.13";
 
@@ -234,7 +234,7 @@ public final class SnapshotTransport implements V3Transport {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // The cast is safe: only the Watch method reaches it.
+    @SuppressWarnings("unchecked") // The cast is safe: all RPCs except Watch are rejected.
     public <A extends Message> Responses<A> open(
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
             throws IOException {

@@ -17,8 +17,8 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch on a snapshot. It delivers the retained events of its ranges and a progress notification, then stays idle
- * until it is closed.
+ * A watch on a snapshot file. It delivers the file's events in the watched ranges, followed by a progress notification.
+ * It then stays idle until it is closed.
  */
 final class SnapshotWatch implements V3Transport.Responses<WatchResponse> {
     private static final long PROGRESS_WATCH_ID = -1;
@@ -33,7 +33,10 @@ final class SnapshotWatch implements V3Transport.Responses<WatchResponse> {
     private @Nullable Row pending;
     private volatile boolean isClosed;
 
-    /** All requests must have the same start revision and options; those of the first are used. */
+    /**
+     * Creates a watch. All {@code watchers} must have the same start revision and options, because these are read only
+     * from the first one.
+     */
     SnapshotWatch(SnapshotIndex index, List<WatchCreateRequest> watchers) {
         this.index = index;
         this.info = index.file().info();
@@ -79,7 +82,10 @@ final class SnapshotWatch implements V3Transport.Responses<WatchResponse> {
                         response(info.revision()).setWatchId(PROGRESS_WATCH_ID).build());
     }
 
-    /** Returns the next batch of events. If the batch ends in the middle of a revision, it is marked as a fragment. */
+    /**
+     * Returns the next batch of events. It contains all remaining events up to the revision in its header, unless it
+     * ends in the middle of that revision. In that case it is marked as a fragment.
+     */
     private WatchResponse events() throws IOException {
         WatchResponse.Builder response = WatchResponse.newBuilder();
         long revision = 0;

@@ -87,7 +87,7 @@ public final class V3Calls {
         return new V3Calls(this, transport, revision, isSerializable);
     }
 
-    /** The same as {@link #at}, but ranges are read from a member's own store, without a quorum. */
+    /** Like {@link #at}, but reads are serializable: a member serves them from its own store, without a quorum. */
     public V3Calls serializableAt(long revision) {
         return new V3Calls(this, transport, revision, true).at(revision);
     }
@@ -108,7 +108,10 @@ public final class V3Calls {
         return new V3Calls(member, transport, pinnedRevision, isSerializable);
     }
 
-    /** Returns a view of one member with long timeouts, for operations on its whole database. */
+    /**
+     * Returns a view that calls only the given member and uses long timeouts. It is meant for slow operations on the
+     * member's whole database.
+     */
     public V3Calls withLongTimeouts(Endpoint member) {
         return new V3Calls(List.of(member), options, transport.withLongTimeouts(), login, readableKeys);
     }
@@ -217,8 +220,9 @@ public final class V3Calls {
                 return call.run(login.token(endpoint));
             }
         } catch (GrpcException rejection) {
-            // Treat a learner's rejection as an unsent request, because the learner has not processed it. Match the
-            // message, because the status changed from UNAVAILABLE to FAILED_PRECONDITION in etcd 3.6.
+            // A learner rejects a request without processing it, so treat the request as not sent. Recognize this
+            // rejection by its message, because its status code changed from UNAVAILABLE to FAILED_PRECONDITION in etcd
+            // 3.6.
             if (rejection.text().contains(LEARNER)) {
                 throw new NotSentException(rejection.text(), rejection);
             }
@@ -257,8 +261,8 @@ public final class V3Calls {
     }
 
     /**
-     * Verifies before a write that the endpoint belongs to this cluster, since a new connection may reach another
-     * server.
+     * Verifies that the endpoint belongs to the expected cluster. Called before a write, because a different server may
+     * now be listening at that address.
      */
     private void confirm(Endpoint endpoint) throws NotSentException, EtcdException, InterruptedException {
         Optional<ClusterIdentity> cluster = options.cluster();
@@ -292,8 +296,8 @@ public final class V3Calls {
     }
 
     /**
-     * Builds a cheap quorum check: a linearizable, keys-only read of one key that the user may read and that need not
-     * exist.
+     * Builds a cheap request that checks for a quorum: a linearizable, keys-only read of a single key. The key is one
+     * that the user may read, but it need not exist.
      */
     public RangeRequest probeRequest() throws EtcdException, InterruptedException {
         ByteRange first = readableKeys.readable(this).stream().findFirst().orElse(ByteRange.ALL);
@@ -323,8 +327,8 @@ public final class V3Calls {
 
     /** Reads the user's permissions again and returns whether the readable keys have changed. */
     public boolean refreshPermissions() throws EtcdException, InterruptedException {
-        // Skip the refresh for serializable calls. They must work without a quorum, but reading a user or a role
-        // requires one.
+        // A serializable view must work without a quorum. It skips the refresh, because reading a user or a role
+        // requires a quorum.
         return !isSerializable && readableKeys.refresh(this);
     }
 

@@ -22,7 +22,9 @@ public final class V3Stream<A extends Message> implements AutoCloseable {
         this.opened = opened;
     }
 
-    /** The first response, which has already arrived. */
+    /**
+     * Returns the stream's first response. Does not block, because that response arrived when the stream was opened.
+     */
     public A first() {
         return opened.first().value();
     }

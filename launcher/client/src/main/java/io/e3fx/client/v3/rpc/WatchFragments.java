@@ -14,14 +14,17 @@ import java.io.InputStream;
  */
 final class WatchFragments {
 
-    /** A fragment is complete as soon as a field brings it to this size. */
+    /** The target size of a fragment. Protobuf fields are never split, so a fragment may be larger. */
     static final int FRAGMENT_BYTES = 1 << 20;
 
     private final InputStream body;
     private final long maxFieldBytes;
     private int unreadBytes;
 
-    /** Prepares to read one response of {@code lengthBytes}, without consuming anything after it. */
+    /**
+     * Creates a reader for the watch response in the next {@code lengthBytes} bytes of the stream. It never reads
+     * beyond those bytes.
+     */
     WatchFragments(InputStream body, int lengthBytes, long maxFieldBytes) {
         this.body = body;
         this.unreadBytes = lengthBytes;

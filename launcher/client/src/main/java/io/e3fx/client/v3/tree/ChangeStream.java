@@ -29,12 +29,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A v3 watch that also reports the creation and deletion of directories. The API has no directories, so a directory is
- * considered to exist while it contains a key. Only directories that a caller has seen are reported.
+ * A v3 watch that also reports the creation and deletion of directories. The v3 API has no directories, so a directory
+ * is considered to exist while it contains a key. Only directories that a caller has seen are reported.
  *
- * <p>To avoid a request per event, a leased key is reported with its lease ID but no TTL, and deletes that may have
- * emptied a directory are checked in batches. Events are held back until that check is done, so that a watch that
- * resumes after the last delivered event misses nothing.
+ * <p>The stream sends no request per event. A leased key is therefore reported with its lease ID but no TTL. After
+ * deletes, a batched check finds the directories that have become empty. Events are held back until that check is done.
+ * Otherwise, a watch that resumes after the last delivered event could miss a directory's deletion.
  */
 public final class ChangeStream implements WatchStream {
 
@@ -59,7 +59,10 @@ public final class ChangeStream implements WatchStream {
      */
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
 
-    /** The stream has a backlog once this many events are undelivered. Processing that many takes noticeable time. */
+    /**
+     * The number of undelivered events at which the stream counts as having a backlog. A caller needs noticeable time
+     * to process this many.
+     */
     private static final int BACKLOG_EVENTS = 5_000;
 
     private final V3Calls calls;
@@ -124,8 +127,7 @@ public final class ChangeStream implements WatchStream {
     }
 
     /**
-     * Waits for a watch response. Fails on timeout, because silence does not prove that the watch has caught up: it may
-     * also be lagging.
+     * Waits for a watch response. A timeout is a failure, because a silent watch may be lagging rather than caught up.
      */
     private void awaitResponse(boolean requestsProgress) throws EtcdException, InterruptedException {
         for (long i = MAX_SILENCE.dividedBy(PROGRESS_INTERVAL); i > 0; i--) {
@@ -159,9 +161,9 @@ public final class ChangeStream implements WatchStream {
     }
 
     /**
-     * Receives responses until the queued events can be delivered: the last revision is complete, and no check for
-     * empty directories is pending. If only part of a revision were delivered, a caller that resumes the watch would
-     * miss the rest.
+     * Receives responses until the queued events can be delivered. The last revision must be complete, because a caller
+     * that resumes the watch after a partial revision would miss the rest of it. Also, no check for empty directories
+     * may be pending.
      *
      * @return false if the stream ended before the events could be delivered
      */
@@ -191,8 +193,8 @@ public final class ChangeStream implements WatchStream {
     }
 
     /**
-     * Queues the events for directories that have become empty. After a mass delete, each directory's delete event is
-     * also queued ahead of its keys' events, so that a view can drop the whole directory at once.
+     * Queues the events for directories that have become empty. After a mass delete, the directories' delete events are
+     * also copied to the front of the queue. A view can then drop each directory at once instead of key by key.
      */
     private void reportEmptied() throws EtcdException, InterruptedException {
         List<Event> events = emptied.remove(revision);

@@ -31,13 +31,19 @@ import java.util.Set;
  * Reads the children of a directory page by page. All pages come from one revision, unless that revision is compacted
  * during the read. Used once, by one thread.
  *
- * <p>Regardless of the page limit, etcd walks its index to the end of the requested range to compute {@code count}. To
- * keep this cheap, a large subdirectory is skipped after one small page, whereas many small subdirectories are read in
- * large pages. If many pages remain, each request covers only a part of the range, called a window.
+ * <p>A listing needs only one key of each subdirectory, to learn its name. So if subdirectories are large, the pages
+ * stay small, and each request jumps past the rest of the last subdirectory.
+ *
+ * <p>However, every request is costly: etcd walks its index to the end of the range to compute {@code count},
+ * regardless of the limit. So if subdirectories are small, they are read through in a few large pages. If many pages
+ * remain, each request covers only a part of the range, called a window.
  */
 final class DirectoryRead {
 
-    /** The first page is small, because all of its keys may belong to a single subdirectory. */
+    /**
+     * The first page is small, because all of its keys may belong to one subdirectory, and the listing needs only one
+     * of those.
+     */
     private static final int FIRST_PAGE = 100;
 
     private static final int MAX_PAGE = 10_000;
@@ -45,12 +51,15 @@ final class DirectoryRead {
     /** Pages that include values are kept small, because values may be large. */
     private static final int MAX_PAGE_WITH_VALUES = 200;
 
-    /** In etcd, reading a key takes about this many times as much CPU time as counting it. */
+    /**
+     * In etcd, reading a key takes about this many times as much CPU time as counting it. This ratio decides whether it
+     * is cheaper to read through a subdirectory or to jump past it with a new request.
+     */
     private static final int READ_TO_COUNT_COST = 16;
 
     /**
-     * If more than this many pages remain, each request covers only a part of the remaining range. That costs an extra
-     * request, but etcd has fewer keys to count.
+     * If more than this many pages remain, the requests are narrowed to a part of the remaining range, so that etcd has
+     * fewer keys to count. Narrowing costs an extra request.
      */
     private static final int MANY_PAGES = 4;
 
@@ -134,7 +143,11 @@ final class DirectoryRead {
         return TreeNodes.withTtl(path, pair, new KeyExpirations(calls));
     }
 
-    /** A range of a directory's keys, and the prefix that precedes the child's name in each of them. */
+    /**
+     * A range of a directory's keys.
+     *
+     * @param prefix the part of each key that precedes the child's name
+     */
     private record Part(ByteRange range, ByteString prefix) {
         /**
          * Returns the key ranges that make up a directory. The root has three: the keys that start with the separator,
@@ -182,7 +195,8 @@ final class DirectoryRead {
                     limit < MAX_PAGE && (unread == 0 || skipped * READ_TO_COUNT_COST >= page.getCount());
             limit = endsInSubdirectory && isWorthSkipping ? FIRST_PAGE : Math.min(limit * 10, MAX_PAGE);
             if (endsInSubdirectory && !isWorthSkipping) {
-                // Stop requesting values: larger pages would carry the unwanted values of subdirectories.
+                // Stop requesting values. The larger pages will include keys inside subdirectories, whose values are
+                // not needed.
                 hasValuesInPages = false;
             }
             unread = page.getCount() - page.getKvsCount();
@@ -219,7 +233,7 @@ final class DirectoryRead {
 
     /**
      * Adds the child (a key or a subdirectory) to which {@code pair} belongs. Returns the key at which to continue
-     * reading, which skips the rest of a subdirectory.
+     * reading. For a subdirectory, that is the end of its range.
      */
     private ByteString take(KeyValue pair, int endOfName) throws EtcdException, InterruptedException {
         ByteString key = pair.getKey();
@@ -244,8 +258,8 @@ final class DirectoryRead {
     }
 
     /**
-     * Emits as plain keys those keys in {@code undecided} that are not a prefix of {@code next}. Keys arrive in order,
-     * so no later key can turn them into directories.
+     * Emits the {@code undecided} keys that can no longer turn out to be directories. Because keys arrive in order,
+     * those are the ones that are not a prefix of {@code next}.
      */
     private void resolveUndecided(ByteString next) throws EtcdException, InterruptedException {
         while (!undecided.isEmpty() && !next.startsWith(undecided.peek().getKey())) {

@@ -31,8 +31,8 @@ final class EmptyDirectories {
     private final Set<TreePath> shown;
 
     /**
-     * A lower bound on the number of keys in each directory. It is not exact, because a count may already reflect
-     * deletes that the watch has yet to deliver.
+     * A lower bound on the number of keys in each directory: the last count, minus the delete events received since. It
+     * may be too low, because the count may already reflect some of those deletes.
      */
     private final Map<TreePath, Long> minKeys = new HashMap<>();
 
@@ -65,10 +65,10 @@ final class EmptyDirectories {
     }
 
     /**
-     * Counts the keys in each candidate directory, and removes the empty directories from the displayed set.
+     * Counts the keys in each directory that may have become empty, and removes the empty ones from the displayed set.
      *
-     * @return a delete event for each empty directory, followed by an event for the key of the same name if that key
-     *     exists
+     * @return a delete event for each empty directory. If a key has the same name as the directory, an event for that
+     *     key follows.
      */
     List<Event> remove(long revision) throws EtcdException, InterruptedException {
         RangeReader reader = new RangeReader(calls, 0);

@@ -30,7 +30,10 @@ final class PathRead {
     private final boolean wantsValues;
     private final Scan.Sink<KeyRow> sink;
 
-    /** Keys that may turn out to be directories too. Each key on this stack is a prefix of the key above it. */
+    /**
+     * A stack of scanned keys that are not reported yet, because later keys may show that they are also directories.
+     * Each key is a prefix of the key that was pushed after it.
+     */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
     private boolean hasKeysBelow;
@@ -82,8 +85,8 @@ final class PathRead {
     }
 
     /**
-     * Reports the keys in {@code undecided} that can now be classified. The next scanned key, {@code next}, shows
-     * whether such a key has keys below it and so is also a directory.
+     * Reports each key in {@code undecided} once it is known whether that key is also a directory. The scan is in key
+     * order, so the next scanned key, {@code next}, reveals whether there are keys below it.
      */
     private void resolveUndecided(ByteString next) throws EtcdException, InterruptedException {
         while (!undecided.isEmpty()) {

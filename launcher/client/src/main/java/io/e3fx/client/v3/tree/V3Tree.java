@@ -40,7 +40,10 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     /** The directories that have been listed; {@link ChangeStream} reports their changes. */
     private final Set<TreePath> directories;
 
-    /** Listing this directory also reloads the user's permissions; see {@link #startingAt}. */
+    /**
+     * The start directory, if one was set with {@link #startingAt}. Each listing of it also reloads the user's
+     * permissions.
+     */
     private final Optional<TreePath> top;
 
     private final Runnable permissionsChanged;
@@ -138,8 +141,8 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     public WatchStream follow(TreePath path, long since) throws EtcdException, InterruptedException {
         List<ByteRange> readable = calls.readableOf(ByteRange.of(path.range()));
         if (since > 0 && readable.size() > 1) {
-            // Reject resuming a watch on several ranges. Each range is watched independently, so resuming after the
-            // last event of one range could skip events of another.
+            // A watch on several ranges cannot be resumed. Each range is watched independently, so one range may have
+            // been further ahead, and resuming from there would skip events of the others.
             throw GrpcErrors.rejected(
                     Reason.COMPACTED,
                     "A watch on multiple ranges cannot be resumed",
@@ -164,7 +167,7 @@ public final class V3Tree extends V3Keys implements KeyAccess {
         }
     }
 
-    /** Creates a key named after the next revision, and retries if another write has taken that name. */
+    /** Creates a key whose name is the next revision number. Retries if another write has taken that name. */
     private WriteOutcome createInOrder(CreateInOrder write) throws EtcdException, InterruptedException {
         String separator = write.key().equals(Key.EMPTY) ? "" : String.valueOf(calls.separator());
         while (true) {

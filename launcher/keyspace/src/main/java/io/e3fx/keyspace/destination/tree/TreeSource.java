@@ -10,9 +10,15 @@ import io.e3fx.keyspace.destination.PlanSource;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The entries at and below {@code top}, which a plan writes to {@code target}. Immutable. */
+/**
+ * The source of a plan that writes a subtree. The entries at and below {@code top} go to the corresponding paths at and
+ * below {@code target}. Immutable.
+ */
 public record TreeSource(Subtree subtree, TreePath top, TreePath target) implements PlanSource {
-    /** Returns the sources as trees, for a preview or the v2 API. The keys of a flat source are split at slashes. */
+    /**
+     * Converts plan sources to trees, which previews and the v2 API need. If a source is a flat list of keys, its keys
+     * are split into paths at slashes.
+     */
     public static List<TreeSource> of(List<PlanSource> sources) {
         return sources.stream()
                 .map(source -> source instanceof TreeSource tree ? tree : split((Flat) source))

@@ -1,4 +1,4 @@
-/** Translates a subtree and its new path into the keys of a plan. */
+/** Computes the keys that a plan must write to place a subtree at a new path. */
 @NullMarked
 package io.e3fx.keyspace.destination.tree;
 

@@ -17,7 +17,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Passes the values that are read to the {@link KubernetesGuard}, and consults it before each write. Thread-safe. */
+/**
+ * Asks the {@link KubernetesGuard} whether each write is allowed. Also shows the guard the values that are read, so
+ * that it can detect Kubernetes data. Thread-safe.
+ */
 final class GuardedKeys extends ForwardingReads {
 
     private final KeyAccess keys;
@@ -25,8 +28,8 @@ final class GuardedKeys extends ForwardingReads {
     private final boolean isTask;
 
     /**
-     * Set once a task has been allowed to import Kubernetes objects. Its later writes are not checked, because the
-     * objects that it has already written would trigger the guard.
+     * Whether the guard has allowed this task to import Kubernetes objects. If so, the task's later writes are not
+     * checked, because the objects that it has already imported would trigger the guard.
      */
     private volatile boolean isImporting;
 
@@ -98,9 +101,11 @@ final class GuardedKeys extends ForwardingReads {
     /**
      * Returns the paths that the writes affect. The guard looks for Kubernetes data among the siblings of each path.
      *
-     * <p>A key that has the same name as a directory (an {@linkplain TreePath#asOwnKey own key}) gives two paths: one
-     * inside that directory and one beside it. The first written key always gives both: if it was found by a search, a
-     * directory of the same name may exist without ever having been listed.
+     * <p>If a key {@code /a} has the same name as a directory, two paths are returned for it: one beside the directory
+     * {@code /a}, and one inside it (its {@linkplain TreePath#asOwnKey own key}).
+     *
+     * <p>The first key gets both paths even if no such directory is known. The user may have found that key by
+     * searching, so the directory may exist without having been listed.
      */
     private List<TreePath> affectedPaths(List<Write> writes) {
         List<TreePath> paths = writes.stream()

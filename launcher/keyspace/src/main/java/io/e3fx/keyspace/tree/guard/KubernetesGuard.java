@@ -51,7 +51,7 @@ public final class KubernetesGuard {
     private static final List<TreePath> USUAL_PREFIXES =
             List.of(TreePath.of("/registry"), TreePath.of("/kubernetes.io"));
 
-    /** Matches the paths of write requests that cannot change a v3 key. */
+    /** Matches the URL paths of requests that cannot change a v3 key, even though they may write other data. */
     private static final Pattern KEYLESS =
             Pattern.compile("/v2/.*|/v3\\w*/(maintenance/.*|auth/.*|cluster/.*|kv/compaction|lease/(grant|keepalive))");
 
@@ -97,7 +97,9 @@ public final class KubernetesGuard {
         }
     }
 
-    /** Discards the sample of the keyspace, because the watch may have missed changes. Does not block. */
+    /**
+     * Makes the next check sample the keyspace again. Call this when the watch may have missed changes. Does not block.
+     */
     public void invalidateSample() {
         needsSample.set(true);
     }
@@ -124,7 +126,7 @@ public final class KubernetesGuard {
         } catch (EtcdException failure) {
             throw state() == State.GUARDING ? new RejectedException(EtcdError.readOnly()) : failure;
         } catch (InterruptedException _) {
-            // The write has not been sent, so report a definite failure instead of an unknown outcome.
+            // The interrupt came before the write was sent, so report a definite failure instead of an unknown outcome.
             Thread.currentThread().interrupt();
             throw new ClientException(Reason.UNREACHABLE, "interrupted");
         }
@@ -140,14 +142,14 @@ public final class KubernetesGuard {
         }
     }
 
-    /** Wraps the keys so that every write is checked first. */
+    /** Returns a wrapper of {@code keys} that has this guard check every write before it is sent. */
     public KeyAccess guard(KeyAccess keys) {
         return sampler.isEmpty() ? keys : new GuardedKeys(keys, this, false);
     }
 
     /**
-     * Returns the parent directory of each key in the request. The guard checks the whole directory, because a key may
-     * be the start of a range.
+     * Returns the parent directory of each key in the request. A key may be the start of a range that also covers its
+     * siblings, so the guard checks the whole directory.
      */
     private static List<TreePath> directoriesNamedIn(RawRequest request) {
         List<TreePath> directories = new ArrayList<>();

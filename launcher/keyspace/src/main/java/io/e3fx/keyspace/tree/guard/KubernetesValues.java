@@ -32,7 +32,10 @@ final class KubernetesValues {
                 || (value.startsWith(JSON_START) && value.text().contains("\"uid\":\"") && isObject(value));
     }
 
-    /** Whether the JSON has an API version, a kind and a UID. Manifests that other applications store have no UID. */
+    /**
+     * Whether the JSON is an object written by the API server: it has an API version, a kind and a UID. Requiring the
+     * UID excludes manifests that other applications store in etcd.
+     */
     private static boolean isObject(Bytes json) {
         Set<String> missing = new HashSet<>(Set.of("/apiVersion", "/kind", "/metadata/uid"));
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json.toArray())) {

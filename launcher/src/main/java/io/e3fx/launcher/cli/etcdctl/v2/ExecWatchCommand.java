@@ -38,7 +38,7 @@ final class ExecWatchCommand implements Callable<Integer> {
 
     /**
      * The maximum number of programs that run at once. At this limit, the command stops reading events until a program
-     * exits. It can then catch up, because the member retains the last 1,000 events.
+     * exits. It can then catch up on at most 1,000 events, because the member retains no more.
      */
     static final int MAX_RUNNING = 64;
 

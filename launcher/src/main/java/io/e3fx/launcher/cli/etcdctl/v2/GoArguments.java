@@ -97,8 +97,8 @@ final class GoArguments {
     }
 
     /**
-     * Moves known options to the front. An option without {@code =} takes the next argument along as its value, unless
-     * that argument is also a known option. This is how etcdctl handles options after positional arguments.
+     * Moves known options in front of the positional arguments, as etcdctl does. If an option has no {@code =}, the
+     * next argument moves with it as its value, unless that argument is itself a known option.
      */
     private List<String> optionsFirst(List<String> arguments) {
         List<String> options = new ArrayList<>();

@@ -78,7 +78,7 @@ final class UserCommand extends CommandGroup {
         return withName(argument, (session, name) -> {
             User user = session.send(client -> client.auth().user(name)).value();
             ctl.succeed("User: " + user.name());
-            // etcdctl prints one extra leading space per role.
+            // Match etcdctl's output, which has one extra leading space per role.
             return ctl.succeed("Roles: " + " ".repeat(user.roles().size()) + String.join(" ", user.roles()));
         });
     }

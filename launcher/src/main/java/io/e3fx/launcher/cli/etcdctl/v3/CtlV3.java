@@ -65,9 +65,9 @@ public final class CtlV3 {
     private Optional<Function<V3Arguments, V3Connection>> connection = Optional.empty();
 
     /**
-     * Builds the parser. To start faster, it adds options only to the commands that may be run.
+     * Builds the parser. To start faster, it defines options only for the subcommands that {@code isCalled} accepts.
      *
-     * @param isCalled tests whether the command with a given name may be run
+     * @param isCalled tests whether this invocation might run the subcommand with a given name
      */
     private CtlV3(String commandName, Console console, Map<String, String> environment, Predicate<String> isCalled) {
         this.commandName = commandName;

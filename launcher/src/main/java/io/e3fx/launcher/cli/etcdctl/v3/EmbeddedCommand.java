@@ -21,13 +21,13 @@ public record EmbeddedCommand(List<String> words, Map<String, String> environmen
     /** The result of a dry run. */
     public sealed interface Preview {}
 
-    /** A command that sends nothing, with its help or error message. */
+    /** The preview of a command that sends no request and only prints help or an error message. */
     public record Printed(String text) implements Preview {}
 
     /**
-     * A valid command, with its first request.
+     * The preview of a valid command, with the first request that it would send.
      *
-     * @param name such as {@code lease revoke}
+     * @param name the command's name, such as {@code lease revoke}
      * @param endpoints the endpoints from the command's flags or environment; empty if there are none
      * @param hasLogin whether the command specifies a user or certificates
      */
@@ -42,7 +42,7 @@ public record EmbeddedCommand(List<String> words, Map<String, String> environmen
             boolean hasUnreadInput)
             implements Preview {}
 
-    /** Runs the command up to its first request, which is not sent. Does not block. */
+    /** Performs a dry run, which stops just before the command would send its first request. Does not block. */
     public Preview preview() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayInputStream in = in();

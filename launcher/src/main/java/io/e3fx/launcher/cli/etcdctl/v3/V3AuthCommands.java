@@ -45,7 +45,10 @@ final class V3AuthCommands {
 
     private V3AuthCommands() {}
 
-    /** Enables auth, first creating and granting the required root role if the root user lacks it. */
+    /**
+     * Enables auth. If that fails because the root user lacks the root role, creates and grants the role and tries
+     * again.
+     */
     static void enable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().positionals(0, "auth enable command does not accept any arguments");
         try {

@@ -193,7 +193,8 @@ final class V3LeaseCommands {
     /**
      * Prints a response about one lease.
      *
-     * @param json adds the response's fields to the header's fields; etcdctl prints both in one flat object
+     * @param json adds the response's fields to a JSON object that already has the header's fields, because etcdctl
+     *     prints both in one flat object
      */
     private static void show(V3Session session, Lease lease, String message, UnaryOperator<JsonObject> json)
             throws V3CommandException {

@@ -172,7 +172,7 @@ final class V3MemberCommands {
         return Long.toHexString(id);
     }
 
-    /** Returns the client URLs of all members with {@code --cluster}, and otherwise the configured endpoints. */
+    /** Returns the configured endpoints or, if {@code --cluster} is given, the client URLs of all members. */
     static List<String> endpoints(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         if (session.embeddedConnection().isPresent()) {
             return session.embeddedConnection()
@@ -188,8 +188,8 @@ final class V3MemberCommands {
     }
 
     /**
-     * Returns the advertised URLs without Unix sockets, which are not supported. If the member has only Unix sockets,
-     * returns them anyway, so that the member is reported as unhealthy instead of being skipped.
+     * Returns a member's advertised URLs, minus the unsupported Unix socket URLs. If that would leave none, returns all
+     * of them, so that the member is reported as unhealthy instead of being skipped.
      */
     static List<String> clientUrls(List<String> advertised) {
         List<String> supported =

@@ -30,7 +30,9 @@ final class V3Output {
         TABLE
     }
 
-    /** The Go type names that etcdctl's JSON uses for the responses within a transaction. */
+    /**
+     * Maps the protobuf field name of each response within a transaction to the Go name that etcdctl prints in JSON.
+     */
     private static final Map<String, String> OPERATIONS = Map.of(
             "response_put", "ResponsePut",
             "response_range", "ResponseRange",

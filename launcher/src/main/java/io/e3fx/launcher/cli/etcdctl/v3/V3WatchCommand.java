@@ -18,7 +18,10 @@ final class V3WatchCommand {
     private final KeyOutput output;
     private final V3Session session;
 
-    /** The start revision advances as events are printed, so sending this request again resumes the watch. */
+    /**
+     * The request that creates the watch. Its start revision advances as events are printed, so sending it again
+     * resumes the watch.
+     */
     private final WatchCreateRequest.Builder request;
 
     private V3WatchCommand(V3Session session, WatchCreateRequest.Builder request) {
@@ -94,8 +97,8 @@ final class V3WatchCommand {
         }
         if (response.getEventsCount() > 0) {
             output.events(response);
-            // Resume after the last event. The header's revision could skip events, because it is ahead of them while
-            // the watch catches up.
+            // If the watch must be resumed, start after the last event. Starting from the header's revision could skip
+            // events, because a watch that is catching up has not reached that revision yet.
             request.setStartRevision(response.getEventsList().getLast().getKv().getModRevision() + 1);
         } else if (request.getStartRevision() == 0) {
             request.setStartRevision(response.getHeader().getRevision() + 1);

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the cases that the comparison tests against etcdctl omit: unhealthy members, and intentional differences from
- * etcdctl.
+ * Tests unhealthy members and intentional differences from etcdctl. The tests that compare e3fx with a real etcdctl do
+ * not cover these cases.
  */
 class ClusterCommandsTest {
 

@@ -102,7 +102,7 @@ class ConnectionTest {
         CountDownLatch never = new CountDownLatch(1);
         keys.set((_, _) -> await(never));
 
-        // Skip member discovery with --no-sync, because it could time out before the get is sent.
+        // Use --no-sync to skip member discovery, which could time out before the get request is sent.
         assertThat(ctl("", "--no-sync", "--timeout", "50ms", "get", "/k"))
                 .isEqualTo(new CtlRun(4, "", """
                                 Error:  client: etcd cluster is unavailable or misconfigured; error #0: client: endpoint %1$s exceeded header timeout

@@ -24,7 +24,7 @@ public sealed interface BasicCredentials {
      *
      * @param password the bytes as received
      */
-    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    @SuppressWarnings("ArrayRecordComponent") // The array component breaks equals, but instances are never compared.
     record Basic(String user, byte[] password) implements BasicCredentials {
         @Override
         public String toString() {

@@ -23,7 +23,8 @@ public final class Bcrypt {
     public static final int DEFAULT_COST = 10;
 
     /**
-     * The bcrypt version without the quirks of old implementations. etcd's {@code $2a} hashes can still be verified.
+     * The bcrypt version for new hashes, which avoids the quirks of old implementations. etcd's {@code $2a} hashes can
+     * still be verified.
      */
     private static final String VERSION = "$2b";
 

@@ -78,8 +78,8 @@ public record JsonWebTokens(String method, TokenSigner signer, Duration ttl) {
     }
 
     /**
-     * Reads the claims with the streaming parser, so that a null or duplicate {@code exp} claim cannot bypass the
-     * expiry check. A {@link JsonObject} would hide such a claim.
+     * Reads the claims and checks that the token is currently valid. The streaming parser is used because a
+     * {@link JsonObject} would hide a null or duplicate {@code exp} claim, which could then bypass the expiry check.
      */
     private static Optional<Claims> claims(JsonParser json, long nowSeconds) {
         Optional<String> user = Optional.empty();

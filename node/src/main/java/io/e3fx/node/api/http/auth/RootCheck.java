@@ -6,9 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Recognizes the root users of one API (v2 or v3) in requests to the other. While only one API has auth enabled, its
- * root users also control membership, maintenance, users and roles on the other API. Otherwise anyone could make those
- * changes through the unprotected API. Thread-safe and non-blocking.
+ * Authenticates a request to one API (v2 or v3) against the root users of the other API. Thread-safe and non-blocking.
+ *
+ * <p>If only one API has auth enabled, anyone could use the unprotected API to run maintenance or to change members,
+ * users and roles. Such requests therefore require a root user of the protected API.
  *
  * @param api the API whose root users are accepted
  */

@@ -10,8 +10,9 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes each HTTP/1.1 chunk at once. Jetty (12.1.14) sends the CRLF that ends a chunk only with the next chunk, and
- * clients that wait for the CRLF, such as urllib3 in Patroni, then see each watch event only when the next one arrives.
+ * Sends each HTTP/1.1 chunk together with its closing CRLF. Jetty (12.1.14) delays that CRLF until the next chunk. Some
+ * clients wait for the CRLF, such as urllib3 in Patroni. They would see each watch event only when the next one
+ * arrives.
  *
  * <p>This class adds the chunk framing to every write of a response except the last, so Jetty never has a CRLF
  * outstanding.

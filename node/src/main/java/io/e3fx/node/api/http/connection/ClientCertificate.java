@@ -12,8 +12,8 @@ public final class ClientCertificate {
     private ClientCertificate() {}
 
     /**
-     * Returns the certificate's common name, if {@code --client-cert-auth} is set. Unlike etcd, ignores the common
-     * names of the CAs.
+     * Returns the common name of the client's certificate, if {@code --client-cert-auth} is set. Unlike etcd, this
+     * never uses the common name of a CA certificate in the chain.
      */
     public static Optional<String> userName(Request request) {
         ConnectionMetaData client = request.getConnectionMetaData();

@@ -34,7 +34,10 @@ public final class ClientConnection extends HttpConnection {
         super(configuration, connector, endPoint);
     }
 
-    /** Returns the raw request target. etcd treats {@code #} as part of the target (recorded case path-fragment). */
+    /**
+     * Returns the raw request target. It includes any {@code #} and the text after it, as in etcd (recorded case
+     * path-fragment).
+     */
     public static String target(Request request) {
         HttpURI wrapped = request.getHttpURI();
         if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
@@ -59,7 +62,10 @@ public final class ClientConnection extends HttpConnection {
         return new ChunkGenerator();
     }
 
-    /** Serializes reads. Nothing under the lock waits for another request, so the lock is held only briefly. */
+    /**
+     * Lets only one thread read at a time. The lock is held only briefly, because no code under it waits for another
+     * request.
+     */
     @Override
     public void onFillable() {
         synchronized (readLock) {
@@ -68,8 +74,10 @@ public final class ClientConnection extends HttpConnection {
     }
 
     /**
-     * Wraps the request target as {@code /?TARGET}, with two exceptions. CONNECT, which is never served, gets a dummy
-     * host and port, because Jetty logs any other CONNECT target. PRI, the HTTP/2 preface, is left unchanged.
+     * Wraps the request target as {@code /?TARGET}, so that Jetty does not parse it as a path.
+     *
+     * <p>There are two exceptions. The HTTP/2 preface (method PRI) is left unchanged. A CONNECT request, which is never
+     * served, gets a dummy {@code host:port}, because Jetty logs CONNECT targets of any other form.
      */
     @Override
     protected HttpStreamOverHTTP1 newHttpStream(String method, String uri, HttpVersion version) {

@@ -37,7 +37,7 @@ public final class ClientEndPoint extends SocketChannelEndPoint implements Disco
         return endPoint instanceof EndPoint.Wrapper tls ? underlying(tls.unwrap()) : (ClientEndPoint) endPoint;
     }
 
-    /** Marks the request's connection as subject to disconnect faults; see {@link #closeExposed}. */
+    /** Marks the request's connection, so that an injected disconnect fault closes it; see {@link #closeExposed}. */
     public static void exposeToFaults(Request request) {
         underlying(request.getConnectionMetaData().getConnection().getEndPoint()).isExposedToFaults = true;
     }
@@ -87,9 +87,9 @@ public final class ClientEndPoint extends SocketChannelEndPoint implements Disco
     }
 
     /**
-     * Reads from the socket. On HTTP/2, if the previous read did not fill its buffer, the socket is assumed to be
-     * drained and this method returns 0 without a system call. That saves the empty read with which Jetty ends each
-     * read loop. No bytes are missed, because the selector reports any that arrive later.
+     * Reads from the socket, but saves one system call per read loop on HTTP/2. Jetty keeps reading until a read
+     * returns 0. If the previous read did not fill its buffer, the socket is probably empty, so this method returns 0
+     * without reading. No bytes are missed, because the selector reports any that arrive later.
      */
     private int read(ByteBuffer buffer) throws IOException {
         if (isDrained) {

@@ -26,6 +26,6 @@ public interface DisconnectNotifier {
      */
     void onDisconnect(Runnable action);
 
-    /** Stops detection and leaves further input to the next reader. */
+    /** Stops watching for a disconnect. Anything more that the client sends remains available to the next read. */
     void stopDetecting();
 }

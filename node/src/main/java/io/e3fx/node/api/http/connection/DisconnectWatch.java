@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects a client disconnect while a request is in progress. Jetty does not read from an HTTP/1.1 connection during
- * that time, so the watchers of disconnected clients would accumulate. Pipelined requests are buffered for the next
- * reader, up to a limit. A client that exceeds the limit is treated as disconnected, as is one that half-closes the
- * connection (as in etcd). The end point delegates its reads to this class. Thread-safe.
+ * that time, so without this class the watchers of disconnected clients would accumulate.
+ *
+ * <p>Jetty's end point delegates its reads to this class, which reads ahead. Any pipelined requests are buffered for
+ * Jetty. A client that fills the buffer is treated as disconnected. So is a client that half-closes the connection, as
+ * in etcd. Thread-safe.
  */
 final class DisconnectWatch {
     private static final byte[] NOTHING = {};
@@ -50,7 +52,7 @@ final class DisconnectWatch {
         this.executor = executor;
     }
 
-    /** See {@link DisconnectNotifier#onDisconnect}. */
+    /** Starts checking for a disconnect, as specified by {@link DisconnectNotifier#onDisconnect}. */
     void begin(Runnable action) {
         Probe started = new Probe(action);
         synchronized (lock) {
@@ -59,7 +61,7 @@ final class DisconnectWatch {
         }
     }
 
-    /** See {@link DisconnectNotifier#stopDetecting}. */
+    /** Stops checking for a disconnect, as specified by {@link DisconnectNotifier#stopDetecting}. */
     void end() {
         synchronized (lock) {
             if (probe != null) {
@@ -83,8 +85,8 @@ final class DisconnectWatch {
     }
 
     /**
-     * Notifies Jetty's connection if bytes that were read ahead are waiting for it. Returns false if the end point must
-     * wait for input from the socket instead.
+     * If bytes have been read ahead, notifies Jetty's connection that it can read, and returns true. Returns false if
+     * the connection must wait for input from the socket instead.
      */
     boolean wakesReader() {
         synchronized (lock) {
@@ -115,8 +117,9 @@ final class DisconnectWatch {
                     return;
                 }
                 if (readAhead()) {
-                    // Register this callback again while holding the lock, so that end() cannot run first. Registering
-                    // it after end() would displace Jetty's own read callback and close the connection.
+                    // The client is still connected, so register this callback again. Holding the lock keeps end() from
+                    // running first. After end(), the registration would displace Jetty's own read callback and close
+                    // the connection.
                     endPoint.tryFillInterested(this);
                     return;
                 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class WriteCoalescer {
     static final int MAX_BYTES = 4 << 10;
 
-    /** Space for the trailers that follow a response. */
+    /** Extra buffer capacity, so that a response's trailers can be appended without reallocating the buffer. */
     private static final int SPARE_BYTES = 64;
 
     /** A non-blocking socket. */
@@ -54,7 +54,10 @@ public final class WriteCoalescer {
         }
     }
 
-    /** Like {@link Socket#flush}; bytes that are held count as written. */
+    /**
+     * Writes the buffers like {@link Socket#flush}, except that small writes are buffered during a hold. Buffered bytes
+     * count as written.
+     */
     synchronized boolean flush(ByteBuffer... buffers) throws IOException {
         return (holders > 0 && append(buffers)) || (writeHeld() && socket.flush(buffers));
     }

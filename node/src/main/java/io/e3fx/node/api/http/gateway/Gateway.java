@@ -79,8 +79,8 @@ public final class Gateway implements Api {
             return;
         }
         Optional<Duration> timeout = given.filter(time -> !time.isZero());
-        // Read the whole body before starting the call, even if it is a stream of requests. Over HTTP/1.1, no response
-        // is sent until the body ends.
+        // Read the whole body before starting the call, even if the body is a stream of requests. Over HTTP/1.1, the
+        // client receives no response until it has sent the whole request body.
         exchange.readBody(
                 limits.json(),
                 new RequestBody.Handlers(

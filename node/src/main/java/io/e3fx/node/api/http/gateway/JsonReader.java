@@ -38,7 +38,7 @@ final class JsonReader {
                     .build())
             .build();
 
-    /** The same nesting limit as in protobuf's binary format. */
+    /** The maximum nesting depth of messages. Protobuf's binary parser has the same limit. */
     private static final int MAX_DEPTH = 100;
 
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][+-]?[0-9]++)?");

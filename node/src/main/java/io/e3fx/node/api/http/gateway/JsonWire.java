@@ -26,8 +26,8 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
     private static final String BEARER = "Bearer ";
 
     /**
-     * The largest streamed response that is sent as a single HTTP chunk. Larger responses are split, because a single
-     * chunk requires encoding the response twice: first to compute the chunk's length, then to send it.
+     * The largest streamed response that is sent as a single HTTP chunk. A single chunk requires encoding the response
+     * twice: first to compute the chunk's length, then to send it. Larger responses are split to avoid that cost.
      */
     private static final int MAX_ONE_CHUNK_BYTES = 4 << 20;
 
@@ -54,9 +54,12 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
     }
 
     /**
-     * Reads the next request. A single-request method gets the first JSON value and ignores the rest; an empty body is
-     * an empty request. On a bidirectional stream, a malformed request is treated as the end of input (recorded case
-     * watch-bad-json).
+     * Reads the next request.
+     *
+     * <p>If the method takes a single request, that is the first JSON value of the body, and the rest is ignored. An
+     * empty body counts as an empty request.
+     *
+     * <p>On a bidirectional stream, a malformed request is treated as the end of input (recorded case watch-bad-json).
      */
     @Override
     public Inbound<Q> read() {
@@ -126,7 +129,8 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
             begin();
             exchange.response().write(true, unaryResponse, callback);
         } else if (method.kind() == Rpc.Kind.UNARY && hasWritten) {
-            // The deadline passed during the write. The whole response was sent anyway, so end it normally.
+            // The call's deadline passed while its response was being written. The client got the whole response
+            // anyway, so finish without an error.
             exchange.response().write(true, BufferUtil.EMPTY_BUFFER, callback);
         } else if (method.kind() == Rpc.Kind.UNARY) {
             reject(exchange, status, callback);

@@ -21,7 +21,8 @@ public final class GrpcFrames {
     public static final int HEAD_BYTES = 5;
 
     /**
-     * Buffers up to this size do not count against the memory budget. Larger messages reserve memory as they arrive.
+     * The buffer size that a message may use without counting against the shared memory budget. A larger message
+     * reserves memory as its bytes arrive.
      */
     private static final int INITIAL_CAPACITY = 8 << 10;
 

@@ -101,8 +101,8 @@ public final class GrpcHandler extends Handler.Abstract.NonBlocking {
     }
 
     /**
-     * Discards the rest of an oversized request. Otherwise Jetty would reset the stream with CANCEL, and a client that
-     * is still sending might report a cancellation instead of the actual status.
+     * Completes the call. If the request was too large, first reads and discards the rest of it. Jetty resets a stream
+     * that has unread data with CANCEL, and the client might then report a cancellation instead of the actual status.
      */
     private static void finish(Request request, GrpcFrames frames, Callback callback) {
         if (frames.isOversized()) {

@@ -100,8 +100,8 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
             CallWire.super.writeAndEnd(messages, status, callback);
         } finally {
             if (!writes.release()) {
-                // The socket buffer is full, so some bytes are still unsent. Send a ping to flush them: Jetty waits
-                // until the socket is writable, and the unsent bytes go out ahead of the ping.
+                // The socket buffer is full, so some bytes are still unsent. They go out with the connection's next
+                // write. Send a ping to cause such a write, which Jetty completes once the socket is writable.
                 connection.getSession().ping(new PingFrame(false), Callback.NOOP);
             }
         }

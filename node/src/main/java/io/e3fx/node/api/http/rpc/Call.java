@@ -22,8 +22,8 @@ public interface Call {
     Optional<String> certificateUser();
 
     /**
-     * Returns the executor for work proportional to the data size. That work must not run on the thread that invokes
-     * the method, which many clients share.
+     * Returns the executor for work that grows with the size of the data. Such work must not run on the thread that
+     * invokes the RPC method, because many clients share that thread.
      */
     Executor pool();
 
@@ -37,10 +37,13 @@ public interface Call {
         return ClientStats.Origin.UNKNOWN;
     }
 
-    /** Reports the user whose credentials have been verified. */
+    /** Records the authenticated user of this call for the client statistics. */
     default void authenticated(String user) {}
 
-    /** The injected faults; empty if the caller is exempt or fault injection is disabled. */
+    /**
+     * Returns the faults to inject into this call. Empty if fault injection is disabled, or if the caller is the
+     * launcher or the app.
+     */
     default Optional<ClientFaults> faults() {
         return Optional.empty();
     }

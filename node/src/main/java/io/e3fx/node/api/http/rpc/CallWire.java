@@ -33,7 +33,9 @@ public interface CallWire<Q, R> {
         write(messages, Callback.from(callback.getInvocationType(), () -> end(status, callback), callback::failed));
     }
 
-    /** Prepares responses of any size, which the caller then writes to {@link #sink}. May be slow. */
+    /**
+     * Encodes responses that may be large, and can therefore be slow. The caller writes the result to {@link #sink}.
+     */
     LazyBytes encode(List<R> messages);
 
     Content.Sink sink();

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The encoding of a response, computed as it is read. It can be read only once. */
 public sealed interface LazyBytes {
-    /** Encoders produce a message up to this serialized size in one step, and a larger one field by field. */
+    /** The size of the largest message that is encoded in one step. Larger messages are encoded field by field. */
     int MAX_STEP_BYTES = 6 << 10;
 
     /** Bytes that are already computed. */

@@ -15,9 +15,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response with one field that is too large to build in memory, or that many responses share. Generated builders copy their
- * lists; this message only iterates over its list, which may compute the elements on demand. The server encodes it as the
- * client reads it.
+ * A response with one field that is encoded separately, because the field is too large to build in memory or is shared
+ * by many responses.
+ *
+ * <p>A generated protobuf builder would copy the field's list of values. This class only iterates over the list, so the
+ * list may compute its elements on demand. The server encodes the response as the client reads it.
  */
 public final class LazyMessage extends AbstractMessage {
     private final Message base;
@@ -49,8 +51,8 @@ public final class LazyMessage extends AbstractMessage {
     }
 
     /**
-     * Returns the serialized size of a message, or {@link Integer#MAX_VALUE} if computing the size would require
-     * iterating over a lazy field.
+     * Returns the serialized size of a message if it is cheap to compute. Returns {@link Integer#MAX_VALUE} if it would
+     * require iterating over a lazily encoded field.
      */
     public static int knownSize(Message message) {
         return message instanceof LazyMessage lazy && lazy.encodedField == null

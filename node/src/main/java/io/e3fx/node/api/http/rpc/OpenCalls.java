@@ -8,8 +8,8 @@ import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Request;
 
 /**
- * Tracks the in-flight calls of a connection and aborts them when it closes. Jetty (12.1.14) does not notify them when
- * it closes an HTTP/2 connection because of a client error. Thread-safe.
+ * Tracks the in-flight calls of a connection, and aborts them when the connection closes. This is needed because Jetty
+ * (12.1.14) does not notify the calls when it closes an HTTP/2 connection after a client error. Thread-safe.
  */
 final class OpenCalls implements Connection.Listener {
     private static final String ATTRIBUTE = OpenCalls.class.getName();

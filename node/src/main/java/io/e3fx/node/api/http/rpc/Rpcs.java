@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** The served methods, indexed by path. Immutable. */
 public final class Rpcs {
-    /** No methods, which disables both gRPC and the gateway. */
+    /** An instance without methods. Using it disables both gRPC and the gateway. */
     public static final Rpcs NONE = new Rpcs(List.of());
 
     private final Map<String, Rpc<?, ?>> byPath = new HashMap<>();

@@ -42,7 +42,7 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
     /** The buffer size of a call when the response memory budget is exhausted. */
     private static final int MIN_PIECE_BYTES = 2 << 10;
 
-    /** The status of a response that exceeds the size limit of protobuf and etcd. */
+    /** The error status for a response that is larger than protobuf and etcd allow. */
     private static final CallStatus TOO_LARGE = new CallStatus(
             StatusCode.RESOURCE_EXHAUSTED,
             "grpc: trying to send message larger than max (" + Integer.MAX_VALUE + " bytes)");
@@ -91,8 +91,8 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
 
     /** Starts the call, which fails with DEADLINE_EXCEEDED after {@code timeout}. */
     public void start(Optional<Duration> timeout) {
-        // Ignore Jetty's idle timeout while the call waits for its next message. The timeout applies only to a stalled
-        // transfer.
+        // Ignore Jetty's idle timeout while the call is between messages. The timeout should end the call only if the
+        // transfer of a message stalls.
         request.addIdleTimeoutListener(_ -> !isWaiting);
         request.addFailureListener(this::abort);
         openCalls.add(this);
@@ -235,7 +235,7 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
 
     /**
      * Encodes and sends large responses piece by piece. Runs on the thread pool, because computing the size of a
-     * {@link LazyMessage} is slow: it iterates over all of the message's elements.
+     * {@link LazyMessage} requires a slow pass over all its elements.
      */
     private void sendInPieces(BidiStream<Q, R> stream, List<R> messages, int pieceBytes) {
         try {

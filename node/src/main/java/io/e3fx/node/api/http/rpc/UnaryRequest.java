@@ -6,8 +6,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single-request call. The method runs only after the client has finished sending, so a call aborted earlier has no
- * effect.
+ * A gRPC call with exactly one request message. The RPC method runs only after the client has finished sending, so a
+ * call that is aborted before that has no effect.
  */
 final class UnaryRequest<Q, R> implements BidiStream<Q, R> {
     private final Function<Q, ResponseStream<R>> function;

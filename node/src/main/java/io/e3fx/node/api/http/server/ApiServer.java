@@ -23,14 +23,17 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves clients over HTTP. Started once and closed once, by its owner's thread. */
+/** Serves clients over HTTP. A single thread must start and close the server, and may do each only once. */
 public final class ApiServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
-    /** One acceptor plus the selectors. The selectors also parse requests and respond to small ones. */
+    /**
+     * Each listener needs one Jetty acceptor thread and its selector threads. The selectors also parse requests and
+     * respond to small ones.
+     */
     private static final int THREADS_PER_LISTENER = 1 + ClientConnector.SELECTORS;
 
-    /** Additional threads, for dispatched tasks and large responses. */
+    /** The pool threads in addition to those of the listeners. They run dispatched tasks and encode large responses. */
     private static final int OTHER_THREADS = 8;
 
     private final Server server;
@@ -71,7 +74,7 @@ public final class ApiServer implements AutoCloseable {
         server.setErrorHandler(new JettyErrors());
         HttpConfiguration configuration = configuration(limits);
         for (ApiSettings.Listener listener : settings.listeners()) {
-            // HTTP/2 is enabled only for gRPC.
+            // Enable HTTP/2 only on listeners that serve gRPC.
             boolean servesGrpc = !methods.isEmpty() && listener.protocols() == ApiSettings.Protocols.ALL;
             Optional<RpcLimits> http2 = servesGrpc ? Optional.of(limits.rpc()) : Optional.empty();
             ClientConnector connector = listener.address() instanceof UnixDomainSocketAddress

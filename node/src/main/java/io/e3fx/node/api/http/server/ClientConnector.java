@@ -60,8 +60,8 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
         if (http2.isPresent() && http2.get().keepalive().isEnabled()) {
             addEventListener(new KeepalivePings(http2.get().keepalive(), getScheduler()));
         }
-        // Limit pings only without TLS, as etcd does: over TLS, etcd serves gRPC through Go's HTTP server, which has no
-        // ping limit.
+        // As in etcd, limit the rate of client pings only on listeners without TLS. With TLS, etcd serves gRPC through
+        // Go's HTTP server, which has no such limit.
         if (tls.isEmpty()
                 && http2.isPresent()
                 && http2.get().keepalive().minTime().isPositive()) {
@@ -118,7 +118,7 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
         return "host=" + getHost() + " port=" + getLocalPort();
     }
 
-    /** The network and the address, as etcd names them in errors. */
+    /** Returns the address in the form that etcd uses in error messages, such as {@code tcp 127.0.0.1:2379}. */
     String addressText() {
         String host = getHost();
         return "tcp " + (host.contains(":") ? "[" + host + "]" : host) + ":" + getPort();

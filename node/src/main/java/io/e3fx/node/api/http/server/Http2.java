@@ -45,8 +45,8 @@ final class Http2 {
     }
 
     /**
-     * Ignores requests to upgrade from HTTP/1.1, as etcd does. The JDK's client requests an upgrade every time, and no
-     * client benefits from one.
+     * An HTTP/2 connection factory that ignores requests to upgrade from HTTP/1.1, as etcd does. The JDK's client
+     * always asks for this upgrade, but no client benefits from it.
      */
     private static final class PriorKnowledgeOnly extends HTTP2CServerConnectionFactory {
         PriorKnowledgeOnly(HttpConfiguration configuration) {
@@ -70,8 +70,8 @@ final class Http2 {
     }
 
     /**
-     * Limits how many HTTP/2 frames a client may send per second. Pings are exempt, because Go clients send one for
-     * each burst of data to estimate bandwidth.
+     * Limits how many HTTP/2 frames a client may send per second. Pings are exempt, because Go clients estimate
+     * bandwidth by sending a ping for each burst of data.
      */
     private record Rates(RpcLimits limits) implements RateControl.Factory {
         @Override

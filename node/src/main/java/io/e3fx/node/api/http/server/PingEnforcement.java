@@ -14,7 +14,8 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Closes the connection of an HTTP/2 client that pings too often, with the GOAWAY that makes gRPC clients back off.
+ * Disconnects an HTTP/2 client that pings too often. It first sends a "too_many_pings" GOAWAY, which makes gRPC clients
+ * ping less often.
  *
  * @param minTime the minimum time between pings during a call; see {@link PingStrikes}
  */
@@ -33,8 +34,8 @@ record PingEnforcement(Duration minTime) implements Connection.Listener {
                     && !ping.isReply()
                     && strikes.isTooMany(System.nanoTime(), ((HTTP2Session) session).getStreamCount() > 0)
                     && !session.isClosed()) {
-                // Also close the socket: Jetty would keep the connection open until all calls end, and a watch never
-                // ends.
+                // Close the socket after sending GOAWAY. Jetty would otherwise keep it open until all calls end, and a
+                // watch never ends.
                 session.close(ErrorCode.ENHANCE_YOUR_CALM_ERROR.code, "too_many_pings", Callback.from(endPoint::close));
             }
         }

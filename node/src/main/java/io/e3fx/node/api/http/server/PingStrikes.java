@@ -8,7 +8,10 @@ import java.time.Duration;
 final class PingStrikes {
     private static final int MAX_STRIKES = 2;
 
-    /** The minimum time between pings for a client without open calls, which has no reason to ping. */
+    /**
+     * The minimum time between pings while a client has no open calls. It is long, because such a client has no reason
+     * to ping.
+     */
     private static final Duration MIN_IDLE_TIME = Duration.ofHours(2);
 
     private final Duration minTime;

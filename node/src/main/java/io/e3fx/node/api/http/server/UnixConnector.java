@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens on a Unix domain socket. Jetty's own Unix socket connector cannot use a {@link ClientEndPoint}. */
+/**
+ * Listens on a Unix domain socket. This class replaces Jetty's Unix socket connector, which cannot create the
+ * {@link ClientEndPoint} that each client connection needs.
+ */
 final class UnixConnector extends ClientConnector {
     private static final Logger LOG = LoggerFactory.getLogger(UnixConnector.class);
 

@@ -12,7 +12,7 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Protects a member on the user's machine from web pages, which etcd's CORS headers would allow. Rejects:
+ * Keeps web pages from accessing a member on the user's machine. etcd's CORS headers alone would let them in. Rejects:
  * <ul>
  * <li>(a) a request that the browser marks as coming from another site, unless {@code --cors} lists its origin;
  * <li>(b) a write with a foreign {@code Origin}, for browsers that send only that header;
@@ -43,7 +43,10 @@ final class WebGuard {
     enum Listener {
         LOOPBACK,
         OTHER,
-        /** TLS. As in etcd, any host name is accepted, because the client has checked it against the certificate. */
+        /**
+         * A TLS listener. As in etcd, it accepts any host name, because the client has checked that name against the
+         * certificate.
+         */
         SECURE
     }
 
@@ -64,9 +67,9 @@ final class WebGuard {
      */
     Optional<Rejection> check(String method, String authority, HttpFields headers, Listener listener) {
         String host = headers.get(HttpHeader.HOST);
-        // Check the host in the request line only if a host whitelist is configured (recorded case absolute-form). To
-        // protect against web pages, checking the Host header is enough, because browsers send the same host in both
-        // places.
+        // A request can name its host in the Host header and in the request line. Browsers send the same host in both,
+        // so checking the header is enough to stop web pages. Check the request line only if a host whitelist is
+        // configured (recorded case absolute-form).
         String target = hostWhitelist.contains("*") ? "" : authority;
         for (String named : List.of(target, host == null ? "" : host)) {
             if (!named.isEmpty() && !isServed(hostName(named), listener)) {
@@ -104,8 +107,9 @@ final class WebGuard {
     }
 
     /**
-     * Returns whether the host name is accepted. Loopback listeners always accept names that cannot be registered on
-     * the internet. Other listeners apply the whitelist as strictly as etcd.
+     * Whether the host name is accepted. A loopback listener always accepts names that cannot be registered on the
+     * internet, because they cannot be used for DNS rebinding. Other listeners apply {@code --host-whitelist} as etcd
+     * does.
      */
     private boolean isServed(String host, Listener listener) {
         return switch (listener) {
@@ -126,8 +130,8 @@ final class WebGuard {
     }
 
     /**
-     * Returns whether the host contains a dot and is not an IP address. IPv6 addresses contain a colon; IPv4 addresses,
-     * even abbreviated, end in a number.
+     * Whether the host is a DNS name that contains a dot. An IPv6 address is recognized by a colon. An IPv4 address,
+     * even an abbreviated one, is recognized by its numeric last part.
      */
     private static boolean isDottedName(String host) {
         String name = withoutFinalDot(host);

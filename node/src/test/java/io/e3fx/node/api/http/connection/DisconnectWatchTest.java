@@ -24,7 +24,7 @@ class DisconnectWatchTest {
     private final AtomicBoolean disconnected = new AtomicBoolean();
 
     @Test
-    void connectionCanReadIfTheResponseCompletesAsTheWatchBegins() throws Exception {
+    void responseCompletingDuringBeginDoesNotBlockNextRead() throws Exception {
         endPoint.racesWithResponse = true;
 
         watch.begin(() -> disconnected.set(true));
@@ -33,7 +33,7 @@ class DisconnectWatchTest {
     }
 
     @Test
-    void connectionCanReadIfTheResponseCompletesAsTheNextRequestArrives() throws Exception {
+    void responseCompletingAsNextRequestArrivesDoesNotBlockNextRead() throws Exception {
         watch.begin(() -> disconnected.set(true));
         endPoint.racesWithResponse = true;
 
@@ -54,9 +54,8 @@ class DisconnectWatchTest {
     }
 
     /**
-     * An end point that makes a response race with the registration of a read callback. Before registering the
-     * callback, it lets the response thread run until that thread finishes or blocks on a lock of the registering
-     * thread.
+     * An end point that forces the race under test. Just before it registers a read callback, it starts the response
+     * thread. It then waits until that thread finishes, or blocks on a lock that the current thread holds.
      */
     private final class RacingEndPoint extends ByteArrayEndPoint {
         private boolean racesWithResponse;

@@ -68,7 +68,7 @@ class WriteCoalescerTest {
     }
 
     @Test
-    void nextWriteReportsFailureOfHeldWrite() throws IOException {
+    void failureOfBufferedWriteIsReportedByNextWrite() throws IOException {
         WriteCoalescer broken = new WriteCoalescer(_ -> {
             throw new IOException("reset");
         });

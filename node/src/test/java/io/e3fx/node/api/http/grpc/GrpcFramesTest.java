@@ -43,7 +43,7 @@ class GrpcFramesTest {
     }
 
     @Test
-    void largeMessagesReserveAndReleaseSharedMemory() {
+    void largeMessageReservesAndReleasesPartOfMemoryBudget() {
         byte[] longest = new byte[GrpcFrames.HEAD_BYTES + LIMIT];
         ByteBuffer.wrap(longest).putInt(1, LIMIT);
         assertThat(message(frames(longest))).hasSize(LIMIT);

@@ -346,7 +346,7 @@ class GrpcWireTest {
     }
 
     @Test
-    void cancellingThousandsOfStreamsKeepsTheConnection() throws Exception {
+    void connectionSurvivesCancellationOfThousandsOfStreams() throws Exception {
         var kept = new ListeningClient<>(client, GrpcClient.TALK);
         kept.send(create(1));
         kept.next();
@@ -393,7 +393,10 @@ class GrpcWireTest {
         assertThat(call.end().getCode()).isEqualTo(Code.UNAVAILABLE);
     }
 
-    /** The server must not limit pings, because Go clients send many of them to estimate bandwidth. */
+    /**
+     * Pings must not count toward the HTTP/2 frame rate limit, because Go clients send many of them to estimate
+     * bandwidth.
+     */
     @Test
     void acknowledgesAnyNumberOfPings() throws Exception {
         int pings = 5_000;

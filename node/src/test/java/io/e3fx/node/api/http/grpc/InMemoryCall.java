@@ -150,8 +150,8 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
     }
 
     /**
-     * Converts a lazy message to a regular one. Uses the server's encoder, because protobuf's encoder takes quadratic
-     * time for a lazy list.
+     * Converts a {@code LazyMessage} to a regular protobuf message by encoding and parsing it. Uses the server's
+     * encoder, because protobuf's own takes quadratic time on a lazily computed repeated field.
      */
     private static Message eager(Message message) {
         if (!(message instanceof LazyMessage)) {

@@ -15,7 +15,7 @@ class PingStrikesTest {
     private long nanos;
 
     @Test
-    void rejectsThirdEarlyPingDespiteValidPingsInBetween() {
+    void rejectsThirdPrematurePingEvenIfValidPingsCameInBetween() {
         assertThat(pings(3, EARLY, true)).containsOnly(false);
         assertThat(pings(10, MIN_TIME, true)).containsOnly(false);
         assertThat(pings(1, EARLY, true)).containsExactly(true);
@@ -29,7 +29,7 @@ class PingStrikesTest {
     }
 
     @Test
-    void withoutOpenCallsPingsMustBeTwoHoursApart() {
+    void clientWithoutOpenCallsMayPingOnlyEveryTwoHours() {
         assertThat(pings(10, Duration.ofHours(2), false)).containsOnly(false);
         assertThat(pings(3, Duration.ofMinutes(119), false)).containsExactly(false, false, true);
     }

@@ -52,7 +52,7 @@ public final class CtlErrors {
                 : summary(e);
     }
 
-    /** Returns a line of advice in addition to etcdctl's message, or an empty string. */
+    /** Returns a line of advice to print with etcdctl's error message, or an empty string if there is no advice. */
     public static String advice(EtcdException e) {
         if (e instanceof OutcomeUnknownException) {
             return "The request may have been applied anyway: check before you retry.\n";

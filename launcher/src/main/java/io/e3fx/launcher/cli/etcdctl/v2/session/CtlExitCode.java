@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli.etcdctl.v2.session;
 
-/** The exit statuses of etcdctl. */
+/** The exit statuses of etcdctl for the v2 API. */
 public final class CtlExitCode {
     public static final int OK = 0;
     public static final int BAD_ARGUMENTS = 1;

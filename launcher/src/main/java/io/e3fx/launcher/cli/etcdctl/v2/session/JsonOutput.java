@@ -26,7 +26,8 @@ final class JsonOutput {
         return json.append('}').toString();
     }
 
-    // Recursion is safe: a key must fit into a 4 KB request line, so a tree has at most 2,000 levels.
+    // The recursion cannot overflow the stack: a key must fit into a 4 KB request line, so a tree has at most 2,000
+    // levels.
     private static void node(V2Node node, StringBuilder json) {
         json.append("{\"key\":").append(JsonStyle.GO.write(Output.key(node)));
         if (node.isDirectory()) {

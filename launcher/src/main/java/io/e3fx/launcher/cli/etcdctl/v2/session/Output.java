@@ -23,7 +23,8 @@ public record Output(Console console, String format) {
 
     static final String SIMPLE = "simple";
 
-    // Listings are buffered to avoid one system call for each of perhaps a million keys.
+    // The size of the output buffer for listings. A listing may have a million keys, and unbuffered output needs a
+    // system call for each.
     private static final int BUFFER_BYTES = 1 << 16;
 
     boolean isSimple() {
@@ -45,7 +46,7 @@ public record Output(Console console, String format) {
         }
     }
 
-    /** Prints a change to a directory, except in the simple format. */
+    /** Prints the response to a directory write. The simple format prints nothing for it. */
     public void printDirectoryChange(Reply<V2Response> reply) {
         if (!isSimple()) {
             printResponse(reply);

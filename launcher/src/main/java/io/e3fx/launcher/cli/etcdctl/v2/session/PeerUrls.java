@@ -14,7 +14,10 @@ public final class PeerUrls {
 
     private static final Set<String> SCHEMES = Set.of("http", "https", "unix", "unixs");
 
-    /** Matches a host and port. {@link URI} cannot parse them if the host name contains an underscore. */
+    /**
+     * Matches a host and port. A pattern is needed because {@link URI} cannot parse a host name that contains an
+     * underscore.
+     */
     private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._~-]+):[0-9]{1,5}");
 
     private PeerUrls() {}

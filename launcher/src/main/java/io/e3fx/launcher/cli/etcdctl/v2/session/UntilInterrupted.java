@@ -3,8 +3,8 @@ package io.e3fx.launcher.cli.etcdctl.v2.session;
 import io.e3fx.launcher.cli.terminal.Console;
 
 /**
- * Makes Ctrl+C exit with status 0 while an instance is open. Has no effect unless the console uses the process's
- * standard streams.
+ * Makes Ctrl+C exit the process with status 0 until this object is closed. Takes effect only if the console uses the
+ * process's standard streams.
  */
 public final class UntilInterrupted implements AutoCloseable {
 

@@ -11,14 +11,14 @@ import io.e3fx.messages.RangeRequest;
 import java.util.List;
 import java.util.Optional;
 
-/** The hint that a missing v2 key exists in the v3 keyspace. */
+/** Tells the user when a key that a v2 command did not find exists in the v3 keyspace. */
 final class V3KeyHint {
 
     private V3KeyHint() {}
 
     /**
-     * Looks up the key through v3 on the member that reported it missing. Returns empty if the failure is not "key not
-     * found", or if v3 cannot be read.
+     * Returns a hint if a key that v2 did not find exists in v3 on the same member. Returns empty if the failure is not
+     * "key not found", or if v3 cannot be read.
      */
     static Optional<String> of(EtcdException failure, String key, ClientOptions options) throws InterruptedException {
         if (!(failure instanceof RejectedException rejected) || !rejected.is(Reason.NOT_FOUND)) {

@@ -36,7 +36,7 @@ final class GatewayBody {
      * Converts a recorded request body to gateway JSON. If the recorded body is a JSON array, each element becomes a
      * separate message.
      */
-    static String written(JsonValue recorded, String call, Placeholders names) {
+    static String encodeRequest(JsonValue recorded, String call, Placeholders names) {
         GatewayBody body = new GatewayBody(text -> base64(names.expand(text)), names::expand, call);
         List<JsonValue> messages =
                 recorded instanceof JsonValue.Elements(var list) ? repeated(list) : List.of(recorded);

@@ -179,7 +179,7 @@ final class GatewayPlayer {
         step.field("token").ifPresent(_ -> headers.put("Authorization", step.text("token", "")));
         step.map("headers").forEach((name, value) -> headers.put(name, ((JsonValue.Text) value).value()));
         Optional<String> body = step.field("body")
-                .map(recorded -> GatewayBody.written(recorded, call, names))
+                .map(recorded -> GatewayBody.encodeRequest(recorded, call, names))
                 .or(() -> step.field("text").map(_ -> step.text("text", "")));
         return new Recording.Call(
                 "0",
@@ -223,7 +223,7 @@ final class GatewayPlayer {
         leases.clear();
         JsonValue keys =
                 JsonValue.parse("{\"key\":\"$K/\",\"range_end\":\"$K0\"}").orElseThrow();
-        query("kv/deleterange", GatewayBody.written(keys, "kv/deleterange", names));
+        query("kv/deleterange", GatewayBody.encodeRequest(keys, "kv/deleterange", names));
     }
 
     /** Sends a request. If the replay has already obtained an auth token for root, the request carries that token. */

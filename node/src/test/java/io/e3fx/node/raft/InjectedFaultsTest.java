@@ -40,7 +40,7 @@ final class InjectedFaultsTest {
         }
         cluster.startAll();
         cluster.set(cluster.leader(), "/before", "x");
-        cluster.awaitNewestFormat();
+        cluster.awaitFormatUpgrade();
         cluster.awaitSameState();
     }
 

@@ -39,7 +39,7 @@ class LostLogTest {
     void startAndWrite() throws Exception {
         cluster = RaftCluster.withStableLeader(folder, 1, 1_000_000);
         cluster.startAll();
-        cluster.awaitNewestFormat();
+        cluster.awaitFormatUpgrade();
         id = cluster.ids().getFirst();
         cluster.set(id, "/first", "1");
     }

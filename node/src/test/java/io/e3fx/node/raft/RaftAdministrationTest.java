@@ -164,7 +164,7 @@ class RaftAdministrationTest {
     void onlyLeaderReportsFollowers() throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
-            cluster.awaitNewestFormat();
+            cluster.awaitFormatUpgrade();
             MemberId leader = cluster.leader();
             cluster.set(leader, "/a", "1");
             awaitCaughtUp(cluster);

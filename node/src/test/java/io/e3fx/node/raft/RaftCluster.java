@@ -404,9 +404,9 @@ public final class RaftCluster implements AutoCloseable {
      * Waits until all members have upgraded from the first data format. That upgrade is the last write that a new
      * cluster makes automatically.
      */
-    public void awaitNewestFormat() {
+    public void awaitFormatUpgrade() {
         await(
-                "the newest data format on all members",
+                "a data format upgrade on all members",
                 () -> running.values().stream()
                         .allMatch(one -> one.applied().state().format() != DataFormat.ONE));
     }

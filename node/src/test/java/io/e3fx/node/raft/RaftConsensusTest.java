@@ -263,7 +263,7 @@ class RaftConsensusTest {
     void restoresStateFromSnapshotAndLog() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, 20)) {
             cluster.startAll();
-            cluster.awaitNewestFormat();
+            cluster.awaitFormatUpgrade();
             MemberId id = cluster.ids().getFirst();
             for (int i = 0; i < 105; i++) {
                 cluster.set(id, "/k" + i % 10, "v" + i);

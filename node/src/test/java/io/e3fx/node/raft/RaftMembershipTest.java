@@ -209,7 +209,7 @@ class RaftMembershipTest {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
             MemberId staying = cluster.leader();
             MemberId leaving = cluster.follower();
-            cluster.awaitNewestFormat();
+            cluster.awaitFormatUpgrade();
             cluster.set(leaving, "/a", "1");
             cluster.stopAll();
             cluster.interruptChange(staying, leaving, 100, Set.of(staying, leaving), Set.of(staying));

@@ -15,19 +15,19 @@ final class ExpandedDirectories {
     private final Map<TreePath, Set<TreePath>> byParent = new HashMap<>();
 
     /** Expands the directory; returns false if it was already expanded. */
-    boolean open(TreePath directory) {
+    boolean expand(TreePath directory) {
         return byParent.computeIfAbsent(directory.parent(), _ -> new TreeSet<>())
                 .add(directory);
     }
 
     /** Collapses the directory; returns false if it was not expanded. */
-    boolean close(TreePath directory) {
+    boolean collapse(TreePath directory) {
         Set<TreePath> siblings = byParent.get(directory.parent());
         return siblings != null && siblings.remove(directory);
     }
 
     /** Whether the directory is expanded. */
-    boolean isOpen(TreePath directory) {
+    boolean isExpanded(TreePath directory) {
         return byParent.getOrDefault(directory.parent(), Set.of()).contains(directory);
     }
 
@@ -39,10 +39,10 @@ final class ExpandedDirectories {
     }
 
     /** Collapses the directory's descendants. */
-    void closeBelow(TreePath directory) {
+    void collapseDescendants(TreePath directory) {
         for (TreePath child : expandedChildren(directory)) {
-            close(child);
-            closeBelow(child);
+            collapse(child);
+            collapseDescendants(child);
         }
     }
 
@@ -50,13 +50,13 @@ final class ExpandedDirectories {
      * Collapses each expanded subdirectory that is missing from {@code children}. Hidden v2 directories stay expanded,
      * because listings omit them even if they exist.
      */
-    void closeGone(TreePath directory, Children children, Predicate<TreePath> isHidden) {
+    void collapseMissing(TreePath directory, Children children, Predicate<TreePath> isHidden) {
         for (TreePath child : expandedChildren(directory)) {
             boolean isPresent =
                     children.find(child).filter(TreeEntry::isDirectory).isPresent();
             if (!isPresent && !isHidden.test(child)) {
-                close(child);
-                closeBelow(child);
+                collapse(child);
+                collapseDescendants(child);
             }
         }
     }

@@ -181,12 +181,12 @@ public final class KeyTreeViewModel {
     }
 
     public boolean isOpen(TreePath directory) {
-        return expanded.isOpen(directory);
+        return expanded.isExpanded(directory);
     }
 
     /** Expands a directory, loading it if necessary. */
     public void open(TreePath directory) {
-        boolean isNew = expanded.open(directory);
+        boolean isNew = expanded.expand(directory);
         loader.ensureLoaded(directory);
         if (isNew) {
             showLines();
@@ -198,13 +198,13 @@ public final class KeyTreeViewModel {
         open(directory);
         tree.get().loadedDirectories().stream()
                 .filter(path -> path.isAtOrBelow(directory))
-                .forEach(expanded::open);
+                .forEach(expanded::expand);
         showLines();
     }
 
     /** Collapses a directory, which stays loaded and up to date. */
     public void close(TreePath directory) {
-        if (expanded.close(directory)) {
+        if (expanded.collapse(directory)) {
             selection.closed(directory);
             showLines();
         }
@@ -213,7 +213,7 @@ public final class KeyTreeViewModel {
     /** Collapses the directory and all its descendants. */
     public void closeAll(TreePath directory) {
         close(directory);
-        expanded.closeBelow(directory);
+        expanded.collapseDescendants(directory);
         showLines();
     }
 
@@ -314,7 +314,7 @@ public final class KeyTreeViewModel {
         if (isPast || isPartial || !directory.isAtOrBelow(top)) {
             return;
         }
-        expanded.closeGone(
+        expanded.collapseMissing(
                 directory,
                 tree.get().directory(directory).map(KeyTree.Directory::children).orElse(Children.none()),
                 tree.get()::isHidden);
@@ -336,6 +336,9 @@ public final class KeyTreeViewModel {
 
     private void showLines() {
         lines.set(TreeLines.of(
-                top, expanded.isOpen(top), directory -> loader.contents(directory, marks), expanded::expandedChildren));
+                top,
+                expanded.isExpanded(top),
+                directory -> loader.contents(directory, marks),
+                expanded::expandedChildren));
     }
 }

@@ -171,7 +171,7 @@ class EditorViewTest implements EditorActions {
     @Test
     void labelsChangeFromThisAppAsModifiedByYou(FxRobot robot) {
         edit(robot, "green", "red");
-        own.note(keys.put("/k", "blue"), "with a request");
+        own.recordOwnChange(keys.put("/k", "blue"), "with a request");
         robot.interact(model::reload);
         assertThat(shown(robot))
                 .contains("Modified by you at index 3", "Use new value")
@@ -185,14 +185,14 @@ class EditorViewTest implements EditorActions {
         Event event = keys.put("/k", "blue");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(event))));
         assertThat(shown(robot)).contains("Modified by another client at index 3");
-        robot.interact(() -> own.note(event, "with Undo"));
+        robot.interact(() -> own.recordOwnChange(event, "with Undo"));
         assertThat(shown(robot)).contains("Modified by you at index 3");
     }
 
     @Test
     void reportsThatConflictWasCausedByThisApp(FxRobot robot) {
         edit(robot, "green", "red");
-        own.note(keys.put("/k", "blue"), "in an import");
+        own.recordOwnChange(keys.put("/k", "blue"), "in an import");
         robot.clickOn("#save");
         assertThat(shown(robot)).contains("Not saved: modified by you at index 3");
     }
@@ -207,7 +207,7 @@ class EditorViewTest implements EditorActions {
             model.type(Bytes.of("red"));
         });
         Event removal = keys.deleteTree("/d");
-        own.note(removal, "in a bulk delete");
+        own.recordOwnChange(removal, "in a bulk delete");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(removal))));
         assertThat(shown(robot))
                 .contains("Deleted by you")

@@ -15,7 +15,7 @@ final class FakeOwnChanges implements OwnChanges {
     private final SimpleIntegerProperty known = new SimpleIntegerProperty();
 
     /** Records the event as this app's own change, with a description of how it was made. */
-    void note(Event event, String way) {
+    void recordOwnChange(Event event, String way) {
         ways.put(event.node().modRevision(), way);
         known.set(known.get() + 1);
     }

@@ -19,7 +19,7 @@ class TreeLinesTest {
         Random random = new Random(SEED);
         KeyTree tree = KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX));
         ExpandedDirectories open = new ExpandedDirectories();
-        open.open(TreePath.ROOT);
+        open.expand(TreePath.ROOT);
         List<String> directories = new ArrayList<>(List.of("/"));
         for (int number = 0; number < directories.size() && number < 60; number++) {
             String directory = directories.get(number);
@@ -38,7 +38,7 @@ class TreeLinesTest {
             }
             tree = tree.loaded(TreePath.of(directory), Children.of(children), 1);
             if (random.nextInt(5) > 0) {
-                open.open(TreePath.of(directory));
+                open.expand(TreePath.of(directory));
             }
         }
         KeyTree loaded = tree;
@@ -68,7 +68,7 @@ class TreeLinesTest {
         }
         tree.directory(TreePath.of(directory)).get().children().forEach(child -> {
             into.add(child.key().toString());
-            if (open.isOpen(child.key())) {
+            if (open.isExpanded(child.key())) {
                 walk(tree, open, child.key().toString(), into);
             }
         });

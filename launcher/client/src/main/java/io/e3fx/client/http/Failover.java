@@ -93,7 +93,7 @@ public final class Failover {
      * current.
      */
     public Reply<Boolean> confirm() throws EtcdException, InterruptedException {
-        return execute(Request.confirmation(transport.directory()), status -> status < SERVER_FAULT, response -> {
+        return execute(Request.quorumCheck(transport.directory()), status -> status < SERVER_FAULT, response -> {
             response.text();
             return true;
         });
@@ -155,7 +155,7 @@ public final class Failover {
         if (cluster.isEmpty() || cluster.get().isVerified(endpoint)) {
             return;
         }
-        Request probe = Request.confirmation(transport.directory());
+        Request probe = Request.quorumCheck(transport.directory());
         try (Response response = send(endpoint, probe)) {
             if (response.status() >= SERVER_FAULT) {
                 throw failure(probe, response);

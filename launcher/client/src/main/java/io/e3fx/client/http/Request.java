@@ -122,7 +122,7 @@ public record Request(Method method, String path, SortedMap<String, String> quer
      *
      * @param directory a directory that the user may read
      */
-    public static Request confirmation(String directory) {
+    public static Request quorumCheck(String directory) {
         return ofKey(Method.GET, directory + NO_KEY).query("quorum", "true");
     }
 

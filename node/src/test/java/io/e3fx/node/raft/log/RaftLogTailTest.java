@@ -58,7 +58,7 @@ class RaftLogTailTest {
     void findsEndOfLargeLog() throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
-            cluster.awaitNewestFormat();
+            cluster.awaitFormatUpgrade();
             MemberId id = cluster.ids().getFirst();
             for (int i = 0; i < 10; i++) {
                 cluster.set(id, "/k" + i, "v".repeat(20_000));
@@ -151,7 +151,7 @@ class RaftLogTailTest {
     void reportsZeroedPageBeforeValidRecordsAsCorruption() throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
-            cluster.awaitNewestFormat();
+            cluster.awaitFormatUpgrade();
             MemberId id = cluster.ids().getFirst();
             cluster.set(id, "/long", "x".repeat(20_000));
             cluster.set(id, "/after", "1");
@@ -188,7 +188,7 @@ class RaftLogTailTest {
     void countsEntriesUnlessSegmentIsCorrupt() throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
-            cluster.awaitNewestFormat();
+            cluster.awaitFormatUpgrade();
             MemberId id = cluster.ids().getFirst();
             long raftIndex = cluster.set(id, "/k", "value").applied().raftIndex();
             cluster.stop(id);
@@ -220,7 +220,7 @@ class RaftLogTailTest {
 
     private static MemberId write(RaftCluster cluster) throws Exception {
         cluster.startAll();
-        cluster.awaitNewestFormat();
+        cluster.awaitFormatUpgrade();
         MemberId id = cluster.ids().getFirst();
         for (int i = 0; i < 10; i++) {
             cluster.set(id, "/k" + i, "value " + i);

@@ -56,7 +56,7 @@ class PeerCallHandlerTest {
     void start() throws Exception {
         cluster = RaftCluster.withStableLeader(folder, 1, 1_000_000);
         cluster.startAll();
-        cluster.awaitNewestFormat();
+        cluster.awaitFormatUpgrade();
         id = cluster.leader();
         cluster.set(id, "/before", "1");
     }

@@ -148,6 +148,14 @@ class LargeReadsIT {
                 .build();
 
         assertEachReadsMoreThan(128L * keys * "k0".length(), List.of(grpc("Txn", txn)));
+
+        // Only a transaction that contains a write goes through the Raft log.
+        RequestOp delete = RequestOp.newBuilder()
+                .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("missing")))
+                .build();
+        assertEachReadsMoreThan(
+                127L * keys * "k0".length(),
+                List.of(grpc("Txn", txn.toBuilder().setSuccess(0, delete).build())));
     }
 
     @Test

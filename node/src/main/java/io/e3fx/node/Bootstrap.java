@@ -26,10 +26,9 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * Queries the peers on a member's first start. Error messages match etcd's.
- *
- * <p>An initial member checks that it has never started before, since it may merely have lost its data directory. A
- * member that joins an existing cluster learns its ID.
+ * Queries the peers when a member starts with an empty data directory. The member may be new or may have lost its data,
+ * so it is rejected if the peers know that it has run before. A member that joins an existing cluster also learns its
+ * ID. Error messages begin like etcd's.
  *
  * @param fetch fetches the cluster info from the given peers, with a timeout per peer
  */

@@ -15,7 +15,8 @@ import java.util.Optional;
 
 /**
  * Cluster setups that tend to reveal bugs that a plain, healthy cluster hides. All have v3 keys below {@code /app} and
- * {@code /other}, two leases and some history. The app's tests run every feature against every setup.
+ * {@code /other}, two leases and some history. The app's tests run bulk reads, writes and maintenance against every
+ * setup.
  */
 public enum AwkwardCluster {
     /** A healthy cluster, as the baseline. */

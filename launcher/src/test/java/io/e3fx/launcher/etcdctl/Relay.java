@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A TCP proxy that detects when a watch has started. It looks for the server's response to a request with
- * {@code wait=true}, because that is the only sign that every server gives.
+ * A TCP proxy that detects when a watch has started, by waiting for the response to a {@code wait=true} request. No
+ * other signal works with all servers.
  */
 public final class Relay implements AutoCloseable {
 

@@ -18,8 +18,8 @@ import org.pcollections.TreePMap;
  */
 public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, long etcdIndex, long bytes) {
     /**
-     * The number of indexes that the history covers, as in etcd. Every write, expiry and TTL refresh uses one index
-     * (recorded cases watch-cleared, watch-history-refresh).
+     * The number of indexes that the history covers. Every write, expiry and TTL refresh uses one index. This matches
+     * etcd; see the conformance cases watch-cleared and watch-history-refresh.
      */
     public static final int CAPACITY = 1000;
 

@@ -78,7 +78,7 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void updateKeepsValueAndCreatedIndex() {
+    void refreshOfExistingKeyKeepsValueAndCreatedIndex() {
         keys.set("/a", "1");
 
         V2Event event = keys.applies(store -> store.update(key("/a"), same(), in(60), NOW));

@@ -7,7 +7,7 @@ import javafx.scene.canvas.GraphicsContext;
 /** Drawing operations in the colours and font of a palette. */
 record Pen(GraphicsContext graphics, Palette palette) {
 
-    /** The font size, which is the unit for all distances in the chart. */
+    /** The font size in pixels. The chart's layout scales with it. */
     double em() {
         return palette.font().getSize();
     }

@@ -72,7 +72,7 @@ final class ColumnResizeHandle extends Region {
         return column;
     }
 
-    /** Makes the column as wide as its contents. */
+    /** Fits the column to its contents, within its width limits. */
     void fit() {
         set(contentWidth.get());
     }

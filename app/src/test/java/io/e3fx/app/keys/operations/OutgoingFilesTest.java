@@ -73,7 +73,7 @@ class OutgoingFilesTest {
     }
 
     @Test
-    void writesNothingIfSelectionIsTooLargeOrMissingOrHasLostBytes() throws Exception {
+    void writesNoFilesUnlessWholeSelectionCanBeReadIntact() throws Exception {
         cluster.use(ApiVersion.V2);
         cluster.putMany(OutgoingFiles.BOUNDS.maxNodes() + 1, number -> "/many/" + number, "1");
         cluster.put("/lost", "\ufffd");

@@ -42,7 +42,10 @@ public interface Targets {
         return puts().stream();
     }
 
-    /** Returns a copy with only the puts to these keys and the directories that they need. Blocked puts are dropped. */
+    /**
+     * Returns a copy that writes only the given keys and, in v2, their parent directories. Omits keys that cannot be
+     * written.
+     */
     default Targets only(Set<Key> keys) {
         return with(PlanItem.writable(puts(), keys));
     }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * The validated keys of an import file. They are sorted in temporary storage, so the file can have any size, and later
- * changes to it have no effect. If the temporary storage fails, {@link UncheckedIOException} is thrown.
+ * The validated keys of an import file. They are sorted in temporary storage, so a regular file can have any size, and
+ * later changes to it have no effect. If the temporary storage fails, {@link UncheckedIOException} is thrown.
  */
 public final class SpooledFile implements AutoCloseable {
 

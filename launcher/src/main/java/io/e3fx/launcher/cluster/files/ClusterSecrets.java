@@ -73,8 +73,9 @@ public record ClusterSecrets(LocalAccess access) {
     }
 
     /**
-     * Reissues each certificate that is unusable or past half of its lifetime. The private keys do not change, so a
-     * renewal replaces only one file, atomically. Copies of the previous certificates stay valid until they expire.
+     * Reissues each certificate that is past half of its lifetime, not yet valid or not signed by the CA. A renewal
+     * keeps the private key, so it replaces only one file, atomically. If a certificate or its key is missing, both are
+     * created. Copies of the previous certificates stay valid until they expire, unless the CA's key was replaced.
      */
     public void renew(Instant now) throws IOException {
         if (!access.security().tls()) {

@@ -131,10 +131,11 @@ final class Watcher {
     }
 
     /**
-     * Reads the events of the next revision, or of several revisions while catching up.
+     * Reads the events of the next revision, or of several revisions while catching up. If there are none, returns a
+     * progress notification if one is due. First call {@link #markChanged} for every change up to
+     * {@code notifiedRevision}.
      *
-     * @param notifiedRevision the revision to report in a progress notification; {@link #markChanged} must already have
-     *     been called for every change up to that revision
+     * @param notifiedRevision the revision to report in a progress notification
      * @param store supplies the latest state
      */
     Update read(long notifiedRevision, Supplier<Keyspace> store) {

@@ -193,8 +193,8 @@ public final class ChangeStream implements WatchStream {
     }
 
     /**
-     * Queues the events for directories that have become empty. After a mass delete, the directories' delete events are
-     * also copied to the front of the queue. A view can then drop each directory at once instead of key by key.
+     * Queues the events for directories that have become empty. After a mass delete, each directory's delete event is
+     * sent twice: before and after the events of its keys. The first lets a view drop the whole directory at once.
      */
     private void reportEmptied() throws EtcdException, InterruptedException {
         List<Event> events = emptied.remove(revision);

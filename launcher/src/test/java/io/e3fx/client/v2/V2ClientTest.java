@@ -11,6 +11,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.FakeMember;
+import io.e3fx.client.Key;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
@@ -18,6 +19,7 @@ import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
@@ -310,6 +312,24 @@ class V2ClientTest {
 
             assertThat(ErrorCode.of(unknown.error().orElseThrow())).isEqualTo(ErrorCode.RAFT_INTERNAL);
             assertThat(other.requests()).isEmpty();
+        }
+    }
+
+    /** The response was recorded from etcd 3.5.30, which left the directory unchanged. */
+    @Test
+    void failedDirectoryTtlChangeIsRejectedDespiteStatus500() throws Exception {
+        String error = "{\"errorCode\":300,\"message\":\"Raft Internal Error\","
+                + "\"cause\":\"nodePath /1/d : Not a file ()\",\"index\":0}\n";
+        try (FakeMember member = FakeMember.json(500, error);
+                V2Client client = client(member.endpoint())) {
+            WriteOutcome outcome = client.keys().write(new DirectoryWrite.Update(Key.of("/d"), Ttl.NONE));
+
+            assertThat(outcome)
+                    .isInstanceOfSatisfying(
+                            WriteOutcome.Rejected.class,
+                            rejected -> assertThat(rejected.failure())
+                                    .hasMessageContaining("cannot change the TTL of a directory"));
+            assertThat(member.requests()).hasSize(1);
         }
     }
 

@@ -54,6 +54,7 @@ enum NextStep {
     FIX_DOWNGRADE_VERSION("downgrade target version"),
     CHECK_DOWNGRADE("downgrade job", "not found during downgrade"),
     USE_V3("cannot store binary"),
+    SET_TTL_ON_KEYS("a ttl only on keys", "cannot change the ttl of a directory"),
     /** The fallback for errors that have no specific remedy. */
     READ_LOG;
 

@@ -6,8 +6,12 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.v2.V2Error;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.v2.DirectoryWrites;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +55,14 @@ class FailureMessagesTest {
         assertThat(NextStep.of("etcdserver: can only promote a learner member which is in sync with leader"))
                 .contains(NextStep.AWAIT_LEARNER);
         assertThat(NextStep.of("etcdserver: lease already exists")).contains(NextStep.OTHER_LEASE_ID);
+    }
+
+    @Test
+    void suggestsTtlOnKeysWhenDirectoryCannotHaveOne() {
+        var failure = (TaskFailure.Unsuccessful) DirectoryWrites.ttlUnsupported(Key.of("/d"), '/');
+
+        assertThat(failureMessages.apply(((WriteOutcome.Rejected) failure.outcome()).failure()))
+                .endsWith("Set a TTL on the keys in the directory instead.");
     }
 
     @Test

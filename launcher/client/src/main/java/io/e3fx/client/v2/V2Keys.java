@@ -5,6 +5,7 @@ import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
@@ -155,7 +156,7 @@ final class V2Keys implements KeyAccess {
         boolean isRepeatable = write.isGuarded() && !(write instanceof Write.SetTtl) && since.isPresent();
         try {
             return new WriteOutcome.Applied(retries.write(
-                            () -> send(write).value().event(),
+                            () -> attempt(write),
                             _ -> true,
                             () -> since.isPresent() ? findEvent(write, since.get()) : Optional.empty(),
                             isRepeatable)
@@ -172,6 +173,19 @@ final class V2Keys implements KeyAccess {
     @Override
     public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener) {
         new SingleWrites(this, isStopped, listener).apply(mutation, maxInFlight, scheduler);
+    }
+
+    private Event attempt(Write write) throws EtcdException, InterruptedException {
+        try {
+            return send(write).value().event();
+        } catch (OutcomeUnknownException unknown) {
+            // etcd 3.5 rejects the update of a directory, but reports the rejection as an internal Raft error.
+            String cause = unknown.error().flatMap(EtcdError::cause).orElse("");
+            if (cause.startsWith("nodePath ") && cause.endsWith(" : Not a file ()")) {
+                throw V2Client.unsupported("this version of etcd cannot change the TTL of a directory");
+            }
+            throw unknown;
+        }
     }
 
     private Reply<V2Response> send(Write write) throws EtcdException, InterruptedException {

@@ -57,6 +57,10 @@ final class FindingText {
                         f.members().stream()
                                 .map(m -> m.name() + " (" + m.advertised() + ")")
                                 .collect(Collectors.joining(", ")));
+            case ConnectionFinding.DifferentClusters f ->
+                texts.get(
+                        "health.differentClusters",
+                        f.clusters().stream().map(String::valueOf).collect(Collectors.joining(" \u2260 ")));
             case ConnectionFinding.Other f -> failureMessages.apply(f.failure());
         };
     }

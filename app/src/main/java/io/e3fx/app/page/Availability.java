@@ -37,6 +37,7 @@ public final class Availability {
         MEMBER_DATA("stale.memberData.readOnly"),
         READ_ONLY("problem.readOnly"),
         GUARD("unavailable.guard"),
+        SPLIT("unavailable.split"),
         OUTAGE("unavailable.outage"),
         TOTAL_OUTAGE("unavailable.outage"),
         LOGIN("unavailable.login"),
@@ -69,9 +70,9 @@ public final class Availability {
         private boolean isBlockedBy(Obstacle obstacle) {
             return switch (this) {
                 case SIGN_IN -> obstacle == Obstacle.OUTAGE;
-                case READ -> obstacle == Obstacle.OUTAGE || obstacle == Obstacle.LOGIN;
+                case READ -> obstacle == Obstacle.SPLIT || obstacle == Obstacle.OUTAGE || obstacle == Obstacle.LOGIN;
                 case READ_MEMBERS -> obstacle == Obstacle.TOTAL_OUTAGE;
-                case MAINTAIN -> obstacle == Obstacle.READ_ONLY;
+                case MAINTAIN -> obstacle == Obstacle.READ_ONLY || obstacle == Obstacle.SPLIT;
                 case ACCOUNTS -> READ.isBlockedBy(obstacle) || MAINTAIN.isBlockedBy(obstacle);
                 case DRAFT -> EnumSet.range(Obstacle.PAST, Obstacle.GUARD).contains(obstacle);
                 case DELETE -> obstacle != Obstacle.NOSPACE;
@@ -170,6 +171,7 @@ public final class Availability {
             case MEMBER_DATA -> cluster.source() instanceof KeySource.Member;
             case READ_ONLY -> !cluster.session().writeRule().allowsWrites();
             case GUARD -> cluster.guardStateProperty().get() == KubernetesGuard.State.GUARDING;
+            case SPLIT -> cluster.session().evidence().survey().isSplit();
             // A lost watch alone is not an outage: a proxy may break streams and still forward requests.
             case OUTAGE ->
                 status.isDifferentCluster() || (isGraceOver.get() && (status.lacksQuorum() || membersLackQuorum()));

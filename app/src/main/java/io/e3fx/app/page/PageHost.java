@@ -33,6 +33,9 @@ public interface PageHost {
     /** Reconnects the page's tab with the credentials of the user who has just signed in, then runs the command. */
     void reopen(ConnectionSettings access, AppCommand then);
 
+    /** Replaces all pages of the selected tab with pages for whichever cluster responds at these addresses. */
+    void showOtherCluster(ConnectionSettings access);
+
     /** All clusters that are open, in the order of their tabs. */
     List<ShownCluster> clusters();
 

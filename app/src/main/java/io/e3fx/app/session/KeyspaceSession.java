@@ -20,6 +20,7 @@ import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
+import io.e3fx.launcher.health.Evidence;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.snapshot.SnapshotIndex;
@@ -118,6 +119,11 @@ public interface KeyspaceSession extends AutoCloseable {
      */
     default Optional<MemberData.Source> memberData() {
         return Optional.empty();
+    }
+
+    /** What the health probe has found so far. Does not block. */
+    default Evidence evidence() {
+        return Evidence.NONE;
     }
 
     /** A member's quota and certificate as last probed; absent before the first probe has ended. Does not block. */

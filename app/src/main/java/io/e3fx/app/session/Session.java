@@ -34,6 +34,7 @@ import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.members.AddressSurveyor;
 import io.e3fx.client.members.Hosts;
 import io.e3fx.client.members.MemberLocator;
 import io.e3fx.client.members.MemberObserver;
@@ -48,7 +49,9 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.ValueSample;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
+import io.e3fx.launcher.health.Evidence;
 import io.e3fx.launcher.health.FactsReader;
+import io.e3fx.launcher.health.HealthProbe;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.usage.ClusterScan;
 import java.time.Duration;
@@ -76,6 +79,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final ClusterClient client;
     private final ClusterClient pollClient;
     private final ClusterClient anyClusterClient;
+    private final ClusterClient probeClient;
     private final V2Client http;
     private final ExecutorService executor;
     private final KeyAccess keys;
@@ -85,6 +89,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final EtcdWriteProbe writeProbe;
     private final FactsReader facts;
     private final MemberProbes probes;
+    private final HealthProbe health;
     private volatile Map<Endpoint, ObservedState> memberStates = Map.of();
     private final ProcessTunnel.Hold tunnel;
 
@@ -128,6 +133,12 @@ public final class Session implements KeyspaceSession, RawRequests {
                         .withWriteRule(writeRule)
                         .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE))
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
+        this.probeClient = Clients.open(
+                access,
+                access.optionsForAnyCluster()
+                        .withWriteRule(writeRule)
+                        .withLimits(AddressSurveyor.LIMITS)
+                        .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
         this.http = client instanceof V2Client same
                 ? same
                 : Clients.v2(
@@ -146,7 +157,11 @@ public final class Session implements KeyspaceSession, RawRequests {
                 options.withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)),
                 access.metricsUrl().map(Endpoint::new));
         this.probes = new MemberProbes(facts, executor, clock);
-        Consumer<ObservedCluster> probing = probes::refresh;
+        this.health = new HealthProbe(probeClient, facts, clock, HealthProbe.INTERVAL);
+        Consumer<ObservedCluster> probing = view -> {
+            probes.refresh(view);
+            health.refresh(view, executor);
+        };
         this.poll = new MemberPollLoop(
                 pollClient,
                 access,
@@ -317,6 +332,11 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
+    public Evidence evidence() {
+        return health.evidence();
+    }
+
+    @Override
     public Optional<MemberFacts> facts(ObservedMember member) {
         return probes.facts(member);
     }
@@ -375,6 +395,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         writeProbe.close();
         pollClient.close();
         anyClusterClient.close();
+        probeClient.close();
         client.close();
         http.close();
         tunnel.close();

@@ -214,9 +214,13 @@ final class ClusterTabs implements AutoCloseable {
         return open.isPresent();
     }
 
-    /** Replaces all pages of the tab that is shown. */
-    void renewSelected(Supplier<ClusterPages> pages) {
+    /** Replaces all pages of the tab that is shown. A tab that is named after its first address is renamed. */
+    void renewSelected(ConnectionSettings access, Supplier<ClusterPages> pages) {
         Tab tab = pane.getSelectionModel().getSelectedItem();
+        if (tab.getText().equals(pages(tab).orElseThrow().access().title())) {
+            tab.setText(access.title());
+        }
+        tab.setUserData(new Place(access.identity(), ((Place) tab.getUserData()).connection()));
         closeContent(tab);
         tab.setContent(pages.get());
     }

@@ -256,9 +256,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     @Override
-    public void showOtherCluster() {
-        ClusterPages old = tabs.selected().orElseThrow();
-        tabs.renewSelected(() -> pages(old.access(), old.shown().cluster().memberActions()));
+    public void showOtherCluster(ConnectionSettings access) {
+        MemberActions actions = workspace().orElseThrow().cluster().memberActions();
+        tabs.renewSelected(access, () -> pages(access, actions));
+        tabChanged(tabs.selectedProperty().getValue());
     }
 
     @Override

@@ -226,7 +226,7 @@ class WorkspaceTest {
         }
 
         @Override
-        public void showOtherCluster() {}
+        public void showOtherCluster(ConnectionSettings access) {}
 
         @Override
         public Workspace showOtherApi() {

@@ -9,6 +9,9 @@ public interface EtcdError {
     /** Part of etcd's v3 error for a wrong user name or password. */
     String AUTHENTICATION_FAILED = "authentication failed";
 
+    /** Part of the error with which a learner rejects most requests. */
+    String LEARNER = "rpc not supported for learner";
+
     static EtcdError of(Reason reason, int httpStatus, String message) {
         return new Plain(reason, httpStatus, message, Optional.empty(), OptionalLong.empty());
     }

@@ -88,6 +88,11 @@ public abstract sealed class EtcdException extends Exception
         return this instanceof RejectedException rejected && rejected.error().mayNeedLogin();
     }
 
+    /** Whether a learner has rejected the request, as it does with all but status requests and serializable reads. */
+    public final boolean isFromLearner() {
+        return details().contains(EtcdError.LEARNER);
+    }
+
     /** Whether the same request may soon succeed. */
     public final boolean isTransient() {
         return is(Reason.UNREACHABLE) || is(Reason.NO_QUORUM);

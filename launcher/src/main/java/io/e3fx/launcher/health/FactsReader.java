@@ -4,6 +4,7 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.maintenance.Maintenance.Errors;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.client.tls.Validity;
@@ -18,13 +19,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the metrics and certificates of members. It never sends a password. Thread-safe; reads block. */
+/** Reads the metrics, health endpoint and certificates of members. It never sends a password. Thread-safe; reads block. */
 public final class FactsReader {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long MAX_METRICS_BYTES = 4 << 20;
+    private static final String METRICS = "/metrics";
+    private static final Pattern ALARM = Pattern.compile("\"reason\":\"ALARM (\\w+)\"");
+    private static final Pattern HEALTHY = Pattern.compile("\"health\":\"true\"");
 
     private final ClientOptions options;
     private final Optional<Endpoint> metricsUrl;
@@ -89,7 +95,7 @@ public final class FactsReader {
         candidates.add(client);
         Optional<Scrape> proxied = Optional.empty();
         for (Endpoint source : candidates) {
-            Optional<Scrape> scrape = get(source, TIMEOUT)
+            Optional<Scrape> scrape = get(source, METRICS, TIMEOUT)
                     .map(text -> Scrape.parse(text, options.scheduler().instant()));
             if (scrape.isPresent() && isFrom(member, scrape.get())) {
                 sources.put(client, source);
@@ -110,10 +116,25 @@ public final class FactsReader {
 
     /** Returns the text of {@code /metrics} for the member with this client URL. */
     public Optional<String> metrics(Endpoint member, Duration timeout) throws InterruptedException {
-        return get(sources.getOrDefault(member, member), timeout);
+        return get(sources.getOrDefault(member, member), METRICS, timeout);
     }
 
-    private Optional<String> get(Endpoint source, Duration timeout) throws InterruptedException {
+    /**
+     * Reads the first alarm from {@code /health}, which needs no login and does not name the alarm's member. Returns
+     * empty if the response does not show whether there is an alarm.
+     */
+    Optional<Errors> alarms(Endpoint member) throws InterruptedException {
+        // With serializable=true, etcd checks the alarms and does not wait for a quorum.
+        String health = get(sources.getOrDefault(member, member), "/health?serializable=true", TIMEOUT)
+                .orElse("");
+        Matcher alarm = ALARM.matcher(health);
+        if (!alarm.find()) {
+            return HEALTHY.matcher(health).find() ? Optional.of(Errors.NONE) : Optional.empty();
+        }
+        return Optional.of(Errors.parse(List.of("alarm:" + alarm.group(1))));
+    }
+
+    private Optional<String> get(Endpoint source, String target, Duration timeout) throws InterruptedException {
         ClientLimits usual = ClientLimits.defaults();
         ClientLimits limits = new ClientLimits(
                 usual.connectTimeout(),
@@ -123,7 +144,8 @@ public final class FactsReader {
                 usual.maxEventBytes(),
                 usual.maxTargetBytes());
         try (V2Client http = new V2Client(List.of(source), options.withLimits(limits))) {
-            return Optional.of(http.send(RawRequest.of("GET", "/metrics")).body());
+            return Optional.of(
+                    http.send(RawRequest.parse("GET", target, Optional.empty())).body());
         } catch (EtcdException _) {
             return Optional.empty();
         }

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.health;
 
 import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.members.AddressSurvey;
 import io.e3fx.client.members.MemberRoute;
 import java.time.Instant;
 import java.util.List;
@@ -34,6 +35,60 @@ public sealed interface Finding {
                         });
     }
 
+    /** Whether this finding disproves the check. */
+    default boolean fails(HealthCheck check) {
+        return switch (check) {
+            case CLUSTER -> this instanceof DifferentClusters;
+            case LEADER ->
+                this instanceof NoQuorum
+                        || this instanceof SeveralLeaders
+                        || this instanceof Isolated
+                        || (this instanceof Impaired impaired && impaired.cause() == KnownCause.ISOLATED);
+            case READS -> this instanceof NoQuorum || this instanceof ReadsFail;
+            case COMMITS -> this instanceof NoQuorum || this instanceof CommitsFail;
+            case ALARMS -> this instanceof AlarmActive || this instanceof UnknownErrors;
+            case REVISIONS -> this instanceof Diverged;
+        };
+    }
+
+    /** The entered addresses and the members' addresses lead to these different clusters. */
+    record DifferentClusters(List<AddressSurvey.Cluster> clusters) implements Finding {
+        @Override
+        public Severity severity() {
+            return Severity.CRITICAL;
+        }
+    }
+
+    /** These members all lead in the same term, which is impossible within one cluster. */
+    record SeveralLeaders(List<String> members) implements Finding {
+        @Override
+        public Severity severity() {
+            return Severity.CRITICAL;
+        }
+    }
+
+    /** Linearizable reads keep failing at these members. That is critical if they succeed at no other member. */
+    record ReadsFail(List<String> members, String problem, Severity severity) implements Finding {}
+
+    /** Proposals keep failing. */
+    record CommitsFail(String problem) implements Finding {
+        @Override
+        public Severity severity() {
+            return Severity.CRITICAL;
+        }
+    }
+
+    /** Members that have applied the same entries are at these different revisions. */
+    record Diverged(Map<String, Long> revisions) implements Finding {
+        @Override
+        public Severity severity() {
+            return Severity.CRITICAL;
+        }
+    }
+
+    /** Members report these errors, which this release does not know. */
+    record UnknownErrors(List<String> errors) implements Finding {}
+
     /** None of the responding members reports a leader. */
     record NoQuorum(int responding, int voters) implements Finding {
         @Override
@@ -42,7 +97,7 @@ public sealed interface Finding {
         }
     }
 
-    /** An alarm is active for these members. */
+    /** An alarm is active for these members; the list is empty if the alarm names none. */
     record AlarmActive(Alarm.Kind kind, List<String> members) implements Finding {
         @Override
         public Severity severity() {
@@ -152,7 +207,9 @@ public sealed interface Finding {
         MEMBERS,
         /** The leader could not be determined, because an election is in progress. */
         LEADER,
-        /** Alarms and database sizes could not be checked. */
+        /** Entered addresses do not respond, so they may belong to any cluster. */
+        ADDRESSES,
+        /** Database sizes could not be checked. */
         STATUS,
         QUOTA,
         LAG,

@@ -31,7 +31,22 @@ public record FindingText(String cause, Finding finding, String title, String re
         return switch (finding) {
             case Finding.NoQuorum(int responding, int voters) ->
                 words.of("noQuorum", responding, voters, voters / 2 + 1);
-            case Finding.AlarmActive(Alarm.Kind kind, var members) -> words.of(kind.name(), list(members));
+            case Finding.AlarmActive(Alarm.Kind kind, var members) ->
+                members.isEmpty() ? words.withRemedy(kind.name(), "unnamed") : words.of(kind.name(), list(members));
+            case Finding.DifferentClusters(var clusters) ->
+                words.of(
+                        "differentClusters",
+                        clusters.stream().map(String::valueOf).collect(Collectors.joining(" \u2260 ")));
+            case Finding.SeveralLeaders(var members) -> words.of("severalLeaders", list(members));
+            case Finding.ReadsFail reads -> words.of("readsFail", list(reads.members()), reads.problem());
+            case Finding.CommitsFail(String problem) -> words.of("commitsFail", problem);
+            case Finding.Diverged(var revisions) ->
+                words.of(
+                        "diverged",
+                        list(revisions.entrySet().stream()
+                                .map(member -> member.getValue() + " (" + member.getKey() + ")")
+                                .toList()));
+            case Finding.UnknownErrors(var errors) -> words.of("unknownErrors", String.join("; ", errors));
             case Finding.NearQuota full ->
                 words.of(
                         "nearQuota",
@@ -83,6 +98,11 @@ public record FindingText(String cause, Finding finding, String title, String re
         };
     }
 
+    /** Returns the {@link #cause} of the finding's text. */
+    static String causeOf(Finding finding) {
+        return of(finding, Instant.EPOCH, (_, _) -> "").cause();
+    }
+
     public Finding.Severity severity() {
         return finding.severity();
     }
@@ -90,16 +110,6 @@ public record FindingText(String cause, Finding finding, String title, String re
     public boolean offersReclaim() {
         return finding instanceof Finding.NearQuota
                 || (finding instanceof Finding.AlarmActive alarmed && alarmed.kind() == Alarm.Kind.NOSPACE);
-    }
-
-    /**
-     * Whether this finding only reports a skipped check of minor importance. All checks are minor except those of the
-     * members and the leader.
-     */
-    public boolean isMinorGap() {
-        return severity() == Finding.Severity.UNCHECKED
-                && !List.of("unchecked." + Finding.Check.MEMBERS, "unchecked." + Finding.Check.LEADER)
-                        .contains(cause);
     }
 
     private static String list(List<String> members) {
@@ -115,6 +125,11 @@ public record FindingText(String cause, Finding finding, String title, String re
     }
 
     private record Words(Finding finding, Texts texts) {
+        FindingText withRemedy(String cause, String remedy) {
+            return new FindingText(
+                    cause, finding, texts.get("health." + cause), texts.get("health." + cause + ".remedy." + remedy));
+        }
+
         FindingText of(String cause, Object... messageArguments) {
             return new FindingText(
                     finding instanceof Finding.Lagging || finding instanceof Finding.Impaired

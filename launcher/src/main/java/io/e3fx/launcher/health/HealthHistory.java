@@ -6,8 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The data that health checks need from earlier polls.
@@ -16,11 +19,16 @@ import java.util.OptionalLong;
  * @param raftTerm the last term that had a leader, or 0 if none was seen
  * @param elections when new terms with a leader were first seen
  * @param progress the cluster's Raft index at recent polls, oldest first
+ * @param resting where each connected member stands, by name
  */
 public record HealthHistory(
-        Optional<Instant> leaderlessSince, long raftTerm, List<Instant> elections, List<Progress> progress) {
+        Optional<Instant> leaderlessSince,
+        long raftTerm,
+        List<Instant> elections,
+        List<Progress> progress,
+        Map<String, Resting> resting) {
 
-    public static final HealthHistory EMPTY = new HealthHistory(Optional.empty(), 0, List.of(), List.of());
+    public static final HealthHistory EMPTY = new HealthHistory(Optional.empty(), 0, List.of(), List.of(), Map.of());
     public static final Duration ELECTION_WINDOW = Duration.ofMinutes(10);
 
     /**
@@ -29,7 +37,25 @@ public record HealthHistory(
      */
     private static final Duration MAX_LAG = Duration.ofSeconds(5);
 
+    /** A member does not read its index and revision atomically, so they are compared only after this long at rest. */
+    private static final Duration MIN_REST = Duration.ofSeconds(2);
+
     record Progress(Instant at, long raftIndex) {}
+
+    /** A member's applied Raft index and its v3 revision. */
+    record Position(long raftIndex, long revision) {
+
+        static Optional<Position> of(ObservedMember member) {
+            return member.status().isPresent()
+                            && member.raftIndex().isPresent()
+                            && member.etcdIndex().isPresent()
+                    ? Optional.of(new Position(
+                            member.raftIndex().getAsLong(), member.etcdIndex().getAsLong()))
+                    : Optional.empty();
+        }
+    }
+
+    record Resting(Position position, Instant since) {}
 
     public HealthHistory withObservation(ObservedCluster cluster, Instant now) {
         List<ObservedMember> connected = cluster.members().stream()
@@ -54,7 +80,43 @@ public record HealthHistory(
                 isLeaderless ? Optional.of(leaderlessSince.orElse(now)) : Optional.empty(),
                 Math.max(term, raftTerm),
                 List.copyOf(recent),
-                List.copyOf(indexes));
+                List.copyOf(indexes),
+                resting(connected, now));
+    }
+
+    private Map<String, Resting> resting(List<ObservedMember> members, Instant now) {
+        Map<String, Resting> next = new TreeMap<>();
+        for (ObservedMember member : members) {
+            Position.of(member)
+                    .ifPresent(position -> next.put(
+                            member.name(),
+                            Optional.ofNullable(resting.get(member.name()))
+                                    .filter(known -> known.position().equals(position))
+                                    .orElse(new Resting(position, now))));
+        }
+        return next;
+    }
+
+    /** Returns the revisions of the members that rest at one applied index, if they differ. */
+    Map<String, Long> divergedRevisions(Instant now) {
+        Map<Long, Map<String, Long>> byIndex = new TreeMap<>();
+        resting.forEach((name, rest) -> {
+            if (!rest.since().plus(MIN_REST).isAfter(now)) {
+                byIndex.computeIfAbsent(rest.position().raftIndex(), _ -> new TreeMap<>())
+                        .put(name, rest.position().revision());
+            }
+        });
+        return byIndex.values().stream()
+                .filter(revisions -> Set.copyOf(revisions.values()).size() > 1)
+                .findFirst()
+                .orElse(Map.of());
+    }
+
+    /** Whether there is no leader, but not yet for longer than an election takes. */
+    boolean isElecting(Instant now) {
+        return leaderlessSince
+                .filter(start -> start.plus(Observations.MAX_ELECTION).isAfter(now))
+                .isPresent();
     }
 
     /** Returns the Raft index below which a member counts as lagging; empty until there are enough polls. */

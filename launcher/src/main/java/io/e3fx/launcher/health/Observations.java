@@ -24,10 +24,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The inputs of the health checks; {@link #findings} is a pure function of them.
+ * The inputs of the health checks; {@link #verdict} is a pure function of them.
  *
  * @param history the history up to and including this poll
  * @param facts each member's facts, by member ID; a member has no entry until it has been probed
+ * @param evidence what the {@link HealthProbe} has found
  * @param causes the known reasons why members are impaired, by member name
  * @param isQuorumDenied whether the cluster rejects linearizable reads for lack of a quorum
  */
@@ -35,6 +36,7 @@ public record Observations(
         ObservedCluster cluster,
         HealthHistory history,
         Map<String, MemberFacts> facts,
+        Evidence evidence,
         Map<String, KnownCause> causes,
         Optional<Validity> clientCertificate,
         boolean isQuorumDenied,
@@ -44,17 +46,17 @@ public record Observations(
      * The longest that a normal election takes. A cluster that has no leader for longer is reported as having lost its
      * quorum.
      */
-    private static final Duration MAX_ELECTION = Duration.ofSeconds(4);
+    static final Duration MAX_ELECTION = Duration.ofSeconds(4);
 
     private static final int FREQUENT_ELECTIONS = 3;
 
     private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
     private static final Duration EXPIRY_CRITICAL = Duration.ofDays(7);
 
-    /** Returns the findings, most severe first. The list is empty only if every check ran and passed. */
-    public List<Finding> findings() {
-        return Stream.of(
+    public Verdict verdict() {
+        List<Finding> findings = Stream.of(
                         quorum(),
+                        proofs().findings(lacksQuorum()),
                         alarms(),
                         quota(),
                         members(),
@@ -65,8 +67,16 @@ public record Observations(
                         certificates(),
                         unchecked())
                 .flatMap(Function.identity())
-                .sorted(Comparator.comparing(Finding::severity))
                 .toList();
+        return new Verdict(findings, proofs().proven());
+    }
+
+    private Proofs proofs() {
+        return new Proofs(cluster, history, evidence, now);
+    }
+
+    private boolean lacksQuorum() {
+        return isQuorumDenied || (history.leaderlessSince().isPresent() && !history.isElecting(now));
     }
 
     /**
@@ -74,45 +84,39 @@ public record Observations(
      * reach may still reach each other.
      */
     private Stream<Finding> quorum() {
-        Optional<Instant> since = history.leaderlessSince();
-        if (isQuorumDenied
-                || since.filter(start -> !start.plus(MAX_ELECTION).isAfter(now)).isPresent()) {
+        if (lacksQuorum()) {
             int responding = names(member ->
                             !member.isLearner() && member.observedState().isUp())
                     .size();
             return Stream.of(new Finding.NoQuorum(responding, cluster.voters().size()));
         }
-        return since.stream().map(_ -> new Finding.Unchecked(Check.LEADER, List.of()));
+        return history.leaderlessSince().stream().map(_ -> new Finding.Unchecked(Check.LEADER, List.of()));
     }
 
     private Stream<Finding> alarms() {
         return Stream.of(Alarm.Kind.values())
-                .flatMap(kind ->
-                        findingIfAny(membersWithAlarm(kind), members -> new Finding.AlarmActive(kind, members)));
+                .filter(kind -> alarms(kind).findAny().isPresent())
+                .map(kind -> new Finding.AlarmActive(
+                        kind,
+                        alarms(kind)
+                                .map(Alarm::memberId)
+                                .filter(id -> !id.equals(Alarm.NO_MEMBER))
+                                .map(id -> names(member -> member.id().equals(id)).stream()
+                                        .findFirst()
+                                        .orElse(id))
+                                .distinct()
+                                .sorted()
+                                .toList()));
     }
 
-    /**
-     * Returns the names of the members with this alarm. If there is a leader, reports from partitioned members are
-     * ignored, because they may include an alarm that has since been disarmed.
-     */
-    private List<String> membersWithAlarm(Alarm.Kind kind) {
-        boolean hasLeader =
-                !names(member -> member.observedState().isConnected()).isEmpty();
-        return cluster.members().stream()
-                .filter(member -> !hasLeader || member.observedState().isConnected())
-                .flatMap(member -> member.status().stream())
-                .flatMap(status -> status.alarms().stream())
-                .filter(alarm -> alarm.kind() == kind)
-                .map(alarm -> names(member -> member.id().equals(alarm.memberId())).stream()
-                        .findFirst()
-                        .orElse(alarm.memberId()))
-                .distinct()
-                .sorted()
-                .toList();
+    private Stream<Alarm> alarms(Alarm.Kind kind) {
+        return proofs().reportedErrors().stream()
+                .flatMap(errors -> errors.alarms().stream())
+                .filter(alarm -> alarm.kind() == kind);
     }
 
     private Stream<Finding> quota() {
-        if (!membersWithAlarm(Alarm.Kind.NOSPACE).isEmpty()) {
+        if (alarms(Alarm.Kind.NOSPACE).findAny().isPresent()) {
             return Stream.empty();
         }
         return cluster.members().stream()
@@ -284,7 +288,9 @@ public record Observations(
 
     private Stream<Finding> unchecked() {
         if (cluster.upCount() == 0) {
-            return Stream.of(new Finding.Unchecked(Check.MEMBERS, List.of()));
+            return evidence.survey().isSplit()
+                    ? Stream.empty()
+                    : Stream.of(new Finding.Unchecked(Check.MEMBERS, List.of()));
         }
         return Stream.of(
                         unchecked(Check.STATUS, member -> member.status().isEmpty()),

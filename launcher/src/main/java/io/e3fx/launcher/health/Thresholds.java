@@ -18,6 +18,10 @@ record Thresholds(String member, MetricsWindow window) {
     private static final double FSYNC_RECOMMENDED_MILLIS = 10;
     private static final double FSYNC_ALERT_MILLIS = 500;
     private static final double FSYNC_CRITICAL_MILLIS = 1000;
+
+    /** A p99 above this bound of etcd's histogram makes requests time out, so it is a finding however few operations were measured. */
+    private static final double STALL_MILLIS = 4096;
+
     private static final double COMMIT_RECOMMENDED_MILLIS = 25;
     private static final double COMMIT_ALERT_MILLIS = 250;
     private static final double ROUND_TRIP_ALERT_MILLIS = 150;
@@ -54,9 +58,13 @@ record Thresholds(String member, MetricsWindow window) {
                         >= MIN_OCCURRENCES;
             case ROUND_TRIP, PENDING, WATCHERS -> false;
         };
-        boolean isCritical = signal == Signal.FSYNC && exceeds(signal, 0.99, FSYNC_CRITICAL_MILLIS);
+        // A stalled disk completes too few operations to reach the minimum count.
+        boolean hasStalled = (signal == Signal.FSYNC || signal == Signal.COMMIT) && value > STALL_MILLIS;
+        boolean isCritical = signal == Signal.FSYNC && (exceeds(signal, 0.99, FSYNC_CRITICAL_MILLIS) || hasStalled);
         Severity severity = isCritical ? Severity.CRITICAL : Severity.WARNING;
-        return isSlow ? Optional.of(new Finding.Slow(signal, List.of(member), value, severity)) : Optional.empty();
+        return isSlow || hasStalled
+                ? Optional.of(new Finding.Slow(signal, List.of(member), value, severity))
+                : Optional.empty();
     }
 
     Stream<Finding.Slow> checkLink(ObservedMember peer) {

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdError;
 import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
@@ -20,7 +21,6 @@ import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.rpc.Pairs;
-import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
@@ -54,7 +54,7 @@ interface ConsensusContract extends ContractPart {
 
         assertThat(client.members().value()).hasSize(4);
         assertThat(client.maintenance().status(learner).isLearner()).isTrue();
-        assertThatThrownBy(client.via(learner)::confirm).hasMessageContaining(V3Calls.LEARNER);
+        assertThatThrownBy(client.via(learner)::confirm).hasMessageContaining(EtcdError.LEARNER);
         Endpoint voter = servers().endpoints().getFirst();
         try (V3Client both = new V3Client(List.of(learner, voter), options())) {
             assertThat(both.calls().call(V3Method.PUT, RAW_PUT).endpoint()).isEqualTo(voter);

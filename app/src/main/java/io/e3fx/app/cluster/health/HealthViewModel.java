@@ -10,10 +10,12 @@ import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
+import io.e3fx.launcher.health.HealthCheck;
 import io.e3fx.launcher.health.HealthHistory;
 import io.e3fx.launcher.health.KnownCause;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.health.Observations;
+import io.e3fx.launcher.health.Verdict;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** Derives health findings from each poll of the members. Sends no requests. Confined to the FX thread. */
+/** Derives the health verdict from each poll of the members. Sends no requests. Confined to the FX thread. */
 public final class HealthViewModel {
     /** A short description of a problem, shown on the cluster's tab. */
     public record Badge(String text, Banner.Tone tone) {}
@@ -35,6 +37,7 @@ public final class HealthViewModel {
     private final InstantSource clock;
     private final ReadOnlyObjectWrapper<List<FindingText>> findings = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<FindingText>> banners = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<Verdict> verdict = new ReadOnlyObjectWrapper<>();
     private Optional<Badge> badge = Optional.empty();
     private HealthHistory history = HealthHistory.EMPTY;
     private Optional<Finding.Compared> mismatch = Optional.empty();
@@ -45,6 +48,10 @@ public final class HealthViewModel {
         this.texts = texts;
         this.clock = clock;
         accept(ObservedCluster.NOTHING, Map.of(), ConnectionStatus.CONNECTING);
+    }
+
+    ReadOnlyObjectProperty<Verdict> verdictProperty() {
+        return verdict.getReadOnlyProperty();
     }
 
     /** All findings, the most severe first. */
@@ -81,7 +88,13 @@ public final class HealthViewModel {
                 || (finding instanceof Finding.Impaired impaired && impaired.cause() == KnownCause.PAUSED)) {
             return Optional.of(texts.get("badge.unresponsive"));
         }
-        return finding instanceof Finding.NoQuorum ? Optional.of(texts.get("badge.noQuorum")) : Optional.empty();
+        if (finding instanceof Finding.NoQuorum) {
+            return Optional.of(texts.get("badge.noQuorum"));
+        }
+        boolean failsCheck = Stream.of(HealthCheck.values()).anyMatch(finding::fails);
+        return failsCheck && finding.severity() == Finding.Severity.CRITICAL
+                ? Optional.of(texts.get("health.level." + Verdict.Level.UNHEALTHY))
+                : Optional.empty();
     }
 
     /**
@@ -103,10 +116,11 @@ public final class HealthViewModel {
         history = history.withObservation(cluster, now);
         Map<String, MemberFacts> facts = new HashMap<>();
         cluster.members().forEach(member -> session.facts(member).ifPresent(known -> facts.put(member.id(), known)));
-        List<Finding> observed = new Observations(
+        Verdict observed = new Observations(
                         cluster,
                         history,
                         facts,
+                        session.evidence(),
                         causes,
                         session.access().tls().flatMap(ConnectionSettings.Tls::clientCertificate),
                         cluster.upCount() > 0
@@ -114,13 +128,13 @@ public final class HealthViewModel {
                                         .filter(failure -> failure.is(Reason.NO_QUORUM))
                                         .isPresent(),
                         now)
-                .findings();
+                .verdict();
         List<String> names =
                 cluster.members().stream().map(ObservedMember::name).toList();
         mismatch =
                 mismatch.filter(old -> names.isEmpty() || old.groups().stream().allMatch(names::containsAll));
-        List<Finding> found =
-                Stream.concat(mismatch.stream(), observed.stream()).toList();
+        verdict.set(observed.with(mismatch.stream()));
+        List<Finding> found = verdict.get().findings();
         badge = found.stream()
                 .flatMap(finding -> badgeOf(finding).map(text -> new Badge(text, tone(finding))).stream())
                 .max(Comparator.comparing(Badge::tone));

@@ -18,10 +18,12 @@ import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.health.Finding;
+import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.KnownCause;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
@@ -69,7 +71,7 @@ public final class OverviewTool implements Tool {
                         .flatMap(now -> membersToReconfigure(now.finding()).stream())
                         .toList()));
             }
-            return text.offersReclaim() ? List.of(reclaim(commands)) : List.of();
+            return remedies(text, commands);
         });
         OverviewView overview = new OverviewView(
                 health, findings, table, maintenance, page.context().texts());
@@ -77,7 +79,8 @@ public final class OverviewTool implements Tool {
 
         FindingsView banners = new FindingsView("health-banners", finding -> {
             Node show = button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID));
-            return finding.offersReclaim() ? List.of(reclaim(commands), show) : List.of(show);
+            return Stream.concat(remedies(finding, commands).stream(), Stream.of(show))
+                    .toList();
         });
         // While the overview is visible, show no health banners, because the overview lists the same findings.
         Runnable update = () -> panes.banners()
@@ -100,10 +103,18 @@ public final class OverviewTool implements Tool {
             case Finding.Unresponsive unresponsive -> unresponsive.members();
             case Finding.Isolated isolated -> isolated.members();
             case Finding.Unstarted unstarted -> unstarted.members();
+            case Finding.Diverged diverged -> List.copyOf(diverged.revisions().keySet());
             case Finding.Learners learners -> learners.members();
             case Finding.AlarmActive alarm when alarm.kind() == Alarm.Kind.CORRUPT -> alarm.members();
             default -> List.of();
         };
+    }
+
+    private List<Node> remedies(FindingText text, CommandTable commands) {
+        if (text.finding() instanceof Finding.DifferentClusters) {
+            return List.of(button(Icon.CONNECT, "chooseCluster", "choose-cluster", () -> ClusterChoice.ask(page)));
+        }
+        return text.offersReclaim() ? List.of(reclaim(commands)) : List.of();
     }
 
     private Node reclaim(CommandTable commands) {

@@ -4,14 +4,9 @@ import io.e3fx.app.cluster.maintenance.MaintenanceView;
 import io.e3fx.app.cluster.members.MembersView;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
-import io.e3fx.launcher.health.Finding;
-import io.e3fx.launcher.health.FindingText;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
@@ -24,22 +19,19 @@ final class OverviewView extends BorderPane {
 
     private static final double MIN_WIDTH_SIDE_BY_SIDE = 1100;
 
-    private final Texts texts;
-    private final Label verdict = Nodes.label("", "health-verdict");
-    private final Label explanation = Nodes.paragraph("", "remark");
-    private final VBox summary = Nodes.column("health-summary", verdict, explanation);
-
     OverviewView(
             HealthViewModel health,
             FindingsView findings,
             MembersView members,
             Optional<MaintenanceView> maintenance,
             Texts texts) {
-        this.texts = texts;
-        verdict.setId("health-verdict");
-        verdict.setGraphic(new IconView(Icon.CHECK));
+        VerdictView verdict = new VerdictView(texts);
         VBox column = Nodes.column(
-                "health-column", Nodes.label(texts.get("health.title"), "section-title"), summary, findings);
+                "health-column",
+                Nodes.label(texts.get("health.title"), "section-title"),
+                verdict.summary(),
+                findings,
+                verdict.checks());
         ScrollPane scroll = new ScrollPane(column);
         scroll.setFitToWidth(true);
         scroll.getStyleClass().addAll("edge-to-edge", "health");
@@ -62,10 +54,8 @@ final class OverviewView extends BorderPane {
                     body.setLeft(isNarrow ? null : scroll);
                     body.setCenter(panels);
                 });
-        health.findingsProperty().subscribe(all -> {
-            summarize(all);
-            findings.show(all);
-        });
+        health.verdictProperty().subscribe(verdict::show);
+        health.findingsProperty().subscribe(findings::show);
     }
 
     private static Node panels(MembersView members, Node maintenance) {
@@ -82,16 +72,5 @@ final class OverviewView extends BorderPane {
         scroll.setFitToWidth(true);
         scroll.getStyleClass().addAll("edge-to-edge", "member-scroll");
         return scroll;
-    }
-
-    private void summarize(List<FindingText> all) {
-        List<FindingText> findings = all.stream()
-                .filter(finding -> finding.severity() != Finding.Severity.INFO)
-                .toList();
-        String text = findings.isEmpty() ? "health.healthy" : "health.noProblems";
-        verdict.setText(texts.get(text));
-        explanation.setText(texts.get(text + ".sentence"));
-        Nodes.toggleStyleClass(summary, "healthy", findings.isEmpty());
-        Nodes.show(summary, findings.stream().allMatch(FindingText::isMinorGap));
     }
 }

@@ -18,6 +18,8 @@ import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.members.AddressSurvey;
+import io.e3fx.client.members.AddressSurveyor;
 import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
@@ -356,6 +358,12 @@ public final class ConnectionCheck {
     private void checkMembers() throws InterruptedException {
         begin();
         ConnectionSettings found = responding().with(result.api().orElse(ApiVersion.V2));
+        AddressSurvey survey = survey(found);
+        if (survey.isSplit()) {
+            var finding = new ConnectionFinding.DifferentClusters(survey.clusters());
+            report(CheckStep.MEMBERS, new CheckResult.Step.Warned(elapsed(), finding));
+            return;
+        }
         try (ClusterClient client = Clients.open(found, found.options().withLimits(limits()))) {
             List<Member> members =
                     client.members().value().stream().limit(MAX_MEMBERS).toList();
@@ -381,6 +389,16 @@ public final class ConnectionCheck {
                             failure.is(Reason.PERMISSION_DENIED)
                                     ? new ConnectionFinding.NeedsUser()
                                     : new ConnectionFinding.Other(failure)));
+        }
+    }
+
+    private AddressSurvey survey(ConnectionSettings found) throws InterruptedException {
+        if (found.endpoints().size() < 2) {
+            return AddressSurvey.NONE;
+        }
+        try (ClusterClient client =
+                Clients.open(found, found.optionsForAnyCluster().withLimits(AddressSurveyor.LIMITS))) {
+            return new AddressSurveyor(client, found.api() == ApiVersion.V3, found.scheduler()).run(found.endpoints());
         }
     }
 

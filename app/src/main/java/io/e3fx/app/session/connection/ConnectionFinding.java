@@ -2,6 +2,7 @@ package io.e3fx.app.session.connection;
 
 import io.e3fx.app.ssh.TunnelFailure;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.members.AddressSurvey;
 import io.e3fx.client.transport.Endpoint;
 import java.time.Instant;
 import java.util.List;
@@ -72,6 +73,9 @@ public sealed interface ConnectionFinding {
 
     /** The cluster responds, but these members are unreachable at their advertised URLs. */
     record MembersUnreachable(List<UnreachableMember> members) implements ConnectionFinding {}
+
+    /** The entered addresses lead to these different clusters. */
+    record DifferentClusters(List<AddressSurvey.Cluster> clusters) implements ConnectionFinding {}
 
     /** Any other request failure. */
     record Other(EtcdException failure) implements ConnectionFinding {}

@@ -12,6 +12,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Role;
+import io.e3fx.client.members.AddressSurvey;
 import io.e3fx.client.members.EnteredAddresses;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.tls.Validity;
@@ -23,7 +24,9 @@ import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.net.URI;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -125,6 +128,33 @@ public record ConnectionSettings(
                 Stream.concat(Stream.of(first), endpoints.stream()).distinct().toList();
         return new ConnectionSettings(
                 ordered, credentials, tls, addresses, start, api, cautions, separator, via, metricsUrl, environment);
+    }
+
+    /**
+     * Returns a copy that uses only one of the clusters that a survey has found. Another cluster with the same ID could
+     * pass for this one at a member's advertised URL, so its addresses are mapped to this cluster.
+     */
+    public ConnectionSettings restrictedTo(AddressSurvey.Cluster selected, AddressSurvey survey) {
+        Map<Endpoint, Endpoint> mapped = new HashMap<>(addresses.reachable());
+        Endpoint own = selected.addresses().getFirst();
+        for (AddressSurvey.Cluster other : survey.clusters()) {
+            if (!other.equals(selected) && other.id().equals(selected.id())) {
+                mapped.replaceAll((_, reachable) -> other.addresses().contains(reachable) ? own : reachable);
+                other.addresses().forEach(address -> mapped.putIfAbsent(address, own));
+            }
+        }
+        return new ConnectionSettings(
+                selected.addresses(),
+                credentials,
+                tls,
+                new AddressMap(mapped),
+                start,
+                api,
+                cautions,
+                separator,
+                via,
+                metricsUrl,
+                environment);
     }
 
     public ConnectionSettings withTunnel(ProcessTunnel tunnel) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.app.cluster.health.ClusterChoice;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.Page;
@@ -10,9 +11,9 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 
 /**
- * Handles the two failures that retrying cannot fix. Rejected credentials open the sign-in dialog, once per failure. A
- * cluster rollback replaces the page, so that the tree and the undo journal hold no revisions from the old history.
- * Both actions are deferred while a dialog is open. Confined to the FX thread.
+ * Handles the failures that retrying cannot fix. Addresses of different clusters and rejected credentials each open a
+ * dialog, once per failure. A cluster rollback replaces the page, so that the tree and the undo journal hold no
+ * revisions from the old history. All actions are deferred while a dialog is open. Confined to the FX thread.
  */
 final class ConnectionRecovery {
 
@@ -20,6 +21,7 @@ final class ConnectionRecovery {
     private final Runnable signIn;
     private final Runnable replacePage;
     private boolean hasPrompted;
+    private boolean hasAskedForCluster;
 
     ConnectionRecovery(Page page, Runnable signIn, Runnable replacePage) {
         this.page = page;
@@ -30,7 +32,13 @@ final class ConnectionRecovery {
     /** Starts a recovery if the status requires one. Call this periodically, but only while the page is visible. */
     void check(ConnectionStatus status) {
         hasPrompted &= !status.isConnected();
-        if (status.isConnected() || isDialogOpen()) {
+        boolean isSplit = page.session().evidence().survey().isSplit();
+        hasAskedForCluster &= isSplit;
+        if (isSplit && !hasAskedForCluster && !isDialogOpen()) {
+            hasAskedForCluster = true;
+            ClusterChoice.ask(page);
+        }
+        if (isSplit || status.isConnected() || isDialogOpen()) {
             return;
         }
         if (status.needsLogin() && !hasPrompted) {

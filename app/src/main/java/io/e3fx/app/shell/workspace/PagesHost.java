@@ -8,9 +8,6 @@ import javafx.beans.value.ObservableValue;
 /** A page host that also gives access to other keyspaces and clusters. Confined to the FX thread. */
 public interface PagesHost extends PageHost {
 
-    /** Reopens the selected tab after a different cluster has taken over its endpoints. */
-    void showOtherCluster();
-
     /** The number of tabs that show a cluster and not a snapshot. */
     ObservableValue<Integer> liveTabCountProperty();
 

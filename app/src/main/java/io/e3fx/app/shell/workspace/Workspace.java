@@ -117,17 +117,18 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                         problem.is(Reason.NO_QUORUM)
                                 ? texts.get("stale.memberData.needsLogin")
                                 : context.failureMessages().apply(problem)));
+        Runnable reopen = () -> host.showOtherCluster(cluster.session().access());
         stale = new StaleBanner(
                 cluster.session().access().via(),
                 cluster.memberActions(),
                 memberData,
                 host::startLocalCluster,
                 cluster.session()::reconnect,
-                host::showOtherCluster,
+                reopen,
                 () -> follow(new Link.SignIn()),
                 () -> commands.run(AppCommand.REFRESH),
                 context);
-        recovery = new ConnectionRecovery(page, () -> follow(new Link.SignIn()), host::showOtherCluster);
+        recovery = new ConnectionRecovery(page, () -> follow(new Link.SignIn()), reopen);
         treePane = new TreePane(cluster, counts, commands, search, operations, context);
         tabs = new TabCommands(page, cluster.tabs());
         center = new CenterPane(cluster, tabs.view(), keyCommands, settingsStore.columnsProperty(), context);

@@ -16,6 +16,7 @@ import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.tls.Validity;
+import io.e3fx.launcher.health.Evidence;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.Finding.Check;
 import io.e3fx.launcher.health.Finding.Severity;
@@ -48,6 +49,7 @@ class ObservationsTest {
     private Optional<Validity> server = Optional.of(validity(365, 300));
     private Optional<Validity> client = Optional.empty();
     private List<Alarm> alarms = List.of();
+    private List<String> errors = List.of();
     private long bytes = 799;
     private long term = 2;
 
@@ -91,6 +93,22 @@ class ObservationsTest {
         assertThat(poll(leader, member("b", LEADERLESS, 9))).containsExactly(new Finding.Isolated(List.of("b")));
         assertThat(poll(member("b", LEADER, 9)))
                 .containsExactly(new Finding.AlarmActive(Alarm.Kind.CORRUPT, List.of("b")));
+    }
+
+    @Test
+    void reportsAlarmWithoutMemberAndErrorsThatItDoesNotKnow() {
+        alarms = List.of(new Alarm(Alarm.NO_MEMBER, Alarm.Kind.CORRUPT));
+        errors = List.of("etcdserver: something new");
+
+        assertThat(poll(member("a", LEADER, 9), member("b", FOLLOWER, 9)))
+                .containsExactly(
+                        new Finding.AlarmActive(Alarm.Kind.CORRUPT, List.of()), new Finding.UnknownErrors(errors));
+    }
+
+    @Test
+    void reportsTwoLeadersInOneTerm() {
+        assertThat(poll(member("a", LEADER, 9), member("b", LEADER, 9)))
+                .containsExactly(new Finding.SeveralLeaders(List.of("a", "b")));
     }
 
     @Test
@@ -239,7 +257,9 @@ class ObservationsTest {
                 .collect(Collectors.toMap(
                         ObservedMember::id,
                         _ -> new MemberFacts(quotaBytes, server, new MetricsWindow(List.of(Scrape.parse("", now))))));
-        List<Finding> findings = new Observations(cluster, history, facts, Map.of(), client, false, now).findings();
+        List<Finding> findings = new Observations(cluster, history, facts, Evidence.NONE, Map.of(), client, false, now)
+                .verdict()
+                .findings();
         for (Finding finding : findings) {
             FindingText text = FindingText.of(finding, now, Texts.load()::get);
             assertThat(List.of(text.title(), text.remedy())).noneMatch(words -> words.isEmpty() || words.contains("{"));
@@ -264,7 +284,14 @@ class ObservationsTest {
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                Optional.of(new Maintenance.Status(version, bytes, 100, OptionalLong.empty(), false, alarms, downgrade))
+                Optional.of(new Maintenance.Status(
+                                version,
+                                bytes,
+                                100,
+                                OptionalLong.empty(),
+                                false,
+                                new Maintenance.Errors(alarms, errors),
+                                downgrade))
                         .filter(_ -> observedState.isUp()));
     }
 }

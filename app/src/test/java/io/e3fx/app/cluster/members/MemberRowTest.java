@@ -8,7 +8,6 @@ import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.health.MetricsWindow;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,8 @@ class MemberRowTest {
 
     private static String database(OptionalLong quota) {
         OptionalLong none = OptionalLong.empty();
-        var status = new Maintenance.Status("3.5.30", 1024, 512, none, false, List.of(), Optional.empty());
+        var status =
+                new Maintenance.Status("3.5.30", 1024, 512, none, false, Maintenance.Errors.NONE, Optional.empty());
         var member = ObservedMembers.of(
                 "1",
                 "m1",

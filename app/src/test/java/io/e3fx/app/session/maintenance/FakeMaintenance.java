@@ -78,7 +78,8 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     public Status status(Endpoint member) throws EtcdException {
         check();
         long bytes = done.contains("defragment " + member.port()) ? 500_000 : 20_000_000;
-        return new Status("3.5.30", bytes, 400_000, OptionalLong.empty(), false, alarms, Optional.empty());
+        return new Status(
+                "3.5.30", bytes, 400_000, OptionalLong.empty(), false, new Errors(alarms, List.of()), Optional.empty());
     }
 
     @Override

@@ -40,6 +40,11 @@ public interface ClusterClient extends AutoCloseable {
      */
     ClusterClient via(Endpoint endpoint);
 
+    /** Like {@link #via}, but the client shares no auth token, so the address may belong to another cluster. */
+    default ClusterClient withOwnLogin(Endpoint endpoint) {
+        return via(endpoint);
+    }
+
     /** Returns access to the keys with {@linkplain Retries#brief brief retries}, valid until this client is closed. */
     KeyAccess keys();
 

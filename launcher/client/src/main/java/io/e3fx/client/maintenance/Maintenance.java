@@ -6,9 +6,13 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Maintenance operations on members. Thread-safe. Calls block, like those of {@code ClusterClient}. While
@@ -20,11 +24,55 @@ public interface Maintenance {
     /** An alarm, which stays until it is disarmed. */
     record Alarm(String memberId, Kind kind) {
 
+        /** The member ID of an alarm that names no member. etcd 3.4 and 3.5 raise CORRUPT with it. */
+        public static final String NO_MEMBER = "0";
+
         public enum Kind {
             /** The database has reached its quota, so writes are rejected. */
             NOSPACE,
             /** The member's data differs from that of the others. */
             CORRUPT
+        }
+    }
+
+    /**
+     * The errors that a member reports, other than a missing leader. Immutable.
+     *
+     * @param alarms the alarms of all members
+     * @param unknown the text of each error that is not a known alarm
+     */
+    record Errors(List<Alarm> alarms, List<String> unknown) {
+
+        public static final Errors NONE = new Errors(List.of(), List.of());
+
+        /**
+         * Matches an alarm among the errors of a Status response, which is in protobuf's text format and so omits a member
+         * ID of 0. Polls read alarms from Status because each call of the Alarm RPC writes to the Raft log.
+         */
+        private static final Pattern ALARM =
+                Pattern.compile("(?:memberID:\\s*([0-9]{1,20})\\s+)?alarm:\\s*(NOSPACE|CORRUPT)");
+
+        private static final String NO_LEADER = "etcdserver: no leader";
+
+        public Errors {
+            alarms = List.copyOf(alarms);
+            unknown = List.copyOf(unknown);
+        }
+
+        /** Parses the errors of a Status response. */
+        public static Errors parse(List<String> texts) {
+            List<Alarm> alarms = new ArrayList<>();
+            List<String> unknown = new ArrayList<>();
+            for (String text : texts) {
+                Matcher alarm = ALARM.matcher(text.strip());
+                if (alarm.matches()) {
+                    String id = alarm.group(1) == null ? Alarm.NO_MEMBER : new BigInteger(alarm.group(1)).toString(16);
+                    alarms.add(new Alarm(id, Alarm.Kind.valueOf(alarm.group(2))));
+                } else if (!text.equals(NO_LEADER)) {
+                    unknown.add(text.strip());
+                }
+            }
+            return new Errors(alarms, unknown);
         }
     }
 
@@ -35,7 +83,6 @@ public interface Maintenance {
      * @param bytes the allocated size of the database
      * @param bytesInUse the part that holds data; the rest is reusable, and {@link #defragment} releases it
      * @param quotaBytes the maximum size; absent if the member does not report it, as before etcd 3.6
-     * @param alarms the alarms of all members
      * @param downgradeTarget the version of an enabled downgrade, which etcd reports since 3.6
      */
     record Status(
@@ -44,11 +91,11 @@ public interface Maintenance {
             long bytesInUse,
             OptionalLong quotaBytes,
             boolean isLearner,
-            List<Alarm> alarms,
+            Errors errors,
             Optional<String> downgradeTarget) {
 
-        public Status {
-            alarms = List.copyOf(alarms);
+        public List<Alarm> alarms() {
+            return errors.alarms();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.e3fx.client.v3;
 
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
@@ -32,6 +33,7 @@ import io.e3fx.client.v3.rpc.SnapshotTransport;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.tree.V3Tree;
+import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.MemberAddRequest;
 import io.e3fx.messages.MemberListRequest;
 import io.e3fx.messages.MemberListResponse;
@@ -142,6 +144,11 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     @Override
+    public V3Client withOwnLogin(Endpoint endpoint) {
+        return new V3Client(calls.withOwnLogin(endpoint), false);
+    }
+
+    @Override
     public V3Tree keys() {
         return tree.withCalls(calls);
     }
@@ -186,6 +193,15 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 .build();
         var _ = calls.call(
                 V3Method.TXN, TxnRequest.newBuilder().addSuccess(empty).build());
+    }
+
+    /**
+     * Lists the alarms, as {@code etcdctl endpoint health} does. The request changes nothing, so a read-only connection
+     * allows it, but it goes through the Raft log, so a response proves that proposals commit.
+     */
+    public Maintenance.Errors listAlarms() throws EtcdException, InterruptedException {
+        return V3Maintenance.errors(calls.call(V3Method.ALARM.asRead(), AlarmRequest.getDefaultInstance())
+                .value());
     }
 
     @Override
@@ -296,7 +312,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
             return stats(MemberListRequest.newBuilder().setLinearizable(true).build(), MemberStats.Role.UNKNOWN);
         } catch (UnavailableException failure) {
             if (failure.attempts().stream()
-                    .allMatch(attempt -> attempt.problem().contains(V3Calls.LEARNER))) {
+                    .allMatch(attempt -> attempt.problem().contains(EtcdError.LEARNER))) {
                 // A learner does not serve MemberList, so we know only that it is up.
                 OptionalLong none = OptionalLong.empty();
                 return new Reply<>(

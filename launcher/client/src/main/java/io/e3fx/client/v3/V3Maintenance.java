@@ -11,6 +11,7 @@ import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.rpc.V3Transport;
 import io.e3fx.messages.AlarmRequest;
+import io.e3fx.messages.AlarmResponse;
 import io.e3fx.messages.AlarmType;
 import io.e3fx.messages.AuthUserListRequest;
 import io.e3fx.messages.CompactionRequest;
@@ -27,16 +28,9 @@ import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /** A client of the Maintenance service and of KV compaction. Thread-safe. */
 final class V3Maintenance implements Maintenance {
-
-    /**
-     * Matches an alarm among the errors of a Status response. The client reads alarms from Status because each call of
-     * the Alarm RPC writes to the Raft log.
-     */
-    private static final Pattern ALARM = Pattern.compile("memberID:([0-9]+)\\s+alarm:(NOSPACE|CORRUPT)");
 
     private final V3Calls calls;
 
@@ -58,7 +52,7 @@ final class V3Maintenance implements Maintenance {
                 status.getDbSizeInUse(),
                 status.getDbSizeQuota() > 0 ? OptionalLong.of(status.getDbSizeQuota()) : OptionalLong.empty(),
                 status.getIsLearner(),
-                alarms(status.getErrorsList()),
+                Errors.parse(status.getErrorsList()),
                 Optional.of(status.getDowngradeInfo().getTargetVersion())
                         .filter(_ -> status.getDowngradeInfo().getEnabled()));
     }
@@ -72,13 +66,10 @@ final class V3Maintenance implements Maintenance {
                 revision > 0 ? revision : hash.getHeader().getRevision(), hash.getCompactRevision(), hash.getHash());
     }
 
-    /** Extracts the alarms from the errors in a Status response. */
-    static List<Alarm> alarms(List<String> errors) {
-        return errors.stream()
-                .flatMap(error -> ALARM.matcher(error).results())
-                .map(found -> new Alarm(
-                        Long.toHexString(Long.parseUnsignedLong(found.group(1))), Alarm.Kind.valueOf(found.group(2))))
-                .toList();
+    static Errors errors(AlarmResponse response) {
+        return Errors.parse(response.getAlarmsList().stream()
+                .map(alarm -> "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + alarm.getAlarm())
+                .toList());
     }
 
     @Override

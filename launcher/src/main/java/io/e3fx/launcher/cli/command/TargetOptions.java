@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.command;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
@@ -47,8 +48,10 @@ public final class TargetOptions {
 
     /** A cluster, with its name for messages. */
     public record Target(String name, List<Endpoint> members, ClientOptions options) {
-        public V3Client connect() {
-            return new V3Client(members, options);
+
+        /** Opens a client, unless the addresses lead to different clusters. */
+        public V3Client connect() throws CommandFailure, InterruptedException {
+            return new V3Client(OneCluster.require(ApiVersion.V3, members, options), options);
         }
     }
 

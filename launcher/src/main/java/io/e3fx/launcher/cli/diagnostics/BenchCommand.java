@@ -16,6 +16,7 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.OneCluster;
 import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -242,6 +243,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     private MeasuredCluster find(Target target) throws CommandFailure, IOException, InterruptedException {
         try {
+            var _ = OneCluster.require(api(), target.members(), target.options());
             return MeasuredCluster.find(api(), target.members(), target.options());
         } catch (EtcdException e) {
             throw new CommandFailure(ExitCode.FAILED, FailureText.of(e));

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
             "Check the requirements of a local cluster, or the health of any cluster.",
             "Checks Java, the data directory, disk speed, free space, alarms, the open file"
                     + " limit, and port conflicts.",
-            "With --endpoints, observes a v3 cluster and prints the same findings as the app."
+            "With --endpoints, observes a v3 cluster and reports the worst that it saw, with the app's checks."
         },
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {

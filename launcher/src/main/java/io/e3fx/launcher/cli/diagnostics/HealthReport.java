@@ -1,5 +1,9 @@
 package io.e3fx.launcher.cli.diagnostics;
 
+import static io.e3fx.launcher.cluster.MachineFinding.Verdict.FAIL;
+import static io.e3fx.launcher.cluster.MachineFinding.Verdict.OK;
+import static io.e3fx.launcher.cluster.MachineFinding.Verdict.WARN;
+
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
@@ -9,16 +13,19 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.MachineFinding;
-import io.e3fx.launcher.cluster.MachineFinding.Verdict;
 import io.e3fx.launcher.health.ConsistencyCheck;
 import io.e3fx.launcher.health.Examination;
 import io.e3fx.launcher.health.FactsReader;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
+import io.e3fx.launcher.health.HealthCheck;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.health.MetricsWindow;
 import io.e3fx.launcher.health.Observations;
 import io.e3fx.launcher.health.Signal;
+import io.e3fx.launcher.health.Verdict;
+import io.e3fx.launcher.health.Verdict.Level;
+import io.e3fx.launcher.health.Verdict.Result;
 import java.text.MessageFormat;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +37,7 @@ import java.util.ResourceBundle;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Builds the report that {@code doctor --endpoints} prints: the health findings, then the metrics of each member. */
+/** Builds the report that {@code doctor --endpoints} prints: the findings, each member's metrics and each check. */
 record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Optional<Validity> clientCertificate) {
 
     private static final ResourceBundle FINDINGS = ResourceBundle.getBundle(FindingText.BUNDLE, Locale.ROOT);
@@ -42,13 +49,14 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Option
     List<MachineFinding> examine(List<Endpoint> members, Duration window, boolean checksConsistency)
             throws InterruptedException {
         List<MachineFinding> rows = new ArrayList<>();
-        String step = "connection";
         try (V3Client client = new V3Client(members, options)) {
-            Observations observations = new Examination(
-                            client, new FactsReader(options, metricsUrl), options.scheduler())
-                    .run(window, clientCertificate);
-            observations.findings().forEach(finding -> rows.add(row(finding)));
-
+            Examination.Report report = new Examination(
+                            client, new FactsReader(options, metricsUrl), options.scheduler(), clientCertificate)
+                    .run(window);
+            Observations observations = report.last();
+            report.outage().ifPresent(failure -> rows.add(row("connection", failure)));
+            report.earlier().forEach(finding -> rows.add(earlier(row(finding))));
+            observations.verdict().findings().forEach(finding -> rows.add(row(finding)));
             observations
                     .cluster()
                     .members()
@@ -56,38 +64,75 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Option
                             .map(MemberFacts::metrics)
                             .filter(metrics -> metrics.isCurrent(observations.now()))
                             .ifPresent(metrics -> rows.add(row(observations, member, metrics))));
-            if (checksConsistency) {
-                step = "consistency";
-                rows.add(row(new ConsistencyCheck(client.maintenance(), observations.cluster()).run()));
+            Verdict verdict = observations.verdict().with(report.earlier().stream());
+            Stream.of(HealthCheck.values()).forEach(check -> rows.add(row(verdict, check)));
+            if (checksConsistency && !observations.evidence().survey().isSplit()) {
+                rows.add(consistency(client, observations));
             }
+            rows.add(summary(verdict, rows));
         } catch (EtcdException failure) {
-            rows.add(
-                    step.equals("connection") && failure.is(Reason.NO_QUORUM)
-                            ? MachineFinding.fail("noQuorum", text("health.noQuorum"), text("noQuorum.remedy"))
-                            : MachineFinding.fail(step, FailureText.of(failure), text(step + ".remedy")));
-        }
-        if (rows.stream().allMatch(row -> row.verdict() == Verdict.OK)) {
-            rows.add(MachineFinding.ok("health", "No problems found"));
+            rows.add(row("connection", failure));
         }
         return rows;
     }
 
+    private MachineFinding consistency(V3Client client, Observations observations) throws InterruptedException {
+        try {
+            return row(new ConsistencyCheck(client.maintenance(), observations.cluster()).run());
+        } catch (EtcdException failure) {
+            return row("consistency", failure);
+        }
+    }
+
+    /** Scripts take a row named {@code health} to mean that all is well, so any other verdict has another name. */
+    private static MachineFinding summary(Verdict verdict, List<MachineFinding> rows) {
+        if (rows.stream().anyMatch(row -> row.verdict() == FAIL)) {
+            return new MachineFinding("summary", FAIL, text("health.level." + Level.UNHEALTHY), Optional.empty());
+        }
+        if (rows.stream().allMatch(row -> row.verdict() == OK)) {
+            return MachineFinding.ok("health", "No problems found");
+        }
+        Level level = verdict.level() == Level.HEALTHY ? Level.INCOMPLETE : verdict.level();
+        return new MachineFinding("summary", WARN, text("health.level." + level), Optional.empty());
+    }
+
+    private static MachineFinding row(String step, EtcdException failure) {
+        return step.equals("connection") && failure.is(Reason.NO_QUORUM)
+                ? MachineFinding.fail("noQuorum", text("health.noQuorum"), text("noQuorum.remedy"))
+                : MachineFinding.fail(step, FailureText.of(failure), text(step + ".remedy"));
+    }
+
+    private static MachineFinding earlier(MachineFinding row) {
+        return new MachineFinding(row.check(), row.verdict(), text("earlier", row.message()), row.remedy());
+    }
+
+    private MachineFinding row(Verdict verdict, HealthCheck check) {
+        Result result = verdict.result(check);
+        return new MachineFinding(
+                "check." + check.name().toLowerCase(Locale.ROOT),
+                verdict.cause(check).map(cause -> row(cause).verdict()).orElse(result == Result.PASSED ? OK : WARN),
+                text("health.result." + result, text("health.check." + check)),
+                result == Result.NOT_CHECKED
+                        ? Optional.of(text("health.check." + check + ".needs"))
+                        : Optional.empty());
+    }
+
     private MachineFinding row(Finding finding) {
         FindingText text = FindingText.of(finding, options.scheduler().instant(), HealthReport::text);
-        Verdict verdict = switch (finding.severity()) {
-            case CRITICAL -> Verdict.FAIL;
-            case WARNING, UNCHECKED -> Verdict.WARN;
-            case INFO -> Verdict.OK;
+        MachineFinding.Verdict verdict = switch (finding.severity()) {
+            case CRITICAL -> FAIL;
+            case WARNING, UNCHECKED -> WARN;
+            case INFO -> OK;
         };
         return new MachineFinding(text.cause(), verdict, text.title(), Optional.of(text.remedy()));
     }
 
     private MachineFinding row(Observations observations, ObservedMember member, MetricsWindow metrics) {
-        Verdict verdict = observations
+        MachineFinding.Verdict verdict = observations
                 .performance(member::equals)
                 .min(Comparator.comparing(Finding::severity))
                 .map(worst -> row(worst).verdict())
-                .orElse(Verdict.OK);
+                .orElse(OK);
         return new MachineFinding("metrics", verdict, member.name() + ": " + readings(metrics), Optional.empty());
     }
 

@@ -6,8 +6,10 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cluster.MachineFinding;
+import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.TestMember;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +29,9 @@ class HealthReportTest {
     private final TestCluster cluster = kit.cluster(3);
     private ClientOptions options = kit.options();
     private Optional<Endpoint> metricsUrl = Optional.empty();
+    private List<Endpoint> endpoints = cluster.endpoints().subList(0, 1);
+    private Duration window = Duration.ofSeconds(6);
+    private boolean checksConsistency = true;
 
     @Test
     void reportsConsistentWhenCompactedToCurrentRevision() throws Exception {
@@ -94,6 +99,105 @@ class HealthReportTest {
         assertThat(examine()).containsExactly("FAIL No quorum among the members that respond");
     }
 
+    @Test
+    void listsEveryCheckThatProvesHealth() throws Exception {
+        assertThat(examine())
+                .containsSubsequence(
+                        "OK One cluster: passed",
+                        "OK One leader: passed",
+                        "OK Linearizable reads: passed",
+                        "OK Proposals commit: passed",
+                        "OK No alarms: passed",
+                        "OK Equal revisions: passed",
+                        "OK No problems found");
+        assertThat(cluster.revision()).isEqualTo(1);
+    }
+
+    @Test
+    void failsIfMembersReportALeaderButNothingCommits() throws Exception {
+        cluster.members().forEach(TestMember::lag);
+
+        assertThat(examine())
+                .contains(
+                        "FAIL Proposals do not commit: writes fail",
+                        "FAIL Linearizable reads fail on m1, m2, m3",
+                        "FAIL Unhealthy");
+    }
+
+    @Test
+    void warnsIfReadsFailOnOneMember() throws Exception {
+        checksConsistency = false;
+        cluster.member("m3").lag();
+
+        assertThat(examine())
+                .contains("WARN Linearizable reads fail on m3", "OK Proposals commit: passed", "WARN Degraded");
+    }
+
+    @Test
+    void oneLostProposalIsNoFinding() throws Exception {
+        var _ = cluster.traffic().holdNextRequest(SentRequest.named("Alarm"));
+
+        assertThat(examine()).allMatch(row -> row.startsWith("OK"));
+    }
+
+    @Test
+    void oneStalledFsyncIsCritical() throws Exception {
+        kit.clock().schedule(Duration.ofSeconds(2), () -> cluster.member("m2").reportFsyncs(1, Duration.ofSeconds(20)));
+
+        assertThat(examine()).anyMatch(row -> row.startsWith("FAIL Slow disk on m2"));
+    }
+
+    @Test
+    void remembersALossOfQuorumThatEndedWithinTheWindow() throws Exception {
+        window = Duration.ofSeconds(30);
+        List<TestMember> majority = cluster.members().subList(1, 3);
+        kit.clock().schedule(Duration.ofSeconds(3), () -> majority.forEach(TestMember::kill));
+        kit.clock().schedule(Duration.ofSeconds(15), () -> majority.forEach(TestMember::start));
+
+        assertThat(examine())
+                .contains(
+                        "FAIL No quorum among the members that respond (earlier in the window)",
+                        "WARN Down: m2, m3 (earlier in the window)",
+                        "FAIL One leader: failed")
+                .doesNotContain("OK No problems found");
+    }
+
+    @Test
+    void namesTheClustersThatTheEndpointsLeadTo() throws Exception {
+        Endpoint other = kit.cluster().endpoints().getFirst();
+        endpoints = List.of(endpoints.getFirst(), other);
+
+        assertThat(examine())
+                .contains("FAIL One cluster: failed", "WARN No alarms: not checked")
+                .first()
+                .asString()
+                .startsWith("FAIL The addresses lead to different clusters")
+                .contains(endpoints.getFirst().authority(), other.authority());
+    }
+
+    @Test
+    void isNotHealthyWhileAnEnteredAddressIsSilent() throws Exception {
+        Endpoint silent = kit.freeEndpoint();
+        endpoints = List.of(endpoints.getFirst(), silent);
+
+        assertThat(examine())
+                .contains(
+                        "WARN Not checked: " + silent.authority(),
+                        "WARN One cluster: not checked",
+                        "WARN Not fully checked");
+    }
+
+    @Test
+    void failsIfMembersAreAtDifferentRevisions() throws Exception {
+        checksConsistency = false;
+        TestCluster twin = cluster.twin();
+        cluster.put("/a", "1");
+        twin.member("m3").listenAt(cluster.member("m3").endpoint());
+        cluster.member("m3").listenAt(kit.freeEndpoint());
+
+        assertThat(examine()).contains("FAIL Members have diverged: revisions 2 (m1), 2 (m2), 1 (m3)");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -109,8 +213,8 @@ class HealthReportTest {
 
     private List<String> examine() throws Exception {
         HealthReport report = new HealthReport(options, metricsUrl, Optional.empty());
-        Future<List<MachineFinding>> rows = kit.clock()
-                .submit(() -> report.examine(cluster.endpoints().subList(0, 1), Duration.ofSeconds(6), true));
+        Future<List<MachineFinding>> rows =
+                kit.clock().submit(() -> report.examine(endpoints, window, checksConsistency));
         kit.clock().advance(Duration.ofMinutes(1));
         return rows.get().stream()
                 .map(row -> row.verdict() + " " + row.message())

@@ -5,6 +5,7 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EndpointRotation;
+import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.OtherClusterException;
 import io.e3fx.client.RejectedException;
@@ -29,9 +30,6 @@ import java.util.OptionalLong;
  * recently verified members. Thread-safe.
  */
 public final class V3Calls {
-
-    /** Part of the error with which a learner rejects most requests. */
-    public static final String LEARNER = "rpc not supported for learner";
 
     private final V3Transport transport;
     private final ClientOptions options;
@@ -106,6 +104,11 @@ public final class V3Calls {
     public V3Calls via(Endpoint endpoint) {
         V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys);
         return new V3Calls(member, transport, pinnedRevision, isSerializable);
+    }
+
+    /** Like {@link #via}, but the view logs in separately. */
+    public V3Calls withOwnLogin(Endpoint endpoint) {
+        return new V3Calls(List.of(endpoint), options, transport);
     }
 
     /**
@@ -223,7 +226,7 @@ public final class V3Calls {
             // A learner rejects a request without processing it, so treat the request as not sent. Recognize this
             // rejection by its message, because its status code changed from UNAVAILABLE to FAILED_PRECONDITION in etcd
             // 3.6.
-            if (rejection.text().contains(LEARNER)) {
+            if (rejection.text().contains(EtcdError.LEARNER)) {
                 throw new NotSentException(rejection.text(), rejection);
             }
             throw GrpcErrors.of(endpoint, rpc, rejection);

@@ -1,0 +1,84 @@
+package io.e3fx.app.cluster.health;
+
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import io.e3fx.launcher.health.HealthCheck;
+import io.e3fx.launcher.health.Verdict;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+
+/** Shows a verdict in two parts, between which the overview lists the findings. Confined to the FX thread. */
+final class VerdictView {
+
+    private final Texts texts;
+    private final Label level = Nodes.label("", "health-verdict");
+    private final VBox summary = Nodes.column("health-summary", level);
+    private final VBox checks = Nodes.column("steps");
+    private List<Verdict.Result> shown = List.of();
+
+    VerdictView(Texts texts) {
+        this.texts = texts;
+        level.setId("health-verdict");
+        checks.setId("health-checks");
+    }
+
+    Node summary() {
+        return summary;
+    }
+
+    /** The result of each check, with the reason if it was not checked. */
+    Node checks() {
+        return checks;
+    }
+
+    void show(Verdict verdict) {
+        String title = texts.get("health.level." + verdict.level());
+        if (!title.equals(level.getText())) {
+            level.setText(title);
+            level.setGraphic(new IconView(icon(verdict.level())));
+            Nodes.toggleStyleClass(summary, "healthy", verdict.level() == Verdict.Level.HEALTHY);
+        }
+        List<Verdict.Result> results =
+                Stream.of(HealthCheck.values()).map(verdict::result).toList();
+        if (!results.equals(shown)) {
+            shown = results;
+            checks.getChildren()
+                    .setAll(Stream.of(HealthCheck.values())
+                            .map(check -> row(check, verdict.result(check)))
+                            .toList());
+        }
+    }
+
+    private static Icon icon(Verdict.Level level) {
+        return switch (level) {
+            case HEALTHY -> Icon.CHECK;
+            case INCOMPLETE -> Icon.INFO;
+            case DEGRADED -> Icon.WARNING;
+            case UNHEALTHY -> Icon.ERROR;
+        };
+    }
+
+    private Node row(HealthCheck check, Verdict.Result result) {
+        String name = texts.get("health.check." + check);
+        VBox lines = new VBox(Nodes.paragraph(texts.get("health.result." + result, name), "step-title"));
+        if (result == Verdict.Result.NOT_CHECKED) {
+            lines.getChildren().add(Nodes.paragraph(texts.get("health.check." + check + ".needs"), "step-details"));
+        }
+        return switch (result) {
+            case PASSED -> row(Icon.CHECK, "step-done", lines);
+            case FAILED -> row(Icon.ERROR, "step-failed", lines);
+            case NOT_CHECKED -> row(Icon.MORE, "step-waiting", lines);
+        };
+    }
+
+    private static Node row(Icon icon, String state, VBox lines) {
+        Node row = Nodes.row("step", new IconView(icon), Nodes.grow(lines));
+        row.getStyleClass().add(state);
+        return row;
+    }
+}

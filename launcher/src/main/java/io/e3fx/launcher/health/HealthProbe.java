@@ -1,0 +1,229 @@
+package io.e3fx.launcher.health;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.members.AddressSurvey;
+import io.e3fx.client.members.AddressSurvey.Read;
+import io.e3fx.client.members.AddressSurvey.Visit;
+import io.e3fx.client.members.AddressSurveyor;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.launcher.health.Evidence.Failure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+
+/**
+ * Collects the {@link Evidence} that status polls cannot give. Each round surveys the addresses, which includes a
+ * linearizable read at each, and every third round sends one proposal. No key is written. With the v2 API, only cluster
+ * IDs are compared. Thread-safe.
+ */
+public final class HealthProbe {
+
+    /** The pause between rounds for a connection that stays open. */
+    public static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    static final int ROUNDS_PER_PROPOSAL = 3;
+
+    private static final Duration WHILE_UNDECIDED = Duration.ofSeconds(1);
+    private static final Duration WHILE_FAILING = Duration.ofSeconds(5);
+
+    private final List<Endpoint> entered;
+    private final boolean isV3;
+    private final AddressSurveyor surveyor;
+    private final FactsReader facts;
+    private final Scheduler clock;
+    private final Duration interval;
+    private volatile Evidence evidence = Evidence.NONE;
+
+    /** The members' states when the last round began. This field and the next two are guarded by {@code this}. */
+    private List<?> probedStates = List.of();
+
+    private Instant due = Instant.MIN;
+    private boolean isRunning;
+
+    /**
+     * Creates a probe that sends nothing until it is refreshed.
+     *
+     * @param client a client for the entered addresses that accepts responses from any cluster
+     * @param interval the pause between rounds while nothing fails or changes; at most {@link #INTERVAL}
+     */
+    public HealthProbe(ClusterClient client, FactsReader facts, Scheduler clock, Duration interval) {
+        this.entered = client.endpoints();
+        this.isV3 = client instanceof V3Client;
+        this.surveyor = new AddressSurveyor(client, isV3, clock);
+        this.facts = facts;
+        this.clock = clock;
+        this.interval = interval;
+    }
+
+    public Evidence evidence() {
+        return evidence;
+    }
+
+    /** Starts a round on the executor if one is due, or if a member's role or term has changed. Does not block. */
+    public synchronized void refresh(ObservedCluster cluster, Executor executor) {
+        List<?> states = cluster.members().stream()
+                .map(member -> List.of(member.id(), member.observedState(), member.raftTerm()))
+                .toList();
+        boolean hasChanged = !states.equals(probedStates);
+        // A single address cannot lead to two clusters, so survey it only for what the v3 API can add.
+        boolean isUseful = cluster.upCount() > 0 ? isV3 || entered.size() > 1 : isV3 && entered.size() > 1;
+        if (isRunning || !isUseful || (!hasChanged && clock.instant().isBefore(due))) {
+            return;
+        }
+        isRunning = true;
+        probedStates = states;
+        executor.execute(() -> {
+            try {
+                run(cluster, hasChanged);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            } finally {
+                ended();
+            }
+        });
+    }
+
+    private synchronized void ended() {
+        boolean isFailing = evidence.failures().findAny().isPresent();
+        Duration pause = evidence.isUndecided() ? WHILE_UNDECIDED : isFailing ? WHILE_FAILING : interval;
+        due = clock.instant().plus(pause);
+        isRunning = false;
+    }
+
+    /** Runs one round on the calling thread. */
+    void run(ObservedCluster cluster, boolean hasChanged) throws InterruptedException {
+        Evidence before = evidence;
+        Instant start = clock.instant();
+        Optional<ObservedMember> proposer = proposer(cluster, before);
+        boolean needsAlarms =
+                proposer.filter(member -> member.status().isEmpty()).isPresent();
+        boolean hasRecentCommit = before.committedAt()
+                .filter(at -> start.isBefore(at.plus(interval.multipliedBy(ROUNDS_PER_PROPOSAL))))
+                .isPresent();
+        boolean proposes = hasChanged
+                || needsAlarms
+                || !hasRecentCommit
+                || before.failures().findAny().isPresent();
+        try (ExecutorService threads = clock.executor("health-probe")) {
+            Future<Proposal> proposal = threads.submit(() -> proposer.isPresent() && proposes
+                    ? propose(proposer.get(), before, start)
+                    : new Proposal(before.committedAt().filter(_ -> proposer.isPresent())));
+            AddressSurvey survey = surveyor.run(addresses(cluster));
+            Proposal sent = proposal.get();
+            evidence = new Evidence(
+                    start,
+                    survey,
+                    readFailures(survey, cluster, before, start),
+                    sent.committedAt(),
+                    sent.failure(),
+                    sent.errors());
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof InterruptedException interrupted) {
+                throw interrupted;
+            }
+            throw new IllegalStateException("cannot send a proposal", e);
+        }
+    }
+
+    private List<Endpoint> addresses(ObservedCluster cluster) {
+        Stream<Endpoint> voters = cluster.voters().stream()
+                .filter(member -> member.observedState().isUp())
+                .map(HealthProbe::address);
+        return Stream.concat(entered.stream(), voters).distinct().toList();
+    }
+
+    private Map<Endpoint, Failure> readFailures(
+            AddressSurvey survey, ObservedCluster cluster, Evidence before, Instant start) {
+        Map<Endpoint, Failure> failures = new HashMap<>();
+        for (Visit visit : survey.visits()) {
+            Optional<ObservedMember.ObservedState> state =
+                    cluster.at(visit.address()).map(ObservedMember::observedState);
+            boolean responds = visit.clusterId().isPresent()
+                    || state.filter(ObservedMember.ObservedState::isUp).isPresent();
+            if (isV3 && responds && visit.read() instanceof Read.Failed(EtcdException failure)) {
+                failures.put(
+                        visit.address(),
+                        Failure.after(
+                                Optional.ofNullable(before.readFailures().get(visit.address())),
+                                start,
+                                clock.instant(),
+                                FailureText.of(failure),
+                                state.map(ObservedMember.ObservedState::isConnected)
+                                        .orElse(true)));
+            }
+        }
+        return Map.copyOf(failures);
+    }
+
+    /** Selects the voter that is most likely to commit a proposal, so that a failure is the whole cluster's. */
+    private Optional<ObservedMember> proposer(ObservedCluster cluster, Evidence before) {
+        return cluster.voters().stream()
+                .filter(member -> isV3 && member.observedState().isUp())
+                .max(Comparator.comparing((ObservedMember member) ->
+                                member.observedState().isConnected())
+                        .thenComparing(member -> !before.readFailures().containsKey(address(member)))
+                        .thenComparing(ObservedMember::isLeader));
+    }
+
+    private record Proposal(
+            Optional<Instant> committedAt, Optional<Failure> failure, Optional<Maintenance.Errors> errors) {
+        Proposal(Optional<Instant> committedAt) {
+            this(committedAt, Optional.empty(), Optional.empty());
+        }
+    }
+
+    /**
+     * Lists the alarms, which is a proposal. etcd 3.5.28 and 3.6.9 allow that only for root, so any other user reads
+     * the alarms from {@code /health} and proposes an empty transaction.
+     */
+    private Proposal propose(ObservedMember member, Evidence before, Instant start) throws InterruptedException {
+        V3Client client = (V3Client) surveyor.at(address(member));
+        Optional<Maintenance.Errors> errors = Optional.empty();
+        try {
+            try {
+                errors = Optional.of(client.listAlarms());
+            } catch (EtcdException failure) {
+                if (!isNotAllowed(failure) || failure.needsLogin()) {
+                    throw failure;
+                }
+                errors = facts.alarms(address(member));
+                client.commitNoOp();
+            }
+            return new Proposal(Optional.of(start), Optional.empty(), errors);
+        } catch (EtcdException failure) {
+            Failure failed = Failure.after(
+                    before.commitFailure(),
+                    start,
+                    clock.instant(),
+                    FailureText.of(failure),
+                    member.observedState().isConnected());
+            return new Proposal(
+                    Optional.empty(), isNotAllowed(failure) ? Optional.empty() : Optional.of(failed), errors);
+        }
+    }
+
+    private static boolean isNotAllowed(EtcdException failure) {
+        return failure.is(Reason.PERMISSION_DENIED) || failure.is(Reason.READ_ONLY) || failure.is(Reason.NOT_ETCD);
+    }
+
+    static Endpoint address(ObservedMember member) {
+        return new Endpoint(member.clientUrl().orElseThrow());
+    }
+}

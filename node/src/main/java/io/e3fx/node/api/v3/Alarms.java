@@ -8,6 +8,7 @@ import io.e3fx.messages.ResponseHeader;
 import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.rpc.Responder;
 import io.e3fx.node.api.http.rpc.Rpc;
+import io.e3fx.node.machine.Applied;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3Request;
@@ -15,6 +16,7 @@ import io.e3fx.node.v3.V3Response;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The Alarm method of etcd's Maintenance service. */
@@ -25,9 +27,10 @@ final class Alarms {
         this.context = context;
     }
 
-    /** Formats an alarm for the {@code Status} response, including etcd's trailing space. */
+    /** Formats an alarm for the {@code Status} response, as etcd does: with a trailing space, and without ID 0. */
     static String text(Alarm alarm) {
-        return "memberID:" + Long.toUnsignedString(alarm.member()) + " alarm:" + alarm.kind() + " ";
+        String member = alarm.member() == 0 ? "" : "memberID:" + Long.toUnsignedString(alarm.member()) + " ";
+        return member + "alarm:" + alarm.kind() + " ";
     }
 
     Rpc<AlarmRequest, AlarmResponse> method() {
@@ -76,17 +79,19 @@ final class Alarms {
         context.propose(call, request, responder, (changed, header) -> message(changed.alarms(), header));
     }
 
+    /** As in etcd, the request goes through the Raft log. Health checks rely on that to see that proposals commit. */
     private void list(Call call, Responder<AlarmResponse> responder, Predicate<Alarm> isRequested) {
+        Consumer<Applied> respond = applied -> responder.send(message(
+                applied.state().v3().spaceQuota().alarms().stream()
+                        .filter(isRequested)
+                        .toList(),
+                context.header(applied, applied.state().v3().revision())));
         context.read(
                 call,
-                ServiceContext.Consistency.LINEARIZABLE,
+                ServiceContext.Consistency.SERIALIZABLE,
                 new RequiredPermission.AnyUser(),
                 responder,
-                applied -> responder.send(message(
-                        applied.state().v3().spaceQuota().alarms().stream()
-                                .filter(isRequested)
-                                .toList(),
-                        context.header(applied, applied.state().v3().revision()))));
+                _ -> context.whenReady(responder, context::commitBarrier, respond));
     }
 
     private static AlarmResponse message(Collection<Alarm> alarms, ResponseHeader header) {

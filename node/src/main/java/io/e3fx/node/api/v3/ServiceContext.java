@@ -262,14 +262,17 @@ record ServiceContext(ServedMember member, Readiness storeReadiness, Callers cal
     }
 
     private CompletableFuture<Applied> sweep() {
+        return commitBarrier()
+                .thenCompose(applied -> applied.state().v3().keyspace().needsSweep()
+                        ? sweep()
+                        : CompletableFuture.completedFuture(applied));
+    }
+
+    /** Proposes a no-op, and yields the state after it has been applied. */
+    CompletableFuture<Applied> commitBarrier() {
         return member.consensus()
                 .propose(new Command.Barrier(member.clock().instant()))
-                .thenCompose(committed -> {
-                    Applied applied = committed.applied();
-                    return applied.state().v3().keyspace().needsSweep()
-                            ? sweep()
-                            : CompletableFuture.completedFuture(applied);
-                });
+                .thenApply(Committed::applied);
     }
 
     /**

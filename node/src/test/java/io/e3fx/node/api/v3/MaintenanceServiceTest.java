@@ -85,6 +85,28 @@ class MaintenanceServiceTest {
     }
 
     @Test
+    void statusOmitsTheMemberOfAnAlarmThatHasNone() {
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setAction(AlarmAction.ACTIVATE)
+                .setAlarm(AlarmType.CORRUPT)
+                .build();
+        methods.response(SERVICE + "Alarm", request, AlarmResponse.class);
+
+        assertThat(status().getErrorsList()).containsExactly("alarm:CORRUPT ");
+    }
+
+    @Test
+    void listingAlarmsGoesThroughTheRaftLog() {
+        StatusResponse before = status();
+
+        alarm(AlarmAction.GET);
+
+        assertThat(status().getRaftAppliedIndex()).isEqualTo(before.getRaftAppliedIndex() + 1);
+        assertThat(status().getHeader().getRevision())
+                .isEqualTo(before.getHeader().getRevision());
+    }
+
+    @Test
     void activatingAlarmWithoutTypeChangesNothing() {
         AlarmRequest request = AlarmRequest.newBuilder()
                 .setAction(AlarmAction.ACTIVATE)

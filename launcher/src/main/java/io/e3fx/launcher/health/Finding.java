@@ -37,14 +37,13 @@ public sealed interface Finding {
 
     /** Whether this finding disproves the check. */
     default boolean fails(HealthCheck check) {
+        boolean lacksLeader = this instanceof NoQuorum
+                || this instanceof Isolated
+                || (this instanceof Impaired impaired && impaired.cause() == KnownCause.ISOLATED);
         return switch (check) {
             case CLUSTER -> this instanceof DifferentClusters;
-            case LEADER ->
-                this instanceof NoQuorum
-                        || this instanceof SeveralLeaders
-                        || this instanceof Isolated
-                        || (this instanceof Impaired impaired && impaired.cause() == KnownCause.ISOLATED);
-            case READS -> this instanceof NoQuorum || this instanceof ReadsFail;
+            case LEADER -> lacksLeader || this instanceof SeveralLeaders;
+            case READS -> lacksLeader || this instanceof ReadsFail;
             case COMMITS -> this instanceof NoQuorum || this instanceof CommitsFail;
             case ALARMS -> this instanceof AlarmActive || this instanceof UnknownErrors;
             case REVISIONS -> this instanceof Diverged;

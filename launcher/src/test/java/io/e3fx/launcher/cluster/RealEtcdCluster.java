@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -20,11 +22,31 @@ import java.util.stream.IntStream;
 public final class RealEtcdCluster implements AutoCloseable {
     private static final int MEMBERS = 3;
 
+    private final Path folder;
+    private final List<Integer> peerPorts;
     private final List<Endpoint> endpoints;
-    private final List<Process> processes = new ArrayList<>();
+    private final List<List<String>> commands = new ArrayList<>();
+    private final Map<Integer, Process> processes = new HashMap<>();
 
-    private RealEtcdCluster(List<Endpoint> endpoints) {
-        this.endpoints = endpoints;
+    /** Prepares the members on free ports, without starting them. */
+    RealEtcdCluster(Path folder, int members) throws IOException {
+        List<Integer> ports = ClusterFixture.freePorts(2 * members);
+        this.folder = Files.createDirectories(folder);
+        this.peerPorts = ports.subList(0, members);
+        this.endpoints = ports.subList(members, 2 * members).stream()
+                .map(port -> Endpoint.parse(url(port)))
+                .toList();
+        for (int i = 0; i < members; i++) {
+            String client = url(ports.get(members + i));
+            commands.add(new ArrayList<>(List.of(
+                    "etcd",
+                    "--enable-v2=true",
+                    "--listen-peer-urls=" + url(peerPorts.get(i)),
+                    "--listen-client-urls=" + client,
+                    "--advertise-client-urls=" + client,
+                    "--log-level=error")));
+            commands.get(i).addAll(bootstrapFlags(i, peerPorts));
+        }
     }
 
     /** Returns whether etcd is on the PATH. */
@@ -51,15 +73,10 @@ public final class RealEtcdCluster implements AutoCloseable {
 
     /** Starts the given number of members and waits until all are healthy. */
     public static RealEtcdCluster start(Path folder, int members) throws Exception {
-        List<Integer> ports = ClusterFixture.freePorts(2 * members);
-        List<Endpoint> endpoints = ports.subList(members, 2 * members).stream()
-                .map(port -> Endpoint.parse(url(port)))
-                .toList();
-        RealEtcdCluster cluster = new RealEtcdCluster(endpoints);
+        RealEtcdCluster cluster = new RealEtcdCluster(folder, members);
         try {
-            Files.createDirectories(folder);
             for (int i = 0; i < members; i++) {
-                cluster.processes.add(member(i, folder, ports).start());
+                cluster.startMember(i);
             }
             ClusterFixture.await("etcd is healthy", ClusterFixture.TIMEOUT, cluster::isHealthy);
             return cluster;
@@ -80,8 +97,44 @@ public final class RealEtcdCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        processes.forEach(Process::destroyForcibly);
-        processes.forEach(process -> process.onExit().join());
+        processes.values().forEach(Process::destroyForcibly);
+        processes.values().forEach(process -> process.onExit().join());
+    }
+
+    /** The member's command line, which may be changed before it starts. A later flag overrides an earlier one. */
+    List<String> command(int member) {
+        return commands.get(member);
+    }
+
+    /** The flags that {@code etcd} and {@code etcdctl snapshot restore} share, for peers reached at these ports. */
+    List<String> bootstrapFlags(int member, List<Integer> ports) {
+        return List.of(
+                "--name=" + name(member),
+                "--data-dir=" + dataDirectory(member),
+                "--initial-advertise-peer-urls=" + url(ports.get(member)),
+                IntStream.range(0, ports.size())
+                        .mapToObj(i -> name(i) + "=" + url(ports.get(i)))
+                        .collect(Collectors.joining(",", "--initial-cluster=", "")));
+    }
+
+    List<Integer> peerPorts() {
+        return peerPorts;
+    }
+
+    Path dataDirectory(int member) {
+        return folder.resolve(name(member));
+    }
+
+    void startMember(int member) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command(member))
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve(name(member) + ".log").toFile());
+        builder.environment().keySet().removeIf(variable -> variable.startsWith("ETCD"));
+        processes.put(member, builder.start());
+    }
+
+    void kill(int member) {
+        processes.get(member).destroyForcibly().onExit().join();
     }
 
     private boolean isHealthy() throws InterruptedException {
@@ -95,31 +148,6 @@ public final class RealEtcdCluster implements AutoCloseable {
         } catch (EtcdException e) {
             return false;
         }
-    }
-
-    private static ProcessBuilder member(int index, Path folder, List<Integer> ports) {
-        int members = ports.size() / 2;
-        String initialMembers = IntStream.range(0, members)
-                .mapToObj(i -> name(i) + "=" + url(ports.get(i)))
-                .collect(Collectors.joining(","));
-        String name = name(index);
-        String peer = url(ports.get(index));
-        String client = url(ports.get(members + index));
-        ProcessBuilder builder = new ProcessBuilder(
-                        "etcd",
-                        "--enable-v2=true",
-                        "--name=" + name,
-                        "--data-dir=" + folder.resolve(name),
-                        "--listen-peer-urls=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--listen-client-urls=" + client,
-                        "--advertise-client-urls=" + client,
-                        "--initial-cluster=" + initialMembers,
-                        "--log-level=error")
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve(name + ".log").toFile());
-        builder.environment().keySet().removeIf(variable -> variable.startsWith("ETCD"));
-        return builder;
     }
 
     private static String name(int index) {

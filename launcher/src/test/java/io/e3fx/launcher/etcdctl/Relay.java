@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /**
- * A TCP proxy that detects when a watch has started, by waiting for the response to a {@code wait=true} request. No
- * other signal works with all servers.
+ * A TCP proxy that can discard data in one direction. It also detects when a watch has started, by waiting for the
+ * response to a {@code wait=true} request. No other signal works with all servers.
  */
 public final class Relay implements AutoCloseable {
 
@@ -27,6 +29,9 @@ public final class Relay implements AutoCloseable {
     private volatile AtomicBoolean hasWatch = new AtomicBoolean();
     private final AtomicLong responseBytes = new AtomicLong();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean discardsRequests;
+    private volatile Predicate<String> discardsResponsesTo = _ -> false;
 
     public Relay(int serverPort) throws IOException {
         this.front = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -41,6 +46,16 @@ public final class Relay implements AutoCloseable {
     /** How many bytes the server has sent so far. */
     public long responseBytes() {
         return responseBytes.get();
+    }
+
+    /** Discards everything that clients send from now on, without closing their connections. */
+    public void discardRequests() {
+        discardsRequests = true;
+    }
+
+    /** Discards the server's data on each connection whose first request has contained this text. */
+    public void discardResponsesTo(String text) {
+        discardsResponsesTo = request -> request.contains(text);
     }
 
     /**
@@ -80,18 +95,24 @@ public final class Relay implements AutoCloseable {
                 Socket client = front.accept();
                 AtomicBoolean started = hasWatch;
                 clientPorts.add(client.getPort());
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
                 open.add(client);
+                Socket server = connect(client);
                 open.add(server);
                 AtomicBoolean isWatch = new AtomicBoolean();
+                AtomicReference<String> first = new AtomicReference<>("");
                 Thread.ofVirtual()
-                        .start(() -> copy(client, server, request -> isWatch.set(request.contains("wait=true"))));
+                        .start(() -> copy(client, server, request -> {
+                            first.updateAndGet(known -> known.isEmpty() ? request : known);
+                            isWatch.set(request.contains("wait=true"));
+                            return !discardsRequests;
+                        }));
                 Thread.ofVirtual()
                         .start(() -> copy(server, client, response -> {
                             responseBytes.addAndGet(response.length());
                             if (isWatch.getAndSet(false)) {
                                 started.set(true);
                             }
+                            return !discardsResponsesTo.test(first.get());
                         }));
             } catch (IOException e) {
                 // The server has not started yet, or has stopped.
@@ -99,15 +120,25 @@ public final class Relay implements AutoCloseable {
         }
     }
 
-    private void copy(Socket from, Socket to, java.util.function.Consumer<String> seen) {
+    private Socket connect(Socket client) throws IOException {
+        try {
+            return new Socket(InetAddress.getLoopbackAddress(), serverPort);
+        } catch (IOException e) {
+            client.close();
+            throw e;
+        }
+    }
+
+    private void copy(Socket from, Socket to, Predicate<String> forwards) {
         try (from;
                 to) {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             byte[] buffer = new byte[BUFFER_BYTES];
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                seen.accept(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
-                out.write(buffer, 0, count);
+                if (forwards.test(new String(buffer, 0, count, StandardCharsets.ISO_8859_1))) {
+                    out.write(buffer, 0, count);
+                }
             }
         } catch (IOException e) {
             // The client or the server has disconnected.

@@ -76,7 +76,7 @@ public final class ConnectViewModel implements AutoCloseable {
         fieldError.set(Optional.empty());
         result.set(CheckResult.NOTHING);
         phase.set(Phase.CHECKING);
-        running = background.runInterruptibly(() -> checkNow(form, runId), outcome -> finish(outcome, onUsable));
+        running = background.request(() -> checkNow(form, runId), outcome -> finish(outcome, onUsable), _ -> cancel());
     }
 
     /** Whether the last check has a tunnel step. */

@@ -266,7 +266,7 @@ final class RequestRunDialog extends RequestDialog {
         if (next.isRead()) {
             running.request(() -> sender.run(next), this::showResponse, this::showFailure);
         } else {
-            var _ = page.context().background().request(() -> sender.run(next), this::showResponse, this::showFailure);
+            page.context().background().change(() -> sender.run(next), this::showResponse, this::showFailure);
         }
     }
 
@@ -288,9 +288,11 @@ final class RequestRunDialog extends RequestDialog {
         // Wrapping would break etcdctl's tables.
         responseBody.setWrapText(run.line().command().words().stream().noneMatch(word -> word.endsWith("table")));
         if (run.isStoppable()) {
-            running.run(() -> out.withTruncationNote(run.run(keys, out)), this::finish);
+            running.request(() -> out.withTruncationNote(run.run(keys, out)), this::finish, this::showFailure);
         } else {
-            page.context().background().run(() -> out.withTruncationNote(run.run(keys, out)), this::finish);
+            page.context()
+                    .background()
+                    .change(() -> out.withTruncationNote(run.run(keys, out)), this::finish, this::showFailure);
         }
     }
 

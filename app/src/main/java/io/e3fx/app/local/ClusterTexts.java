@@ -1,6 +1,8 @@
 package io.e3fx.app.local;
 
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.EtcdException;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
@@ -14,6 +16,11 @@ public record ClusterTexts(Texts texts) {
     /** Describes a failed operation. Rare failures fall back to the command line's message. */
     public String message(ClusterException failure) {
         return failure.rejection().map(this::message).orElseGet(() -> String.valueOf(failure.getMessage()));
+    }
+
+    /** Describes an operation that a defect has ended. */
+    String describe(EtcdException defect) {
+        return new FailureMessages(texts).apply(defect);
     }
 
     private String message(ClusterRejection rejection) {

@@ -195,14 +195,13 @@ public final class LocalClusters implements AutoCloseable {
 
     private void change(Change change, Known cluster, Consumer<Optional<String>> done) {
         pendingChanges++;
-        background.poll(
-                () -> attempt(change, cluster),
-                () -> {
-                    pendingChanges--;
-                    refresh();
-                },
-                done,
-                _ -> {});
+        Consumer<Optional<String>> finish = problem -> {
+            pendingChanges--;
+            refresh();
+            done.accept(problem);
+        };
+        background.change(
+                () -> attempt(change, cluster), finish, defect -> finish.accept(Optional.of(texts.describe(defect))));
     }
 
     /** Stops polling the clusters when the app exits. Call {@link #releaseAll} afterwards. */

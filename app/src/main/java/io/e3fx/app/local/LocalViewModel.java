@@ -6,6 +6,7 @@ import io.e3fx.app.local.experiments.ExperimentsViewModel;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
+import io.e3fx.client.Retries;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
@@ -165,8 +166,17 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
                 showOnce.accept(now);
             }
         });
-        background.run(
-                () -> control.start(spec, this::prepared, spawned, events::add), outcome -> started(outcome, showOnce));
+        background.change(
+                () -> control.start(spec, this::prepared, spawned, events::add),
+                outcome -> started(outcome, showOnce),
+                defect -> {
+                    if (isStarting()) {
+                        progress.set(progress.get().failed());
+                        report(Optional.of(texts.describe(defect)));
+                        // Release the cluster, because some members may have started.
+                        stop();
+                    }
+                });
     }
 
     @Override
@@ -188,7 +198,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
      * {@code done} receives the error, if any.
      */
     public void readLogin(Consumer<Optional<String>> done) {
-        background.run(control::readLogin, done);
+        var _ = background.request(
+                control::readLogin, done, defect -> done.accept(Optional.of(texts.describe(defect))));
     }
 
     /** Returns a connection with the cluster's certificates and root password, if it has any. */
@@ -202,7 +213,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
             return;
         }
         boolean isWanted = !keptRunning.get();
-        background.run(
+        change(
                 () -> control.setLifetime(
                         isWanted ? ClusterControl.Lifetime.DETACHED : ClusterControl.Lifetime.STOPS_WITH_APP),
                 problem -> {
@@ -228,19 +239,25 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         }
         Runnable end = phase.get() == Phase.STARTING ? control::close : control::stopAll;
         phase.set(Phase.STOPPING);
-        background.run(
+        background.change(
                 () -> {
                     end.run();
                     return control.isStopped();
                 },
-                allStopped -> {
-                    endpoints.set(List.of());
-                    origin.set(ClusterControl.Origin.STARTED);
-                    keptRunning.set(false);
-                    isStopped = allStopped;
-                    phase.set(Phase.STOPPED);
-                    refreshAddresses();
+                this::stopped,
+                defect -> {
+                    report(Optional.of(texts.describe(defect)));
+                    stopped(false);
                 });
+    }
+
+    private void stopped(boolean allStopped) {
+        endpoints.set(List.of());
+        origin.set(ClusterControl.Origin.STARTED);
+        keptRunning.set(false);
+        isStopped = allStopped;
+        phase.set(Phase.STOPPED);
+        refreshAddresses();
     }
 
     /**
@@ -326,7 +343,12 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     private void submit(ClusterCommand command, Consumer<Optional<String>> done) {
-        background.run(() -> control.commandReceiver().flatMap(receiver -> attempt(receiver, command)), done);
+        change(() -> control.commandReceiver().flatMap(receiver -> attempt(receiver, command)), done);
+    }
+
+    /** Runs work that returns its error message, if any. */
+    private void change(Retries.Call<Optional<String>> work, Consumer<Optional<String>> done) {
+        background.change(work, done, defect -> done.accept(Optional.of(texts.describe(defect))));
     }
 
     /** Runs the command and returns the error message if it fails. Blocks. */

@@ -54,7 +54,7 @@ final class SeedField extends VBox {
             return;
         }
         show(texts.get("newCluster.seed.reading"));
-        reading.<Runnable>run(
+        reading.<Runnable>request(
                 () -> {
                     try {
                         SpooledFile read = new SpooledFile(path.get());
@@ -66,7 +66,11 @@ final class SeedField extends VBox {
                         };
                     }
                 },
-                Runnable::run);
+                Runnable::run,
+                failure -> {
+                    show("");
+                    showError.accept(texts.get("problem.defect", failure.details()));
+                });
     }
 
     private void accept(SpooledFile read, Runnable proceed) {

@@ -1,11 +1,11 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.connection.Polling;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.transport.Defects;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,8 +55,8 @@ public final class KeyCounter {
             // If an earlier count succeeded, the server has this API enabled, and the response may be just a transient
             // proxy error. So keep the earlier count, and fail only if there is none.
             return Optional.of(count.orElseThrow(() -> e).outdated());
-        } catch (RuntimeException defect) {
-            var _ = Polling.report(defect);
+        } catch (RuntimeException | Error defect) {
+            Defects.report(defect);
             return count.map(KeyCount::outdated);
         }
         return isOutdated() ? count.map(KeyCount::outdated) : count;

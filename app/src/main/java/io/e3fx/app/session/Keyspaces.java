@@ -14,6 +14,7 @@ import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember.ObservedState;
+import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -117,7 +118,8 @@ public final class Keyspaces implements AutoCloseable {
                 && !disabled.contains(api)
                 && (running == null || !running.isAlive())) {
             ConnectionSettings access = trigger.session.access();
-            counters.put(api, access.scheduler().start("key-count-" + api, () -> count(access.with(api))));
+            Runnable counting = () -> Defects.supervise(access.scheduler(), () -> count(access.with(api)), _ -> {});
+            counters.put(api, access.scheduler().start("key-count-" + api, counting));
         }
     }
 

@@ -1,9 +1,9 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.connection.Polling;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.health.FactsReader;
 import io.e3fx.launcher.health.MemberFacts;
@@ -95,8 +95,8 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
     private void probe(ObservedMember member, Probe probe, boolean readsCertificate) {
         try {
             store(probe, reader.read(member, facts(member).orElse(MemberFacts.NONE), WINDOW, readsCertificate));
-        } catch (RuntimeException defect) {
-            var _ = Polling.report(defect);
+        } catch (RuntimeException | Error defect) {
+            Defects.report(defect);
             store(probe, MemberFacts.NONE);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

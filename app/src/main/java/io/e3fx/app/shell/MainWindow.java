@@ -490,7 +490,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
         private void searchApi(ConnectionSettings access, Consumer<ApiVersion> found) {
             subscriptions.add(context.background()
-                    .runInterruptibly(() -> ApiSearch.of(access).orElse(ApiVersion.V3), found));
+                    .request(
+                            () -> ApiSearch.of(access).orElse(ApiVersion.V3), found, _ -> found.accept(ApiVersion.V3)));
         }
 
         private void focusIfSelected(LocalViewModel cluster) {

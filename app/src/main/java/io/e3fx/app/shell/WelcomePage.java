@@ -287,7 +287,11 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         problem.hide();
         connect.setDisable(true);
         connect.setText(context.texts().get("connect.inProgress"));
-        context.background().runInterruptibly(() -> search(text), found -> searchFinished(text, found));
+        var _ = context.background()
+                .request(
+                        () -> search(text),
+                        found -> searchFinished(text, found),
+                        _ -> searchFinished(text, Optional.empty()));
     }
 
     /**

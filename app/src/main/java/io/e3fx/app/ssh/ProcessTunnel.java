@@ -1,5 +1,6 @@
 package io.e3fx.app.ssh;
 
+import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Tunnel;
 import java.io.IOException;
@@ -199,7 +200,7 @@ public final class ProcessTunnel implements Tunnel {
             while (true) {
                 long startNanos = System.nanoTime();
                 Attempt attempt = attempts.apply(this);
-                TunnelFailure cause = attempt.run();
+                TunnelFailure cause = run(attempt);
                 if (System.nanoTime() - startNanos > MAX_BACKOFF.toNanos()) {
                     backoff = MIN_BACKOFF;
                 }
@@ -208,6 +209,17 @@ public final class ProcessTunnel implements Tunnel {
             }
         } catch (InterruptedException _) {
             // The tunnel was stopped.
+        }
+    }
+
+    /** Reports a defect as a dropped connection, so that the tunnel is retried and does not stay "connecting". */
+    private TunnelFailure run(Attempt attempt) throws InterruptedException {
+        try {
+            return attempt.run();
+        } catch (RuntimeException | Error defect) {
+            Defects.report(defect);
+            return new TunnelFailure(
+                    route, TunnelFailure.Kind.DISCONNECTED, defect.getClass().getSimpleName());
         }
     }
 

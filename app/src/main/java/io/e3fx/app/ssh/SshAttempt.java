@@ -106,10 +106,6 @@ final class SshAttempt implements Attempt {
             }
         } catch (IOException e) {
             return new TunnelFailure(route, Kind.DISCONNECTED, String.valueOf(e.getMessage()));
-        } catch (RuntimeException defect) {
-            // Report an unexpected exception as a dropped connection, so that the tunnel is retried. If it propagated,
-            // the tunnel would stay in the "connecting" state forever.
-            return new TunnelFailure(route, Kind.DISCONNECTED, defect.toString());
         }
     }
 

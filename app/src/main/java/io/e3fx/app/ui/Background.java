@@ -1,7 +1,10 @@
 package io.e3fx.app.ui;
 
+import io.e3fx.client.DefectException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Scheduler;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
@@ -13,8 +16,9 @@ import java.util.function.Supplier;
 import javafx.util.Subscription;
 
 /**
- * Runs blocking work on virtual threads and delivers the result through the mailbox. An exception other than
- * {@link EtcdException} is a bug and goes to the uncaught exception handler. Thread-safe.
+ * Runs blocking work on other threads and delivers the result through the mailbox. Anything that the work throws, other
+ * than an {@link EtcdException}, is a defect and goes to the uncaught exception handler. The methods that take {@code
+ * failed} also report a defect as a failure; use one of them whenever something waits for the outcome. Thread-safe.
  */
 public final class Background {
 
@@ -30,7 +34,7 @@ public final class Background {
         return mailbox.scheduler();
     }
 
-    /** Runs the work in the background and passes its result to {@code done} on the FX thread. */
+    /** Runs work that nothing waits for, and passes its result to {@code done} on the FX thread. */
     public <T> void run(Supplier<T> work, Consumer<? super T> done) {
         execute(() -> {
             T result = work.get();
@@ -39,35 +43,41 @@ public final class Background {
     }
 
     /**
-     * Sends requests in the background, and calls {@code done} or {@code failed} on the FX thread.
+     * Runs work that changes nothing in the cluster, and calls {@code done} or {@code failed} on the FX thread.
      *
      * @return a handle that interrupts the work and discards its result
      */
     public <T> Subscription request(
             Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
-        return runInterruptibly(() -> callback(work, done, failed), Runnable::run);
+        return start(() -> callback(work, done, failed), defect -> failed.accept(DefectException.inRead(defect)));
+    }
+
+    /** Like {@link #request}, for work that changes something. After a defect, its outcome is unknown. */
+    public <T> void change(Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
+        var _ = start(() -> callback(work, done, failed), defect -> failed.accept(DefectException.inWrite(defect)));
+    }
+
+    /** Like {@link #change}, for one write. */
+    public void write(Retries.Call<WriteOutcome> work, Consumer<? super WriteOutcome> done) {
+        change(work, done, failure -> done.accept(WriteOutcome.of(failure)));
     }
 
     /**
      * Like {@link #request}, for one round of a poll.
      *
-     * @param ended runs on the FX thread before the other callbacks, even after an unexpected exception, so that the
-     *     next round can start
+     * @param ended runs on the FX thread before the other callbacks, so that the next round can start
      */
     public <T> void poll(
             Retries.Call<T> work, Runnable ended, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
-        run(
-                () -> {
-                    try {
-                        return callback(work, done, failed);
-                    } catch (RuntimeException bug) {
-                        mailbox.post(ended);
-                        throw bug;
-                    }
-                },
-                callback -> {
+        var _ = request(
+                work,
+                result -> {
                     ended.run();
-                    callback.run();
+                    done.accept(result);
+                },
+                failure -> {
+                    ended.run();
+                    failed.accept(failure);
                 });
     }
 
@@ -85,29 +95,38 @@ public final class Background {
     }
 
     /**
-     * Runs cancellable work in the background. An exception goes to the uncaught exception handler unless the work was
-     * cancelled.
+     * Like {@link #run}, for cancellable work.
      *
      * @return a handle that interrupts the work and discards its result
      */
     public <T> Subscription runInterruptibly(Callable<T> work, Consumer<? super T> done) {
+        return start(
+                () -> {
+                    T result = work.call();
+                    return () -> done.accept(result);
+                },
+                _ -> {});
+    }
+
+    /** Runs the work, and then either the callback that it returns or {@code crashed} on the FX thread. */
+    private Subscription start(Callable<Runnable> work, Consumer<Throwable> crashed) {
         AtomicBoolean isWanted = new AtomicBoolean(true);
+        Consumer<Runnable> deliver = callback -> mailbox.post(() -> {
+            if (isWanted.get()) {
+                callback.run();
+            }
+        });
         FutureTask<Boolean> task =
                 new FutureTask<>(() -> {
-                    T result = work.call();
-                    mailbox.post(() -> {
-                        if (isWanted.get()) {
-                            done.accept(result);
-                        }
-                    });
+                    deliver.accept(work.call());
                     return true;
                 }) {
                     @Override
                     protected void setException(Throwable failure) {
                         super.setException(failure);
                         if (!isCancelled()) {
-                            Thread thread = Thread.currentThread();
-                            thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+                            deliver.accept(() -> crashed.accept(failure));
+                            Defects.report(failure);
                         }
                     }
                 };

@@ -1,5 +1,6 @@
 package io.e3fx.app.ui;
 
+import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -80,9 +81,8 @@ public final class FxMailbox {
     private static void run(Runnable action) {
         try {
             action.run();
-        } catch (RuntimeException defect) {
-            Thread thread = Thread.currentThread();
-            thread.getUncaughtExceptionHandler().uncaughtException(thread, defect);
+        } catch (RuntimeException | Error defect) {
+            Defects.report(defect);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.e3fx.app.ui;
 
-import io.e3fx.app.session.connection.Polling;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.transport.Scheduler;
@@ -79,7 +78,7 @@ public final class Poll<T> implements AutoCloseable {
         Retries.Call<T> read = round.get();
         long startNanos = clock.nanoTime();
         latest.request(
-                () -> Polling.read(read),
+                read,
                 found -> finish(Optional.of(found), Optional.empty(), startNanos),
                 problem -> finish(value.get(), Optional.of(problem), startNanos));
     }
@@ -99,10 +98,14 @@ public final class Poll<T> implements AutoCloseable {
     }
 
     private void finish(Optional<T> found, Optional<EtcdException> problem, long startNanos) {
-        failure.set(problem);
-        value.set(found);
-        if (active.get() && !isClosed) {
-            latest.run(pause.apply(Duration.ofNanos(clock.nanoTime() - startNanos)), () -> true, _ -> refresh());
+        try {
+            failure.set(problem);
+            value.set(found);
+        } finally {
+            // An error in a listener must not end the poll.
+            if (active.get() && !isClosed) {
+                latest.run(pause.apply(Duration.ofNanos(clock.nanoTime() - startNanos)), () -> true, _ -> refresh());
+            }
         }
         for (int count = waiting.size(); count > 0 && !waiting.isEmpty(); count--) {
             waiting.remove().run();

@@ -1,5 +1,7 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.transport.Defects;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -10,7 +12,7 @@ import java.util.NoSuchElementException;
 
 /**
  * The owner's periodic tasks: rotates the members' logs, renews certificates, and restarts members that ran out of disk space. Runs on its
- * own virtual thread until closed.
+ * own thread until closed.
  */
 final class Housekeeping implements AutoCloseable {
 
@@ -19,7 +21,9 @@ final class Housekeeping implements AutoCloseable {
 
     private final LocalCluster cluster;
     private final DiskSpaceWait waiting = new DiskSpaceWait();
-    private final Thread thread = Thread.ofVirtual().name("housekeeping").unstarted(this::run);
+    private final Thread thread = Scheduler.SYSTEM
+            .threads("housekeeping")
+            .newThread(() -> Defects.supervise(Scheduler.SYSTEM, this::run, _ -> {}));
 
     private Instant nextRenewal = Instant.now().plus(RENEWAL_INTERVAL);
 
@@ -51,16 +55,12 @@ final class Housekeeping implements AutoCloseable {
         return cluster.layout().folder().toFile().getUsableSpace();
     }
 
-    private void run() {
-        try {
-            while (true) {
-                Thread.sleep(INTERVAL);
-                cluster.processes().forEach(NodeProcess::rotateLog);
-                renewCertificates(Instant.now());
-                waiting.due(usableBytes(), System.nanoTime()).forEach(this::restart);
-            }
-        } catch (InterruptedException _) {
-            // close() interrupted this thread.
+    private void run() throws InterruptedException {
+        while (true) {
+            Thread.sleep(INTERVAL);
+            cluster.processes().forEach(NodeProcess::rotateLog);
+            renewCertificates(Instant.now());
+            waiting.due(usableBytes(), System.nanoTime()).forEach(this::restart);
         }
     }
 

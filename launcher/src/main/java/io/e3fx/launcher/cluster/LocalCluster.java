@@ -460,11 +460,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private void watchLeader() {
-        try {
-            new MemberPoller(client, Scheduler.SYSTEM).watchLeader(this::servingEndpoints, this::leaderFound);
-        } catch (InterruptedException _) {
-            // Closing the cluster interrupts this thread, so stop watching.
-        }
+        new MemberPoller(client, Scheduler.SYSTEM).watchLeader(this::servingEndpoints, this::leaderFound);
     }
 
     private List<Endpoint> servingEndpoints() {

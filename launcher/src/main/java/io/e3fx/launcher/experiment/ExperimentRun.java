@@ -1,5 +1,7 @@
 package io.e3fx.launcher.experiment;
 
+import io.e3fx.client.DefectException;
+import io.e3fx.client.transport.Defects;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
@@ -111,6 +113,10 @@ public final class ExperimentRun {
             outcome = new Outcome.Cancelled();
         } catch (ClusterException | RuntimeException e) {
             outcome = new Outcome.Failed(e);
+        } catch (Error defect) {
+            // Continue, so that the faults are healed.
+            Defects.report(defect);
+            outcome = new Outcome.Failed(DefectException.inWrite(defect));
         }
         // If the procedure completed normally, it has already tried to heal its faults.
         if (!(outcome instanceof Outcome.Completed)) {

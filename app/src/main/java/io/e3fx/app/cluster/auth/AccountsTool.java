@@ -102,7 +102,7 @@ public final class AccountsTool implements Tool {
         Background background = page.context().background();
         form.submit(result -> {
             AccountForm input = fields.read();
-            var _ = background.request(
+            background.change(
                     () -> send(action, selection, input),
                     _ -> {
                         result.accept(Optional.empty());

@@ -84,12 +84,20 @@ final class MemberComparisonViewModel {
         }
         TreePath wanted = key.get().get();
         List<ObservedMember> members = cluster.get().members();
-        latest.run(delay, () -> KeyComparison.compare(members, member -> read(member, wanted)), found -> {
-            columns.set(found);
-            if (isRefreshed()) {
-                read(INTERVAL);
-            }
-        });
+        latest.request(
+                delay,
+                () -> KeyComparison.compare(members, member -> read(member, wanted)),
+                found -> {
+                    columns.set(found);
+                    readAgain();
+                },
+                _ -> readAgain());
+    }
+
+    private void readAgain() {
+        if (isRefreshed()) {
+            read(INTERVAL);
+        }
     }
 
     private MemberReads.Replica read(ObservedMember member, TreePath wanted)

@@ -64,7 +64,7 @@ final class LeasesViewModel implements AutoCloseable {
     }
 
     void grant(Duration ttl, Consumer<Long> done, Consumer<EtcdException> failed) {
-        var _ = background.request(() -> leases.grant(ttl), done, failed);
+        background.change(() -> leases.grant(ttl), done, failed);
     }
 
     /** Keeps renewing a lease until {@link #release} or {@link #close()} is called. */
@@ -106,7 +106,7 @@ final class LeasesViewModel implements AutoCloseable {
     void revoke(Lease shown, Consumer<Optional<Lease>> done, Consumer<EtcdException> failed) {
         boolean wasKeptAlive = keptAlive.get().contains(shown.id());
         release(shown.id());
-        var _ = background.request(
+        background.change(
                 () -> leases.revoke(shown),
                 changed -> {
                     afterRevoke(shown, wasKeptAlive && changed.isPresent());

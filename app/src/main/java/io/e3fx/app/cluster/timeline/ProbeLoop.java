@@ -4,6 +4,7 @@ import io.e3fx.app.session.connection.Polling;
 import io.e3fx.app.session.members.WriteProbe;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
@@ -46,7 +47,7 @@ final class ProbeLoop implements AutoCloseable {
     }
 
     void start() {
-        threads.execute(this::run);
+        threads.execute(() -> Defects.supervise(clock, this::run, _ -> {}));
     }
 
     synchronized void setShown(boolean isShown) {

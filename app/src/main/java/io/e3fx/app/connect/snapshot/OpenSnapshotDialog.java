@@ -86,14 +86,18 @@ public final class OpenSnapshotDialog extends RequestDialog {
         showError("");
         setBusy(true);
         CompletableFuture<SnapshotSession> opened = new CompletableFuture<>();
-        Subscription work = background.runInterruptibly(() -> read(file, opened), problem -> {
+        Consumer<Optional<String>> finish = problem -> {
             opening = Subscription.EMPTY;
             setBusy(false);
             problem.ifPresentOrElse(this::showError, () -> {
                 close();
                 show.accept(opened.join());
             });
-        });
+        };
+        Subscription work = background.request(
+                () -> read(file, opened),
+                finish,
+                failure -> finish.accept(Optional.of(texts.get("problem.defect", failure.details()))));
         // On cancellation, close the session in case the file has already been opened.
         opening = work.and(() -> {
             var _ = opened.thenAccept(SnapshotSession::close);

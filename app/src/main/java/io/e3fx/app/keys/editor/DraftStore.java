@@ -76,7 +76,10 @@ final class DraftStore {
             attach(page);
         } else if (!isLoading) {
             isLoading = true;
-            background.run(this::load, this::loaded);
+            var _ = background.request(this::load, this::loaded, failure -> {
+                isLoading = false;
+                report(new Drafts.StorageError.NotWritten(failure.details()));
+            });
         }
         return () -> leave(page);
     }
@@ -150,12 +153,13 @@ final class DraftStore {
             }
             isScheduled = true;
         }
-        background.run(
+        background.change(
                 () -> {
                     pause();
                     return writer.write(take());
                 },
-                this::written);
+                this::written,
+                failure -> failed(failure.details()));
     }
 
     private Map<TreePath, Draft> take() {

@@ -335,20 +335,22 @@ public final class EditorViewModel {
         KeyRow base = saving.base();
         TreePath key = base.path();
         Bytes draft = saving.draft();
+        Consumer<EtcdException> failed = failure -> saved(key, new Input.Written(WriteOutcome.of(failure)));
         if (editing.theirs() instanceof EditState.Theirs.Removed) {
-            background.run(
+            background.change(
                     () -> written(Guard.ABSENT, access.restore(key.key(), draft, base.lease())),
-                    written -> saved(key, written));
+                    written -> saved(key, written),
+                    failed);
         } else {
             Ttl ttl = remainingTtl(base);
             boolean isRestored = restoredKeys.contains(key);
-            var _ = background.request(
+            background.change(
                     () -> (isRestored ? mismatch(base) : Optional.<WriteOutcome>empty())
                             .map(Input.Written::new)
                             .orElseGet(() ->
                                     written(Guard.PRESENT, access.save(key.key(), draft, ttl, base.modRevision()))),
                     written -> saved(key, written),
-                    failure -> saved(key, new Input.Written(new WriteOutcome.Rejected(failure))));
+                    failed);
         }
     }
 

@@ -80,11 +80,15 @@ final class LeaseRow extends PropertyLine {
             TreePath requested = key.get().path();
             earliestRead = clock.instant().plus(MIN_INTERVAL);
             nextRead = Instant.MAX;
-            reading.run(() -> leases.ofKey(requested), response -> {
-                nextRead = clock.instant().plus(response.map(this::interval).orElse(INTERVAL));
-                found(response);
-                response.ifPresent(onRead);
-            });
+            reading.request(
+                    () -> leases.ofKey(requested),
+                    response -> {
+                        nextRead = clock.instant()
+                                .plus(response.map(this::interval).orElse(INTERVAL));
+                        found(response);
+                        response.ifPresent(onRead);
+                    },
+                    _ -> nextRead = clock.instant().plus(INTERVAL));
         }
     }
 

@@ -145,12 +145,17 @@ public final class TtlViewModel {
             return;
         }
         state.set(new State.Waiting());
-        background.run(() -> write(write), result -> {
-            state.set(result);
-            if (result instanceof State.Failed) {
-                reload.run();
-            }
-        });
+        background.change(
+                () -> write(write),
+                this::finish,
+                failure -> finish(new State.Failed(WriteOutcome.of(failure), Optional.empty())));
+    }
+
+    private void finish(State result) {
+        state.set(result);
+        if (result instanceof State.Failed) {
+            reload.run();
+        }
     }
 
     private State write(Write write) {

@@ -91,7 +91,7 @@ final class DeleteDialog extends RequestDialog {
         }
         action().setDisable(true);
         Write removal = plan.deletes().getFirst();
-        context.background().run(() -> access.write(removal), this::showResult);
+        context.background().write(() -> access.write(removal), this::showResult);
     }
 
     private static String name(List<KeyNode> nodes) {
@@ -182,7 +182,8 @@ final class DeleteDialog extends RequestDialog {
                                                 nodes.getFirst().path()));
             case WriteOutcome.Rejected notDone ->
                 showError(context.failureMessages().apply(notDone.failure()));
-            case WriteOutcome.Unknown _ -> showError(context.texts().get("problem.unknown"));
+            case WriteOutcome.Unknown(var problem) ->
+                showError(context.failureMessages().apply(problem));
         }
     }
 }

@@ -85,10 +85,13 @@ final class DraggedFiles implements AutoCloseable {
         isReading = true;
         Path folder = temporary.resolve("e3fx-" + UUID.randomUUID());
         List<TreePath> paths = List.copyOf(wanted);
-        reading = background.runInterruptibly(() -> OutgoingFiles.read(keys, paths, folder), files -> {
-            current = files.map(read -> new Drag(Set.copyOf(paths), read));
-            isReading = false;
-        });
+        reading = background.request(
+                () -> OutgoingFiles.read(keys, paths, folder),
+                files -> {
+                    current = files.map(read -> new Drag(Set.copyOf(paths), read));
+                    isReading = false;
+                },
+                _ -> isReading = false);
     }
 
     boolean isReading() {

@@ -135,7 +135,7 @@ public final class NewNodeDialog extends RequestDialog {
         }
         action().setDisable(true);
         Write write = write(key, Bytes.of(value.getText()), newTtl.get());
-        context.background().run(() -> access.write(write), this::showResult);
+        context.background().write(() -> access.write(write), this::showResult);
     }
 
     private Write write(TreePath key, Bytes newValue, Ttl newTtl) {
@@ -156,7 +156,8 @@ public final class NewNodeDialog extends RequestDialog {
                 showError(context.texts().get("problem.exists", connection.path(conflict.key())));
             case WriteOutcome.Rejected notDone ->
                 showError(context.failureMessages().apply(notDone.failure()));
-            case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
+            case WriteOutcome.Unknown(var problem) ->
+                showError(context.failureMessages().apply(problem));
         }
     }
 

@@ -155,12 +155,13 @@ final class WriteDialog extends RequestDialog {
         action().setDisable(true);
         page.context()
                 .background()
-                .run(
+                .change(
                         () -> {
                             WriteOutcome outcome = access.write(write);
                             return Map.entry(outcome, ConflictText.of(access, write.guard(), outcome));
                         },
-                        response -> showResult(response.getKey(), response.getValue()));
+                        response -> showResult(response.getKey(), response.getValue()),
+                        failure -> showResult(WriteOutcome.of(failure), Optional.empty()));
     }
 
     private WriteForm form() {
@@ -214,7 +215,7 @@ final class WriteDialog extends RequestDialog {
                         .map(conflict -> conflict.describe(page::text))
                         .orElseGet(() -> page.text("write.conflict")));
             case WriteOutcome.Rejected(var problem) -> showError(page.describe(problem));
-            case WriteOutcome.Unknown _ -> showError(page.text("problem.unknown"));
+            case WriteOutcome.Unknown(var problem) -> showError(page.describe(problem));
         }
     }
 

@@ -38,13 +38,14 @@ public final class RestoredTabs {
 
     /** Reopens the saved tabs. From then on, passes the pinned tabs to {@code remember} whenever the tabs change. */
     public void open(OpenTabs before, Consumer<OpenTabs> remember) {
-        var _ = background.runInterruptibly(() -> gone(before), gone -> {
+        Consumer<OpenTabs> reopen = remaining -> {
             if (isClosed) {
                 return;
             }
-            tabs.reopen(before.without(gone), first);
+            tabs.reopen(remaining, first);
             remembering = tabs.tabsProperty().subscribe(now -> remember.accept(now.pinnedTabs()));
-        });
+        };
+        var _ = background.request(() -> before.without(gone(before)), reopen, _ -> reopen.accept(before));
     }
 
     /** Stops saving the open tabs. */

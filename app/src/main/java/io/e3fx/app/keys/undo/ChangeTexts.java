@@ -67,12 +67,15 @@ public final class ChangeTexts {
     public String report(TaskReport report) {
         int failedCount = report.failedCount();
         return texts.join(
-                texts.get("report.done", report.applied().doneText(texts)),
+                report.end() == TaskReport.End.UNKNOWN
+                        ? ""
+                        : texts.get("report.done", report.applied().doneText(texts)),
                 failedCount == 0 ? "" : texts.get("report.left", failedCount),
                 switch (report.end()) {
                     case COMPLETE -> "";
                     case CANCELLED -> texts.get("report.cancelled");
                     case STOPPED -> texts.get("report.stopped");
+                    case UNKNOWN -> texts.get("report.unknown");
                 });
     }
 

@@ -61,13 +61,14 @@ public final class TasksViewModel implements AutoCloseable {
         watchers.put(number, watcher);
         tasks.addFirst(new Task(number, label, new State.Running(0, 0, false)));
         runningCount.set(watchers.size());
-        background.run(() -> job.run(watcher), report -> {
+        Consumer<TaskReport> finish = report -> {
             watchers.remove(number);
             runningCount.set(watchers.size());
             change(number, new State.Finished(report));
             forgetOldest();
             whenDone.accept(report);
-        });
+        };
+        background.change(() -> job.run(watcher), finish, _ -> finish.accept(TaskReport.UNKNOWN));
         return true;
     }
 

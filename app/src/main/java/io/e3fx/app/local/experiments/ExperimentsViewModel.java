@@ -90,11 +90,19 @@ public final class ExperimentsViewModel {
         run = Optional.of(started);
         reports.put(experiment, new Report(experiment, List.of(), Optional.empty()));
         phase.set(Phase.RUNNING);
-        background.run(started::run, outcome -> {
-            run = Optional.empty();
-            reports.computeIfPresent(experiment, (_, report) -> report.ended(outcome));
-            phase.set(Phase.IDLE);
-        });
+        background.change(
+                started::run,
+                outcome -> {
+                    run = Optional.empty();
+                    reports.computeIfPresent(experiment, (_, report) -> report.ended(outcome));
+                    phase.set(Phase.IDLE);
+                },
+                _ -> {
+                    // Show no report, because each outcome states whether the faults were healed.
+                    run = Optional.empty();
+                    reports.remove(experiment);
+                    phase.set(Phase.IDLE);
+                });
     }
 
     /** Cancels the running experiment, if any. The experiment then removes the faults that it injected. */

@@ -113,11 +113,15 @@ final class LogsViewModel implements AutoCloseable {
     }
 
     private void poll(MergedLogs tail) {
-        reading.run(POLL_INTERVAL, () -> lines(tail::next), lines -> {
-            buffer = buffer.with(lines);
-            text.set(buffer.text());
-            poll(tail);
-        });
+        reading.request(
+                POLL_INTERVAL,
+                () -> lines(tail::next),
+                lines -> {
+                    poll(tail);
+                    buffer = buffer.with(lines);
+                    text.set(buffer.text());
+                },
+                _ -> poll(tail));
     }
 
     @FunctionalInterface

@@ -2,6 +2,7 @@ package io.e3fx.app.session.connection;
 
 import io.e3fx.app.session.v2.V2ErrorTexts;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.DefectException;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
@@ -44,7 +45,10 @@ public final class FailureMessages implements Function<EtcdException, String> {
                     default -> texts.get("problem.notetcd");
                 };
             case INTERNAL -> texts.get("problem.defect", failure.details());
-            case OUTCOME_UNKNOWN -> texts.get("problem.unknown");
+            case OUTCOME_UNKNOWN ->
+                failure instanceof DefectException
+                        ? texts.get("problem.defect.unknown", failure.details())
+                        : texts.get("problem.unknown");
         };
     }
 

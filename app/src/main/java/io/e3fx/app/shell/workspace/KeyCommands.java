@@ -133,10 +133,15 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     private void writeSamples() {
-        page.context().background().run(() -> SampleKeys.write(access), count -> {
-            page.host().toast(page.text("samples.done", count));
-            cluster.keys().reloadAll();
-        });
+        page.context()
+                .background()
+                .change(
+                        () -> SampleKeys.write(access),
+                        count -> {
+                            page.host().toast(page.text("samples.done", count));
+                            cluster.keys().reloadAll();
+                        },
+                        failure -> page.host().warn(page.describe(failure)));
     }
 
     private void create(NewNodeDialog.Kind kind, TreePath directory) {

@@ -122,6 +122,8 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
                 empty.display(Icon.STARTING, texts.get("compare.working"), "");
                 showList(false);
             }
+            case ComparisonViewModel.State.Failed(String details) ->
+                empty.display(Icon.ERROR, texts.get("problem.defect", details), "");
             case ComparisonViewModel.State.Ready(Difference difference) -> {
                 changes = difference.changeStartIndexes();
                 list.show(difference);

@@ -15,6 +15,8 @@ public final class ComparisonViewModel {
     public sealed interface State {
         record Working() implements State {}
 
+        record Failed(String details) implements State {}
+
         record Ready(Difference difference) implements State {}
     }
 
@@ -61,12 +63,13 @@ public final class ComparisonViewModel {
         requested = Optional.of(request);
         inFlight.unsubscribe();
         state.set(new State.Working());
-        inFlight = background.runInterruptibly(
+        inFlight = background.request(
                 () -> {
                     DiffTexts texts = request.texts();
                     return Difference.between(texts.before(), texts.after());
                 },
-                found -> state.set(new State.Ready(found)));
+                found -> state.set(new State.Ready(found)),
+                failure -> state.set(new State.Failed(failure.details())));
     }
 
     /** Cancels the running comparison and releases the values. */

@@ -46,10 +46,11 @@ final class DifferenceList extends ListView<Difference.Row> {
         setCellFactory(_ -> new RowCell());
     }
 
-    /** Shows the diff, or an empty list while it is being computed. */
+    /** Shows the diff, or an empty list if there is none yet. */
     void show(ComparisonViewModel.State state) {
         switch (state) {
-            case ComparisonViewModel.State.Working _ -> getItems().clear();
+            case ComparisonViewModel.State.Working _, ComparisonViewModel.State.Failed _ ->
+                getItems().clear();
             case ComparisonViewModel.State.Ready(Difference difference) -> show(difference);
         }
     }

@@ -204,6 +204,8 @@ public final class MergeView extends BorderPane implements AutoCloseable {
                 setCenter(working);
                 setUsable(false, false);
             }
+            case MergeViewModel.State.Failed(String details) ->
+                working.display(Icon.ERROR, texts.get("problem.defect", details), "");
             case MergeViewModel.State.Ready ready -> show(ready);
         }
     }

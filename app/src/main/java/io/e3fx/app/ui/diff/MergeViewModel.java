@@ -15,6 +15,8 @@ public final class MergeViewModel implements AutoCloseable {
         /** The merge is still being computed. */
         record Working() implements State {}
 
+        record Failed(String details) implements State {}
+
         /**
          * The merge has been computed.
          *
@@ -40,8 +42,10 @@ public final class MergeViewModel implements AutoCloseable {
      */
     public MergeViewModel(
             String base, String mine, String theirs, Optional<MergeProgress> saved, Background background) {
-        inFlight = background.runInterruptibly(
-                () -> MergeText.of(Merge.of(base, mine, theirs)), merged -> begin(merged, saved));
+        inFlight = background.request(
+                () -> MergeText.of(Merge.of(base, mine, theirs)),
+                merged -> begin(merged, saved),
+                failure -> state.set(new State.Failed(failure.details())));
     }
 
     private void begin(MergeText fresh, Optional<MergeProgress> saved) {

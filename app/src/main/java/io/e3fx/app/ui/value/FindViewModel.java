@@ -185,10 +185,14 @@ final class FindViewModel implements AutoCloseable {
         TextSearch search = search();
         Findings now = findings.get();
         findings.set(new Findings(now.matches(), -1, now.isTruncated(), Optional.empty(), true));
-        searching.run(delay, () -> search.find(text), result -> {
-            searched = text;
-            publish(result);
-        });
+        searching.request(
+                delay,
+                () -> search.find(text),
+                result -> {
+                    searched = text;
+                    publish(result);
+                },
+                _ -> publish(new Result.LimitExceeded()));
     }
 
     private void publish(Result result) {

@@ -18,7 +18,7 @@ class PollingTest {
         List<Throwable> logged = new CopyOnWriteArrayList<>();
         Runnable loop = () -> {
             if (runs.incrementAndGet() < 3) {
-                throw new IllegalStateException("round " + runs);
+                throw new NoClassDefFoundError("round " + runs);
             }
         };
 
@@ -31,7 +31,7 @@ class PollingTest {
                 .join();
 
         assertThat(runs).hasValue(3);
-        assertThat(problems).hasSize(2).allMatch(problem -> problem.details().contains("round"));
+        assertThat(problems).hasSize(2).allMatch(problem -> problem.details().equals("NoClassDefFoundError"));
         assertThat(logged)
                 .extracting(Throwable::getMessage)
                 .containsExactly("round 1", "listener", "round 2", "listener");

@@ -3,6 +3,7 @@ package io.e3fx.client.cluster;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.Scheduler;
@@ -89,7 +90,12 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
     }
 
     /** Reports the leader's address initially and after each leader change, until the thread is interrupted. */
-    public void watchLeader(Supplier<List<Endpoint>> members, Consumer<Endpoint> listener) throws InterruptedException {
+    public void watchLeader(Supplier<List<Endpoint>> members, Consumer<Endpoint> listener) {
+        Defects.supervise(scheduler, () -> followLeader(members, listener), _ -> {});
+    }
+
+    private void followLeader(Supplier<List<Endpoint>> members, Consumer<Endpoint> listener)
+            throws InterruptedException {
         Optional<Endpoint> last = Optional.empty();
         while (true) {
             List<Endpoint> addresses = members.get();

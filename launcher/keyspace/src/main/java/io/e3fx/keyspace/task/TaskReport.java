@@ -20,8 +20,12 @@ public record TaskReport(
         /** The user cancelled the task. */
         CANCELLED,
         /** The task stopped after a failure, because the remaining steps would fail too or must not follow it. */
-        STOPPED
+        STOPPED,
+        /** A defect ended the task. Any of its steps may have been applied, so the counts mean nothing. */
+        UNKNOWN
     }
+
+    public static final TaskReport UNKNOWN = new TaskReport(0, 0, KeyTally.NONE, List.of(), End.UNKNOWN);
 
     public TaskReport {
         failures = List.copyOf(failures);

@@ -195,7 +195,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
     private void startAfter(String name, Duration delay) {
         // Rejects an unknown member now, while the caller can still be notified.
         var _ = cluster.member(name);
-        Thread timer = Thread.ofVirtual().name("delayed-start").unstarted(() -> {
+        Thread timer = Thread.ofPlatform().daemon().name("delayed-start").unstarted(() -> {
             try {
                 if (!awaitDown(delay) && delayedStarts.remove(name, Thread.currentThread())) {
                     var _ = start(List.of(name));

@@ -62,13 +62,14 @@ public final class LocalCluster implements AutoCloseable {
     private final ClusterListener listener;
     private final V2Client client;
     private final ProcessTableFile table;
-    private final Thread leaderWatch = Thread.ofVirtual().name("leader").unstarted(this::watchLeader);
+    private final Thread leaderWatch =
+            Thread.ofPlatform().daemon().name("leader").unstarted(this::watchLeader);
     private final Housekeeping housekeeping;
     private final MemberChanges changes;
     private final CommandHandler handler;
     private final OwnerPort ownerPort;
     private final ExecutorService deliveries =
-            Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
+            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicReference<CountDownLatch> nextChange = new AtomicReference<>(new CountDownLatch(1));
     private volatile boolean stopsEvenIfDetached;

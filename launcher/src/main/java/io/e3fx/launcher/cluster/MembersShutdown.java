@@ -16,7 +16,7 @@ final class MembersShutdown {
     static void stop(List<NodeProcess> processes) throws InterruptedException {
         List<Thread> stopping = new ArrayList<>();
         for (NodeProcess process : processes) {
-            stopping.add(Thread.ofVirtual().start(() -> stop(process)));
+            stopping.add(Thread.ofPlatform().daemon().start(() -> stop(process)));
         }
         for (Thread thread : stopping) {
             thread.join();

@@ -327,7 +327,10 @@ final class NodeProcess {
     }
 
     private void startMonitoring(ManagedProcess managed, boolean listens) {
-        Thread.ofVirtual().name("health-" + member.name()).start(() -> monitorStartup(managed.handle(), listens));
+        Thread.ofPlatform()
+                .daemon()
+                .name("health-" + member.name())
+                .start(() -> monitorStartup(managed.handle(), listens));
     }
 
     /**

@@ -50,7 +50,7 @@ public final class ExperimentRun {
      * still completes.
      */
     public Outcome run() {
-        Thread.ofVirtual().name("experiment").start(task);
+        Thread.ofPlatform().daemon().name("experiment").start(task);
         boolean isInterrupted = false;
         try {
             while (true) {

@@ -13,7 +13,8 @@ final class WriteLoop implements AutoCloseable {
 
     private static final Duration INTERVAL = Duration.ofMillis(50);
 
-    private final Thread thread = Thread.ofVirtual().name("experiment-writes").unstarted(this::loop);
+    private final Thread thread =
+            Thread.ofPlatform().daemon().name("experiment-writes").unstarted(this::loop);
 
     /** Held during a write; guards the fields below. */
     private final ReentrantLock lock = new ReentrantLock(true);

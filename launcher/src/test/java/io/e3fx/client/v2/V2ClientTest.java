@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
-import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.FakeMember;
 import io.e3fx.client.Key;
@@ -25,10 +24,6 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
-import java.io.File;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -336,28 +331,6 @@ class V2ClientTest {
                                     .hasMessageContaining("cannot change the TTL of a directory"));
             assertThat(member.requests()).hasSize(1);
         }
-    }
-
-    /** Tests the workaround for JDK-8389310 in a new class loader, because other tests load the error classes too. */
-    @Test
-    void loadsBothErrorClassesBeforeFirstRequest() throws Exception {
-        List<URL> classPath = new ArrayList<>();
-        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            classPath.add(Path.of(entry).toUri().toURL());
-        }
-        List<String> loaded = new ArrayList<>();
-        try (URLClassLoader loader =
-                new URLClassLoader(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader()) {
-                    @Override
-                    protected Class<?> findClass(String name) throws ClassNotFoundException {
-                        loaded.add(name);
-                        return super.findClass(name);
-                    }
-                }) {
-            Class.forName(V2Client.class.getName(), true, loader);
-        }
-
-        assertThat(loaded).contains(V2Error.class.getName(), EtcdError.Plain.class.getName());
     }
 
     @Test

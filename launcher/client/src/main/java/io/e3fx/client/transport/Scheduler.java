@@ -15,7 +15,10 @@ import java.util.concurrent.TimeoutException;
 /** The source of time and threads. Tests inject one with a virtual clock. Thread-safe. */
 public interface Scheduler extends InstantSource {
 
-    /** The system's clocks and virtual threads. */
+    /**
+     * The system's clocks and daemon threads. They are platform threads, because a virtual thread that catches an
+     * exception after it has waited can run compiled code that is no longer valid (JDK-8389310).
+     */
     Scheduler SYSTEM = new Scheduler() {
         @Override
         public Instant instant() {
@@ -29,7 +32,7 @@ public interface Scheduler extends InstantSource {
 
         @Override
         public ThreadFactory threads(String name) {
-            return Thread.ofVirtual().name(name).factory();
+            return Thread.ofPlatform().daemon().name(name).factory();
         }
 
         @Override

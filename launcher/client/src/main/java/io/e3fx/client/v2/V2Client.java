@@ -37,7 +37,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * A client of etcd's v2 API.
@@ -50,14 +49,6 @@ public final class V2Client implements ClusterClient {
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
-
-    static {
-        // Load both implementations of EtcdError now, to work around JDK-8389310. If the second one were loaded during
-        // a request, a waiting virtual thread could enter a catch block that was compiled for only the first one. The
-        // JVM would then throw IncompatibleClassChangeError.
-        var _ = EtcdError.readOnly();
-        var _ = new V2Error(BAD_REQUEST, 0, "", Optional.empty(), OptionalLong.empty());
-    }
 
     private final Transport transport;
     private final Failover failover;

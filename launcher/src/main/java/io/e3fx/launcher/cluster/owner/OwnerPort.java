@@ -95,7 +95,7 @@ public final class OwnerPort implements AutoCloseable {
             try {
                 Socket connection = socket.accept();
                 if (permits.tryAcquire()) {
-                    Thread.ofVirtual().name("order").start(() -> serve(connection));
+                    Thread.ofPlatform().daemon().name("order").start(() -> serve(connection));
                 } else {
                     connection.close();
                 }

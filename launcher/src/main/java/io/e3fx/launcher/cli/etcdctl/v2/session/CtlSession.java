@@ -27,7 +27,7 @@ public record CtlSession(V2Client client, Duration totalTimeout) {
             throw CtlException.deadlineExceeded();
         }
         FutureTask<T> response = new FutureTask<>(() -> request.send(client));
-        Thread.ofVirtual().start(response);
+        Thread.ofPlatform().daemon().start(response);
         try {
             return response.get(totalTimeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsFile;
 import io.e3fx.os.OperatingSystem;
@@ -21,13 +22,16 @@ public final class Browser extends Application {
     /** The system property that overrides the folder for settings and clusters. */
     public static final String HOME_PROPERTY = "e3fx.home";
 
-    private final Optional<Path> home =
-            Optional.ofNullable(System.getProperty(HOME_PROPERTY)).map(Path::of);
+    private final Optional<Path> home = home();
     private SettingsFile.Loaded loaded = new SettingsFile.Loaded(Settings.defaults(), Optional.empty());
     private Optional<Path> newerSettings = Optional.empty();
 
     /** Called by JavaFX. */
     public Browser() {}
+
+    static Optional<Path> home() {
+        return Optional.ofNullable(System.getProperty(HOME_PROPERTY)).map(Path::of);
+    }
 
     /** Loads the settings before the window exists, so that the FX thread does not block on them. */
     @Override
@@ -41,6 +45,10 @@ public final class Browser extends Application {
         Platform.setImplicitExit(false);
         setLanguage(loaded.settings().preferences().language());
         Wiring wiring = new Wiring(stage, home, loaded.settings());
+        // Main has logged the errors so far. From now on, the window also shows them.
+        if (Thread.getDefaultUncaughtExceptionHandler() instanceof AppLog) {
+            Thread.setDefaultUncaughtExceptionHandler(wiring.log());
+        }
         stage.setOnCloseRequest(request -> {
             request.consume();
             wiring.close(Platform::exit);

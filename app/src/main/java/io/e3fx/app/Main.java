@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.json.JsonObject;
@@ -19,7 +20,12 @@ public final class Main {
 
     /** Opens the window and returns when it is closed. */
     public static void main(String[] arguments) {
-        Scheduler.SYSTEM.start("preload", Main::preload);
+        AppLog log = Wiring.newLog(Browser.home(), Scheduler.SYSTEM);
+        Thread.setDefaultUncaughtExceptionHandler(log);
+        Scheduler.SYSTEM.start("preload", () -> {
+            preload();
+            log.started();
+        });
         UserCaches.fillInBackground();
         Application.launch(Browser.class, ProcessArguments.of(Main.class, arguments));
     }

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
@@ -20,6 +21,7 @@ import io.e3fx.client.transport.Environment;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiFunction;
@@ -31,6 +33,7 @@ public final class Wiring {
     private final ExecutorService executor;
     private final LocalClusters clusters;
     private final Theme theme;
+    private final AppLog log;
     private final MainWindow window;
 
     /**
@@ -75,7 +78,17 @@ public final class Wiring {
                 new SettingsStore(settingsFile(home), settings, background, this::warnOfUnsavedSettings);
         choices.wrapsProperty()
                 .subscribe(wraps -> settingsStore.remember(wraps ? Settings.Wrapping.ON : Settings.Wrapping.OFF));
-        window = new MainWindow(stage, clusters, theme, settingsStore, context);
+        log = newLog(home, environment.scheduler());
+        window = new MainWindow(stage, clusters, theme, settingsStore, context, log);
+    }
+
+    static AppLog newLog(Optional<Path> home, InstantSource clock) {
+        return new AppLog(home.orElseGet(Wiring::userSettings), clock);
+    }
+
+    /** The log whose errors the window shows. */
+    AppLog log() {
+        return log;
     }
 
     public static SettingsFile settingsFile(Optional<Path> home) {

@@ -32,7 +32,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule packagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.app", """
-            .: keys.editor keys.events keys.search keys.tree local page session.. shell shell.settings \
+            .: diagnostics keys.editor keys.events keys.search keys.tree local page session.. shell shell.settings \
                 shell.workspace ui ui.value
             cluster.activity: keys.tree page session.. ui
             cluster.auth: page session.. ui
@@ -47,6 +47,7 @@ class ArchitectureTest {
             connect.snapshot: page session.. ui
             console: copyas page session.. ui
             copyas: session.. ssh v2
+            diagnostics: page session.. ui
             format: format.kubernetes
             format.kubernetes:
             keys.browser: keys.tree ui
@@ -74,8 +75,8 @@ class ArchitectureTest {
             session.members: session.connection
             session.requests:
             session.v2:
-            shell: cluster.health cluster.members connect connect.snapshot copyas keys.editor keys.search keys.tree \
-                local page session.. shell.settings shell.workspace ssh ui v2
+            shell: cluster.health cluster.members connect connect.snapshot copyas diagnostics keys.editor keys.search \
+                keys.tree local page session.. shell.settings shell.workspace ssh ui v2
             shell.settings: connect keys.browser keys.tabs session.. ui
             shell.workspace: cluster.auth cluster.health cluster.leases cluster.maintenance cluster.members \
                 cluster.timeline cluster.usage connect.snapshot console keys.browser keys.editor keys.events \
@@ -206,13 +207,13 @@ class ArchitectureTest {
             .belongToAnyOf(Session.class, ClusterClient.class);
 
     /**
-     * Features must not depend on the API version. Three packages are exempt. In {@code connect} and {@code shell}, the
-     * user selects an API. {@code copyas} formats commands for each API.
+     * Features must not depend on the API version. Four packages are exempt. In {@code connect} and {@code shell}, the
+     * user selects an API. {@code copyas} formats commands for each API, and {@code diagnostics} reports it.
      */
     @ArchTest
     static final ArchRule featuresCheckTraitsInsteadOfTheApi = noClasses()
             .that()
-            .resideOutsideOfPackages("..session..", "..connect", "..shell..", "..copyas..")
+            .resideOutsideOfPackages("..session..", "..connect", "..shell..", "..copyas..", "..diagnostics")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(ApiVersion.class)

@@ -60,7 +60,13 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     private final AtomicLong nanos = new AtomicLong();
     private final Set<Future<?>> foreignWork = ConcurrentHashMap.newKeySet();
     private volatile Runnable flush = () -> {};
+    private volatile Thread.UncaughtExceptionHandler handler = (_, failure) -> failures.add(failure);
     private volatile boolean isClosed;
+
+    /** Replaces the handler that fails the test, for a test that expects uncaught exceptions. */
+    public void onUncaughtException(Thread.UncaughtExceptionHandler expected) {
+        handler = expected;
+    }
 
     @Override
     public Instant instant() {
@@ -77,7 +83,7 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
         return task -> {
             Thread thread = Thread.ofVirtual()
                     .name(name)
-                    .uncaughtExceptionHandler((_, failure) -> failures.add(failure))
+                    .uncaughtExceptionHandler((failed, failure) -> handler.uncaughtException(failed, failure))
                     .unstarted(() -> run(task));
             threads.add(thread);
             activity.incrementAndGet();
@@ -89,7 +95,7 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
         try {
             task.run();
         } catch (RuntimeException | Error failure) {
-            failures.add(failure);
+            handler.uncaughtException(Thread.currentThread(), failure);
         } finally {
             activity.incrementAndGet();
             threads.remove(Thread.currentThread());

@@ -4,6 +4,8 @@ import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.snapshot.OpenSnapshotDialog;
 import io.e3fx.app.connect.snapshot.SnapshotDrop;
+import io.e3fx.app.diagnostics.AppLog;
+import io.e3fx.app.diagnostics.Diagnostics;
 import io.e3fx.app.local.KeepRunningItem;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalNotifications;
@@ -49,6 +51,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
@@ -69,6 +72,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private final SettingsStore settingsStore;
     private final Toasts toasts;
     private final StatusLine statusLine;
+    private final Diagnostics diagnostics;
     private final ConnectionCommands connections;
     private final WelcomePage welcome;
     private final ClusterTabs tabs;
@@ -78,7 +82,12 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     /** Builds the window in the stage; {@link #show()} shows it. */
     public MainWindow(
-            Stage stage, LocalClusters clusters, Theme theme, SettingsStore settingsStore, PageContext context) {
+            Stage stage,
+            LocalClusters clusters,
+            Theme theme,
+            SettingsStore settingsStore,
+            PageContext context,
+            AppLog log) {
         this.stage = stage;
         this.toasts = new Toasts(context.clock());
         this.clusters = clusters;
@@ -88,6 +97,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         this.settingsStore = settingsStore;
         this.context = context;
         this.statusLine = new StatusLine(context);
+        this.diagnostics = new Diagnostics(log, this, context);
         this.connections = new ConnectionCommands(this, settingsStore, context, this::openRemote);
         this.welcome = new WelcomePage(
                 clusters,
@@ -107,7 +117,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         palette = new CommandPalette(
                 menu.bar().getMenus(), () -> workspace().filter(page -> !page.isWaiting()), context.texts());
         register();
-        BorderPane root = new BorderPane(tabs.pane(), top(menu), null, statusLine.bar(), null);
+        BorderPane root =
+                new BorderPane(tabs.pane(), new VBox(top(menu), diagnostics.banner()), null, statusLine.bar(), null);
         root.getStyleClass().add("window");
         StackPane layers = new StackPane(root, palette, toasts);
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);
@@ -374,6 +385,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 .on(AppCommand.ZOOM_IN, () -> theme.zoom(1))
                 .on(AppCommand.ZOOM_OUT, () -> theme.zoom(-1))
                 .on(AppCommand.ZOOM_RESET, () -> theme.zoomPercentProperty().set(Theme.DEFAULT_ZOOM_PERCENT))
+                .on(Diagnostics.OPEN_LOG, diagnostics::openLog)
+                .on(Diagnostics.COPY, diagnostics::copy)
                 .on(AppCommand.ABOUT, () -> AboutDialog.show(stage, context))
                 .enableWhen(AppCommand.CLOSE_TAB, tabs.workspaceProperty().map(Optional::isPresent))
                 .enableWhen(

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.diagnostics.Diagnostics;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.AppCommand.Place;
 import io.e3fx.app.page.CommandTable;
@@ -64,7 +65,11 @@ final class MenuModel {
                         goMenu(),
                         clusterMenu(keepRunning),
                         keyMenu(),
-                        menu("help", items(AppCommand.PALETTE, AppCommand.SHORTCUTS), items(AppCommand.ABOUT)));
+                        menu(
+                                "help",
+                                items(AppCommand.PALETTE, AppCommand.SHORTCUTS),
+                                items(Diagnostics.OPEN_LOG, Diagnostics.COPY),
+                                items(AppCommand.ABOUT)));
         Runnable tidy = () -> bar.getMenus().forEach(menu -> MenuItems.hideRedundantItems(menu.getItems()));
         items.values().forEach(item -> item.visibleProperty().subscribe((_, _) -> tidy.run()));
     }

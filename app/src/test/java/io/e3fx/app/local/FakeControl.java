@@ -31,6 +31,7 @@ public final class FakeControl implements ClusterControl {
 
     volatile Lifetime lifetime = Lifetime.STOPS_WITH_APP;
     volatile Consumer<ClusterEvent> listener = _ -> {};
+    volatile Runnable beforeStart = () -> {};
     private volatile boolean isRunning;
     private final CountDownLatch down = new CountDownLatch(1);
 
@@ -45,6 +46,7 @@ public final class FakeControl implements ClusterControl {
             Consumer<List<MemberLayout>> prepared,
             Consumer<List<Endpoint>> spawned,
             Consumer<ClusterEvent> events) {
+        beforeStart.run();
         listener = events;
         if (failure.isPresent()) {
             return new Outcome.Failed(failure.get(), List.of());

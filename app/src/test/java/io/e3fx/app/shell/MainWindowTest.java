@@ -3,6 +3,7 @@ package io.e3fx.app.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.LayoutCheck;
+import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.FakeControl;
@@ -91,7 +92,7 @@ class MainWindowTest {
         clusters = new LocalClusters(new ClusterHome(folder), _ -> control, new ClusterTexts(texts), background);
         local = clusters.defaultCluster();
         settingsStore = new SettingsStore(new SettingsFile(folder), Settings.defaults(), background, _ -> {});
-        window = new MainWindow(stage, clusters, theme, settingsStore, context);
+        window = new MainWindow(stage, clusters, theme, settingsStore, context, new AppLog(folder, kit.clock()));
         stage.setWidth(1000);
         stage.setHeight(640);
         window.show();

@@ -29,6 +29,31 @@ class MemberPollerTest {
     }
 
     @Test
+    void leaderWatchSurvivesALinkageError() {
+        try (TestKit kit = new TestKit()) {
+            TestCluster cluster = kit.cluster();
+            List<Endpoint> reported = new CopyOnWriteArrayList<>();
+            List<Throwable> logged = new CopyOnWriteArrayList<>();
+            cluster.traffic().beforeNext(_ -> true, () -> {
+                throw new IncompatibleClassChangeError();
+            });
+            Future<?> watch = kit.clock().submit(() -> {
+                Thread.currentThread().setUncaughtExceptionHandler((_, defect) -> logged.add(defect));
+                try (V2Client client = new V2Client(cluster.endpoints(), kit.options())) {
+                    new MemberPoller(client, kit.clock()).watchLeader(cluster::endpoints, reported::add);
+                }
+                return true;
+            });
+
+            kit.clock().advance(Duration.ofSeconds(5));
+            watch.cancel(true);
+
+            assertThat(reported).isEqualTo(cluster.endpoints());
+            assertThat(logged).hasSize(1);
+        }
+    }
+
+    @Test
     void reportsEachLeaderOnceAfterATransferAndACrash() {
         try (TestKit kit = new TestKit()) {
             TestCluster cluster = kit.cluster(3);

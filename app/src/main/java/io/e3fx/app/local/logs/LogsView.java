@@ -5,6 +5,7 @@ import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.FileManager;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.text.TextBuffer;

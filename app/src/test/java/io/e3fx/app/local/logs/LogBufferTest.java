@@ -2,6 +2,7 @@ package io.e3fx.app.local.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.ui.FileManager;
 import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
 import java.util.List;

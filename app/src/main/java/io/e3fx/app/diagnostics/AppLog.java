@@ -1,0 +1,131 @@
+package io.e3fx.app.diagnostics;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.e3fx.app.diagnostics.ErrorThrottle.Decision;
+import io.e3fx.files.Folders;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * The app's log of starts and unexpected errors, which only its owner can read. It accepts no text from its callers, so
+ * it cannot contain a key, a value or a credential.
+ *
+ * <p>An entry is written on the calling thread, even the FX thread, because the process may be about to end. The file
+ * is opened for each entry, so that several instances of the app can share it. Thread-safe.
+ */
+public final class AppLog implements Thread.UncaughtExceptionHandler {
+
+    /** A larger file replaces {@code e3fx.log.1}. */
+    static final int MAX_FILE_BYTES = 1 << 20;
+
+    /** About five stack traces, which still fit into a bug report. */
+    static final int MAX_RECENT_CHARS = 32_000;
+
+    private final Path file;
+    private final InstantSource clock;
+    private final ErrorThrottle throttle = new ErrorThrottle();
+    private String unwritten = "";
+    private volatile Consumer<Class<?>> listener = _ -> {};
+
+    /** Uses {@code e3fx.log} in the given folder, which need not exist. */
+    public AppLog(Path folder, InstantSource clock) {
+        this.file = folder.resolve("e3fx.log").toAbsolutePath();
+        this.clock = clock;
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** Sets the listener that receives the class of each new error, on the error's thread. */
+    void onError(Consumer<Class<?>> newListener) {
+        listener = newListener;
+    }
+
+    public void started() {
+        write("INFO started " + platform() + "\n");
+    }
+
+    /** The versions of the app, Java and the operating system. */
+    static String platform() {
+        return "e3fx=%s java=%s os=\"%s %s\" arch=%s"
+                .formatted(
+                        Objects.requireNonNullElse(AppLog.class.getPackage().getImplementationVersion(), "unknown"),
+                        Runtime.version(),
+                        System.getProperty("os.name"),
+                        System.getProperty("os.version"),
+                        System.getProperty("os.arch"));
+    }
+
+    @Override
+    public void uncaughtException(Thread thread, Throwable error) {
+        if (log(thread, StackTraces.format(error))) {
+            listener.accept(error.getClass());
+        }
+    }
+
+    /** Returns whether the error is new. */
+    private synchronized boolean log(Thread thread, String trace) {
+        String head = "ERROR id=%08x thread=\"%s\"".formatted(trace.hashCode(), thread.getName());
+        Decision decision = throttle.decide(trace, clock.instant());
+        switch (decision) {
+            case Decision.Report(long omittedCount) -> {
+                String entry = head + (omittedCount == 0 ? "" : " omittedBefore=" + omittedCount) + "\n" + trace;
+                write(entry);
+                System.err.print(entry);
+            }
+            case Decision.Count(long count) -> write(head + " occurrences=" + count + "\n");
+            case Decision.Omit() -> {}
+        }
+        return decision instanceof Decision.Report;
+    }
+
+    private synchronized void write(String entry) {
+        unwritten = tail(unwritten + clock.instant().truncatedTo(ChronoUnit.MILLIS) + " " + entry);
+        var _ = flush();
+    }
+
+    /** Creates the file if necessary, and writes the entries that are not in it yet. Returns false if that fails. */
+    synchronized boolean flush() {
+        byte[] bytes = unwritten.getBytes(UTF_8);
+        try {
+            if (Files.exists(file) && Files.size(file) + bytes.length > MAX_FILE_BYTES) {
+                Files.move(file, file.resolveSibling(file.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);
+            }
+            if (!Files.exists(file)) {
+                Folders.writePrivate(file, new byte[0]);
+            }
+            // A channel would refuse to write on an interrupted thread.
+            try (OutputStream out = new FileOutputStream(file.toFile(), true)) {
+                out.write(bytes);
+            }
+            unwritten = "";
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Returns the end of the log, including earlier runs and entries that could not be written. Blocks. */
+    synchronized String recent() {
+        try {
+            return tail(new String(Files.readAllBytes(file), UTF_8) + unwritten);
+        } catch (IOException _) {
+            return unwritten;
+        }
+    }
+
+    private static String tail(String text) {
+        int excess = text.length() - MAX_RECENT_CHARS;
+        return excess <= 0 ? text : text.substring(text.indexOf('\n', excess) + 1);
+    }
+}

@@ -1,0 +1,114 @@
+package io.e3fx.app.diagnostics;
+
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.PageHost;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.FileManager;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.icons.Icon;
+import io.e3fx.os.OperatingSystem;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import javafx.scene.Node;
+
+/** Shows the latest unexpected error in a banner, opens the log and copies diagnostics. Confined to the FX thread. */
+public final class Diagnostics {
+
+    public static final AppCommand OPEN_LOG = new AppCommand("openLog", AppCommand.Place.WINDOW);
+    public static final AppCommand COPY = new AppCommand("copyDiagnostics", Icon.COPY, AppCommand.Place.WINDOW);
+
+    private final AppLog log;
+    private final PageHost host;
+    private final PageContext context;
+    private final Texts texts;
+    private final Banner banner = new Banner();
+
+    public Diagnostics(AppLog log, PageHost host, PageContext context) {
+        this.log = log;
+        this.host = host;
+        this.context = context;
+        this.texts = context.texts();
+        banner.setId("internal-error");
+        log.onError(type -> context.background().mailbox().post(() -> show(type)));
+    }
+
+    /** The banner, which is hidden until an error occurs. */
+    public Node banner() {
+        return banner;
+    }
+
+    private void show(Class<?> type) {
+        banner.display(
+                Banner.Tone.DANGER,
+                texts.get("diagnostics.error.title", type.getSimpleName()),
+                texts.get("diagnostics.error.sentence"),
+                Nodes.button(texts.get(OPEN_LOG.textKey()), this::openLog),
+                Nodes.button(texts.get(COPY.textKey()), this::copy),
+                Nodes.button(texts.get("notice.close"), banner::hide));
+    }
+
+    /** Opens the log in the system's viewer, or says where it is. */
+    public void openLog() {
+        context.background().run(log::flush, isWritten -> {
+            if (isWritten) {
+                launchViewer();
+            } else {
+                host.warn(texts.get("diagnostics.notWritten", log.file()));
+            }
+        });
+    }
+
+    private void launchViewer() {
+        try {
+            // xdg-open may run until the viewer is closed. Explorer's exit status is 1 even on success.
+            var _ = FileManager.open(log.file()).onExit().thenAccept(opener -> {
+                if (opener.exitValue() != 0 && !OperatingSystem.current().isWindows()) {
+                    context.background().mailbox().post(this::showPath);
+                }
+            });
+        } catch (IOException _) {
+            showPath();
+        }
+    }
+
+    private void showPath() {
+        host.warn(
+                texts.get("diagnostics.notOpened", log.file()),
+                texts.get("diagnostics.copyPath"),
+                () -> host.copy(log.file().toString(), texts.get("diagnostics.path")));
+    }
+
+    /** Copies a text for a bug report. It names no address, user, key or file. */
+    public void copy() {
+        Runtime runtime = Runtime.getRuntime();
+        String head = "%s\njavafx=%s locale=%s cpus=%s heapUsedMiB=%s heapMaxMiB=%s\n%s\n"
+                .formatted(
+                        AppLog.platform(),
+                        System.getProperty("javafx.runtime.version"),
+                        Locale.getDefault().toLanguageTag(),
+                        runtime.availableProcessors(),
+                        (runtime.totalMemory() - runtime.freeMemory()) >> 20,
+                        runtime.maxMemory() >> 20,
+                        host.clusters().stream().map(Diagnostics::describe).collect(Collectors.joining()));
+        context.background().run(log::recent, recent -> host.copy(head + recent, texts.get("diagnostics.name")));
+    }
+
+    private static String describe(ShownCluster cluster) {
+        ConnectionSettings access = cluster.session().access();
+        var status = cluster.statusProperty().get();
+        return "connection api=%s state=%s failure=%s addresses=%s tls=%s login=%s tunnel=%s\n"
+                .formatted(
+                        access.api(),
+                        status.state(),
+                        status.failure().map(failure -> failure.reason().name()).orElse("none"),
+                        access.endpoints().size(),
+                        access.tls().isPresent(),
+                        access.credentials().isPresent(),
+                        access.via().isPresent());
+    }
+}

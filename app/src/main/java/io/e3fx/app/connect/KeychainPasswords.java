@@ -2,6 +2,8 @@ package io.e3fx.app.connect;
 
 import com.github.javakeyring.Keyring;
 import com.github.javakeyring.PasswordAccessException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Stores connection passwords in the system keychain. Blocks, so do not use it on the FX thread. Stateless. */
@@ -17,28 +19,61 @@ public final class KeychainPasswords {
     public ConnectForm fill(ConnectForm form) {
         try (Keyring keychain = Keyring.create()) {
             return form.withPasswords(
-                    form.user().isBlank() ? "" : find(keychain, user(form)).orElse(""),
-                    form.files().certificate().isBlank()
-                            ? ""
-                            : find(keychain, key(form)).orElse(""));
+                    KeychainEdit.userEntry(form)
+                            .flatMap(entry -> find(keychain, entry))
+                            .orElse(""),
+                    KeychainEdit.keyEntry(form)
+                            .flatMap(entry -> find(keychain, entry))
+                            .orElse(""));
         } catch (Exception | LinkageError _) {
             return form;
         }
     }
 
+    /**
+     * Applies the edit. An entry that does not exist counts as deleted.
+     *
+     * @return the deleted passwords by entry; empty if the keychain is locked or unavailable
+     */
+    public Optional<Map<String, String>> apply(KeychainEdit edit) {
+        if (edit.isEmpty()) {
+            return Optional.of(Map.of());
+        }
+        try (Keyring keychain = Keyring.create()) {
+            for (var entry : edit.stored().entrySet()) {
+                keychain.setPassword(APPLICATION, entry.getKey(), entry.getValue());
+            }
+            Map<String, String> deleted = new HashMap<>();
+            for (String entry : edit.deleted()) {
+                Optional<String> password = find(keychain, entry);
+                if (password.isEmpty()) {
+                    continue;
+                }
+                String newName = edit.moved().get(entry);
+                if (newName != null && find(keychain, newName).isEmpty()) {
+                    keychain.setPassword(APPLICATION, newName, password.get());
+                }
+                keychain.deletePassword(APPLICATION, entry);
+                // The library ignores the Secret Service's errors.
+                if (find(keychain, entry).isPresent()) {
+                    return Optional.empty();
+                }
+                deleted.put(entry, password.get());
+            }
+            return Optional.of(Map.copyOf(deleted));
+        } catch (Exception | LinkageError _) {
+            return Optional.empty();
+        }
+    }
+
     /** Stores the form's passwords. Returns false if no keychain is available. */
     public boolean store(ConnectForm form) {
-        try (Keyring keychain = Keyring.create()) {
-            if (!form.password().isEmpty()) {
-                keychain.setPassword(APPLICATION, user(form), form.password());
-            }
-            if (!form.files().password().isEmpty()) {
-                keychain.setPassword(APPLICATION, key(form), form.files().password());
-            }
-            return true;
-        } catch (Exception | LinkageError _) {
-            return false;
-        }
+        Map<String, String> typed = new HashMap<>();
+        KeychainEdit.userEntry(form).ifPresent(entry -> typed.put(entry, form.password()));
+        KeychainEdit.keyEntry(form)
+                .ifPresent(entry -> typed.put(entry, form.files().password()));
+        typed.values().removeIf(String::isEmpty);
+        return apply(KeychainEdit.restoring(typed)).isPresent();
     }
 
     private static Optional<String> find(Keyring keychain, String account) {
@@ -47,16 +82,5 @@ public final class KeychainPasswords {
         } catch (PasswordAccessException _) {
             return Optional.empty();
         }
-    }
-
-    private static String user(ConnectForm form) {
-        return form.user() + " at " + form.withTunnel(form.addresses());
-    }
-
-    private static String key(ConnectForm form) {
-        return "key "
-                + (form.files().key().isBlank()
-                        ? form.files().certificate()
-                        : form.files().key());
     }
 }

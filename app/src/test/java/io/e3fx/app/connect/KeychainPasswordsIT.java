@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,26 +20,38 @@ class KeychainPasswordsIT {
     private static final String PASSWORD = "p\u00e4ss \"word\"";
     private static final Path KEYCHAIN = Path.of("/usr/bin/gnome-keyring-daemon");
 
-    /**
-     * A shell script that unlocks the keyring and runs its arguments as a command, twice. The first run stores the
-     * password, and the second reads it.
-     */
-    private static final String SESSION =
-            "printf x | gnome-keyring-daemon --unlock --components=secrets >&2 && \"$@\" keep && \"$@\"";
+    private static final String UNLOCK = "printf x | gnome-keyring-daemon --unlock --components=secrets >&2";
+
+    private static final String LOCK = "dbus-send --session --print-reply --dest=org.freedesktop.secrets"
+            + " /org/freedesktop/secrets org.freedesktop.Secret.Service.Lock"
+            + " array:objpath:/org/freedesktop/secrets/collection/login >&2";
 
     @TempDir
     Path home;
 
     @Test
     @Timeout(60)
-    void passwordSurvivesRestart() throws IOException, InterruptedException {
+    void passwordSurvivesRestartAndMovesUntilItIsDeleted() throws IOException, InterruptedException {
+        assertThat(session("\"$@\" store && \"$@\" read move read delete read delete"))
+                .containsExactly("done", PASSWORD + "|", "done", "|" + PASSWORD, "done", "|", "done");
+    }
+
+    @Test
+    @Timeout(60)
+    void deletingFromALockedKeychainFails() throws IOException, InterruptedException {
+        assertThat(session("\"$@\" store move && " + LOCK + " && \"$@\" delete"))
+                .containsExactly("done", "done", "failed");
+    }
+
+    /** Runs a shell script, whose arguments start {@link #main}, with an unlocked keyring. Returns its output. */
+    private List<String> session(String script) throws IOException, InterruptedException {
         assumeTrue(Files.exists(KEYCHAIN), "GNOME's keychain is not installed (gnome-keyring)");
         ProcessBuilder session = new ProcessBuilder(
                         "dbus-run-session",
                         "--",
                         "sh",
                         "-c",
-                        SESSION,
+                        UNLOCK + " && " + script,
                         "sh",
                         System.getProperty("java.home") + "/bin/java",
                         "--enable-native-access=ALL-UNNAMED",
@@ -47,24 +61,37 @@ class KeychainPasswordsIT {
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         session.environment().put("XDG_DATA_HOME", home.toString());
         session.environment().put("XDG_RUNTIME_DIR", home.toString());
+        // Without a display, the keyring cannot prompt for its password.
+        session.environment().keySet().removeAll(Set.of("DISPLAY", "WAYLAND_DISPLAY"));
         Process process = session.start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isZero();
-        assertThat(printed).isEqualTo(PASSWORD);
+        return printed.lines().toList();
     }
 
-    /** Stores the password, or prints the stored one. */
-    public static void main(String[] arguments) throws IOException {
+    /** Runs each step, and prints its result. */
+    public static void main(String[] steps) throws IOException {
         KeychainPasswords keychain = new KeychainPasswords();
-        if (arguments.length > 0) {
-            System.exit(keychain.store(form(PASSWORD)) ? 0 : 1);
+        String first = KeychainEdit.userEntry(form("first")).orElseThrow();
+        String second = KeychainEdit.userEntry(form("second")).orElseThrow();
+        Map<String, KeychainEdit> edits = Map.of(
+                "store",
+                KeychainEdit.restoring(Map.of(first, PASSWORD)),
+                "move",
+                new KeychainEdit(Map.of(), Set.of(first), Map.of(first, second)),
+                "delete",
+                new KeychainEdit(Map.of(), Set.of(second), Map.of()));
+        for (String step : steps) {
+            String result = step.equals("read")
+                    ? keychain.fill(form("first")).password() + "|"
+                            + keychain.fill(form("second")).password()
+                    : keychain.apply(edits.get(step)).map(_ -> "done").orElse("failed");
+            System.out.write((result + "\n").getBytes(StandardCharsets.UTF_8));
         }
-        System.out.write(keychain.fill(form("")).password().getBytes(StandardCharsets.UTF_8));
         System.out.flush();
     }
 
-    private static ConnectForm form(String password) {
-        return new ConnectForm(
-                "https://10.0.0.1:2379", "ann", password, ConnectForm.Files.none(), "", "", Set.of(), '/');
+    private static ConnectForm form(String user) {
+        return new ConnectForm("https://10.0.0.1:2379", user, "", ConnectForm.Files.none(), "", "", Set.of(), '/');
     }
 }

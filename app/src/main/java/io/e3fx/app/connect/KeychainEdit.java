@@ -1,0 +1,102 @@
+package io.e3fx.app.connect;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a change of the saved connections means for the keychain. Connections with the same user and addresses, or with
+ * the same private key, share an entry. Immutable.
+ *
+ * @param stored the passwords to store, by entry
+ * @param deleted the entries that no saved connection uses any more
+ * @param moved the new name of each deleted entry whose password is still needed
+ */
+public record KeychainEdit(Map<String, String> stored, Set<String> deleted, Map<String, String> moved) {
+
+    /** Stores passwords again that were deleted. */
+    public static KeychainEdit restoring(Map<String, String> passwords) {
+        return new KeychainEdit(passwords, Set.of(), Map.of());
+    }
+
+    /** Deletes the entries that only the connections in {@code before} use. */
+    public static KeychainEdit between(List<Connection> before, List<Connection> after) {
+        Set<String> used = entries(after).collect(Collectors.toSet());
+        return new KeychainEdit(
+                Map.of(),
+                entries(before).filter(entry -> !used.contains(entry)).collect(Collectors.toUnmodifiableSet()),
+                Map.of());
+    }
+
+    /**
+     * Also stores the passwords that were typed for a connection. A password that was not typed again follows an edit
+     * of the addresses or of the key's path, but not of the user.
+     *
+     * @param old the connection before the edit
+     */
+    public KeychainEdit saving(Optional<Connection> old, Connection saved) {
+        Map<String, String> typed = new HashMap<>();
+        Map<String, String> renamed = new HashMap<>();
+        if (saved.secrets() == Connection.Secrets.KEYCHAIN) {
+            ConnectForm form = saved.form();
+            Optional<ConnectForm> oldForm = old.filter(was -> was.secrets() == Connection.Secrets.KEYCHAIN)
+                    .map(Connection::form);
+            userEntry(form).ifPresent(entry -> {
+                typed.put(entry, form.password());
+                oldForm.filter(was -> was.user().equals(form.user()))
+                        .flatMap(KeychainEdit::userEntry)
+                        .ifPresent(from -> renamed.put(from, entry));
+            });
+            keyEntry(form).ifPresent(entry -> {
+                typed.put(entry, form.files().password());
+                oldForm.flatMap(KeychainEdit::keyEntry).ifPresent(from -> renamed.put(from, entry));
+            });
+        }
+        typed.values().removeIf(String::isEmpty);
+        renamed.keySet().retainAll(deleted);
+        return new KeychainEdit(Map.copyOf(typed), deleted, Map.copyOf(renamed));
+    }
+
+    /** Drops the deletion of entries that these connections use, for an edit that is applied late. */
+    public KeychainEdit sparing(List<Connection> saved) {
+        Set<String> used = entries(saved).collect(Collectors.toSet());
+        return new KeychainEdit(
+                stored,
+                deleted.stream().filter(entry -> !used.contains(entry)).collect(Collectors.toUnmodifiableSet()),
+                moved);
+    }
+
+    public boolean isEmpty() {
+        return stored.isEmpty() && deleted.isEmpty();
+    }
+
+    private static Stream<String> entries(List<Connection> connections) {
+        return connections.stream()
+                .filter(connection -> connection.secrets() == Connection.Secrets.KEYCHAIN)
+                .map(Connection::form)
+                .flatMap(form -> Stream.concat(userEntry(form).stream(), keyEntry(form).stream()));
+    }
+
+    static Optional<String> userEntry(ConnectForm form) {
+        return form.user().isBlank()
+                ? Optional.empty()
+                : Optional.of(form.user() + " at " + form.withTunnel(form.addresses()));
+    }
+
+    static Optional<String> keyEntry(ConnectForm form) {
+        ConnectForm.Files files = form.files();
+        return files.certificate().isBlank()
+                ? Optional.empty()
+                : Optional.of("key " + (files.key().isBlank() ? files.certificate() : files.key()));
+    }
+
+    /** Omits the passwords. */
+    @Override
+    public String toString() {
+        return "KeychainEdit[stored=" + stored.keySet() + ", deleted=" + deleted + ", moved=" + moved + "]";
+    }
+}

@@ -1,0 +1,71 @@
+package io.e3fx.app.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.connect.Connection.Secrets;
+import io.e3fx.client.tls.TlsFiles;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class KeychainEditTest {
+
+    private static final Connection ANN = connection("ann", "a:2379", Secrets.KEYCHAIN);
+
+    private static Connection connection(String user, String address, Secrets secrets) {
+        var files = new ConnectForm.Files("", "client.pem", "client.key", "", TlsFiles.Check.ON);
+        var form = new ConnectForm(address, user, "", files, "", "", Set.of(), '/');
+        return new Connection(
+                "prod", "", Connection.Kind.OTHER, Connection.Colour.NONE, Optional.empty(), secrets, form);
+    }
+
+    private static KeychainEdit edit(Connection edited) {
+        return KeychainEdit.between(List.of(ANN), List.of(edited)).saving(Optional.of(ANN), edited);
+    }
+
+    @Test
+    void deletingOrUntickingDeletesBothEntries() {
+        KeychainEdit both = new KeychainEdit(Map.of(), Set.of("ann at a:2379", "key client.key"), Map.of());
+        Connection unticked = connection("ann", "a:2379", Secrets.ASKED);
+
+        assertThat(KeychainEdit.between(List.of(ANN), List.of())).isEqualTo(both);
+        assertThat(edit(unticked.with(unticked.form().withPasswords("typed", "typed"))))
+                .isEqualTo(both);
+    }
+
+    @Test
+    void keepsEntriesThatAnotherConnectionUses() {
+        Connection bob = connection("bob", "a:2379", Secrets.KEYCHAIN);
+
+        assertThat(KeychainEdit.between(List.of(ANN, bob), List.of(bob)).deleted())
+                .containsExactly("ann at a:2379");
+        assertThat(KeychainEdit.between(List.of(ANN), List.of())
+                        .sparing(List.of(ANN))
+                        .isEmpty())
+                .isTrue();
+        assertThat(edit(ANN.named("renamed")).isEmpty()).isTrue();
+    }
+
+    @Test
+    void passwordFollowsNewAddressesButNotANewUserOrADuplicate() {
+        Connection moved = connection("ann", "b:2379", Secrets.KEYCHAIN);
+
+        assertThat(edit(moved).moved()).isEqualTo(Map.of("ann at a:2379", "ann at b:2379"));
+        assertThat(edit(connection("bob", "a:2379", Secrets.KEYCHAIN)))
+                .isEqualTo(new KeychainEdit(Map.of(), Set.of("ann at a:2379"), Map.of()));
+        assertThat(KeychainEdit.between(List.of(ANN, ANN), List.of(ANN, moved))
+                        .saving(Optional.of(ANN), moved)
+                        .moved())
+                .isEmpty();
+    }
+
+    @Test
+    void storesOnlyTypedPasswords() {
+        KeychainEdit edit = edit(ANN.with(ANN.form().withPasswords("hunter2", "")));
+
+        assertThat(edit.stored()).isEqualTo(Map.of("ann at a:2379", "hunter2"));
+        assertThat(edit.toString()).doesNotContain("hunter2");
+    }
+}

@@ -60,7 +60,8 @@ class SnapshotWindowTest extends KitWindow {
         driver.click("#snapshot-restoreKeys");
         driver.expect(
                 "the preview",
-                () -> driver.shows("4 new.") && driver.showsPartly("1 key has a lease that was not found"));
+                () -> driver.shows("Restore 3 keys") && driver.shows("New lease, 1 h: its lease is gone"));
+        driver.click("#differences-all");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.expect("the restore", () -> driver.showsToast("Restore /app"));
@@ -110,7 +111,12 @@ class SnapshotWindowTest extends KitWindow {
 
         driver.click("#revision-restore");
         driver.expect("the source", () -> driver.showsPartly("backup.db at revision 3"));
-        driver.expect("the warning", () -> driver.showsPartly("1 key has a lease that was not found"));
+        driver.expect(
+                "the rows",
+                () -> driver.shows("New lease, 1 h: its lease is gone")
+                        && driver.shows("No expiry: its lease is gone"));
+        assertThat(FxExtension.onFx(() -> driver.isUsable("#dialog-action"))).isFalse();
+        driver.click("#differences-all");
         driver.click("#dialog-action");
         driver.expect("the restore", () -> driver.showsToast("Restore /app"));
         assertThat(get("/app/a")).isEqualTo("first");

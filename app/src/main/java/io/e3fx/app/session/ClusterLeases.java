@@ -145,7 +145,7 @@ public final class ClusterLeases {
 
     /**
      * Adds the current TTLs to keys that were read at an earlier revision, because such a read returns no TTLs. A key
-     * whose lease no longer exists is returned without a lease.
+     * whose lease no longer exists keeps the lease ID and has no TTL.
      */
     public Subtree withTtls(Subtree past) throws EtcdException, InterruptedException {
         Map<Long, Duration> ttls = new HashMap<>();
@@ -175,7 +175,7 @@ public final class ClusterLeases {
                         ttl,
                         key.modRevision(),
                         key.createRevision(),
-                        ttl.isPresent() ? key.lease() : 0,
+                        key.lease(),
                         key.entry().version()));
     }
 }

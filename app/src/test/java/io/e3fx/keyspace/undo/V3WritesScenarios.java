@@ -53,11 +53,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -261,7 +263,7 @@ abstract class V3WritesScenarios {
             nodes.addAll(before.readAll(names.stream().map(TreePath::key).toList()));
         }
 
-        assertThat(run(Plan.restoring(nodes, clock.instant())).isAllDone()).isTrue();
+        assertThat(run(restoring(nodes)).isAllDone()).isTrue();
         assertThat(keysOf(alive)).containsExactly("/restored/alive");
         assertThat(read("/restored/revoked").expires()).isFalse();
     }
@@ -459,7 +461,7 @@ abstract class V3WritesScenarios {
                 .isEqualTo(new TaskReport(count, count, report.applied(), List.of(), TaskReport.End.COMPLETE));
     }
 
-    Plan restore(int count, IntFunction<String> name, int valueBytes, IntToLongFunction lease) {
+    Plan restore(int count, IntFunction<String> name, int valueBytes, IntToLongFunction lease) throws Exception {
         Optional<Bytes> value = Optional.of(Bytes.of("v".repeat(valueBytes)));
         List<KeyEntry> nodes = IntStream.range(0, count)
                 .mapToObj(i -> new KeyEntry(
@@ -472,7 +474,13 @@ abstract class V3WritesScenarios {
                         lease.applyAsLong(i),
                         1))
                 .toList();
-        return Plan.restoring(nodes, clock.instant());
+        return restoring(nodes);
+    }
+
+    private Plan restoring(List<KeyEntry> nodes) throws Exception {
+        Set<Long> leases =
+                nodes.stream().map(KeyEntry::lease).filter(lease -> lease != 0).collect(Collectors.toSet());
+        return Plan.restoring(nodes, keys.revisions().orElseThrow().liveLeases(leases), clock.instant());
     }
 
     /** Sends a raw request as the Requests pane does, and returns the response. The JSON may use single quotes. */

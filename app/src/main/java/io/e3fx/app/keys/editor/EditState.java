@@ -150,6 +150,9 @@ public sealed interface EditState {
          * The save was not sent, because it would corrupt the value. It is sent only if the user confirms the warning.
          */
         record Warned(ValueWarning warning) implements Note {}
+
+        /** The key was not recreated, because its lease no longer exists. The user may recreate it without one. */
+        record LeaseGone() implements Note {}
     }
 
     /** An event that drives the state machine. */

@@ -196,7 +196,7 @@ final class EditTransitions {
      * checks the value again.
      */
     private static Note afterTyping(Note note) {
-        return note instanceof Note.Warned ? NONE : note;
+        return note instanceof Note.Warned || note instanceof Note.LeaseGone ? NONE : note;
     }
 
     private static EditState save(EditState state) {
@@ -217,12 +217,30 @@ final class EditTransitions {
     }
 
     private static EditState saveAnyway(EditState state) {
+        if (state instanceof Editing(KeyRow base, Bytes draft, Theirs.Removed _, Note.LeaseGone _)) {
+            return new Saving(withoutLease(base), draft, SAME);
+        }
         if (!(state instanceof Editing editing && editing.note() instanceof Note.Warned)) {
             return state;
         }
         return editing.theirs() instanceof Theirs.Removed
                 ? created(editing)
                 : new Saving(editing.base(), editing.draft(), editing.theirs());
+    }
+
+    private static KeyRow withoutLease(KeyRow row) {
+        KeyEntry key = row.entry();
+        return new KeyRow(
+                row.path(),
+                new KeyEntry(
+                        key.key(),
+                        key.value(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        key.modRevision(),
+                        key.createRevision(),
+                        0,
+                        key.version()));
     }
 
     private static EditState created(Editing editing) {
@@ -244,6 +262,9 @@ final class EditTransitions {
                 written.conflictText()
                         .map(text -> notSaved(saving, new Note.GuardFailed(text)))
                         .orElseGet(() -> conflict(saving, current));
+            case WriteOutcome.Rejected rejected
+            when rejected.isLeaseGone() && !(saving.theirs() instanceof Theirs.Changed) ->
+                new Editing(saving.base(), saving.draft(), GONE, new Note.LeaseGone());
             case WriteOutcome.Rejected(var failure) -> notSaved(saving, new Note.Failed(failure));
             case WriteOutcome.Unknown(var failure) -> new Resolving(saving.base(), saving.draft(), failure.details());
         };

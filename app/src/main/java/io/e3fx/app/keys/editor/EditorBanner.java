@@ -125,6 +125,13 @@ final class EditorBanner {
             return;
         }
         switch (editing.theirs()) {
+            case Theirs.Removed _
+            when editing.note() instanceof Note.LeaseGone ->
+                display(
+                        Banner.Tone.WARNING,
+                        "leaseGone",
+                        disableWhenSavingDenied(smallButton("banner.leaseGone.action", model::saveAnyway)),
+                        smallButton("banner.discard", model::revert));
             case Theirs.Removed removed -> showRemoved(editing.base(), removed);
             case Theirs.Changed changed
             when editing.isAlreadyStored() ->
@@ -216,7 +223,7 @@ final class EditorBanner {
 
     private void showNote(Note note) {
         switch (note) {
-            case Note.None _, Note.Warned _ -> banner.hide();
+            case Note.None _, Note.Warned _, Note.LeaseGone _ -> banner.hide();
             case Note.Conflict _ ->
                 banner.display(
                         Banner.Tone.DANGER,

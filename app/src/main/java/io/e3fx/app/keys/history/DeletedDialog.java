@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.history;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.keys.operations.RestoredLeaseTexts;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.history.Deletion;
 import io.e3fx.app.session.history.Deletion.DeletedKey;
@@ -16,6 +17,8 @@ import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.RestoredLease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +44,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
 
     private static final Duration FILTER_DELAY = Duration.ofMillis(150);
 
-    private final Consumer<List<KeyEntry>> restore;
+    private final Consumer<Plan> restore;
     private final ObjLongConsumer<TreePath> travel;
     private final TreePath top = page.cluster().keys().top();
     private final TextField scope = ui.input("scope", "", Styles.SMALL);
@@ -50,9 +53,9 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private final Button everywhere = ui.button("everywhere", Icon.HOME, () -> searchIn(top));
     private final TextField filter = ui.filter("filter");
     private final ListView<Deletion> deletions = list("deletions", this::line, _ -> Icon.DELETE);
-    private final ListView<DeletedKey> keys = list("keys", gone -> gone.key().toString(), _ -> Icon.KEY);
+    private final ListView<DeletedKey> keys = list("keys", this::line, _ -> Icon.KEY);
     private final Button browse = ui.button("browse", Icon.HISTORY, this::browse);
-    private final Button restoreAll = ui.button("restore.all", Icon.REVERT, () -> restore(keys.getItems()));
+    private final Button restoreAll = ui.button("restore.all", Icon.REVERT, () -> restore(defaultKeys()));
     private final Label summary = ui.label("summary", "dialog-sentence");
     private final Latest filtering = new Latest(page.context().background());
     private final Latest restoring = new Latest(page.context().background());
@@ -69,9 +72,9 @@ final class DeletedDialog extends PastDialog<Deletions> {
      * Creates the dialog and starts searching for deleted keys.
      *
      * @param path a key, or the directory that contained the keys
-     * @param restore receives the keys to restore, with their values
+     * @param restore receives the plan that restores the keys
      */
-    DeletedDialog(Page page, TreePath path, ObjLongConsumer<TreePath> travel, Consumer<List<KeyEntry>> restore) {
+    DeletedDialog(Page page, TreePath path, ObjLongConsumer<TreePath> travel, Consumer<Plan> restore) {
 
         super(page, "deleted");
         this.path = path;
@@ -168,6 +171,18 @@ final class DeletedDialog extends PastDialog<Deletions> {
         return ui.text(name, deletion.revision(), count, count + deletion.omittedCount()) + "\n" + where;
     }
 
+    private String line(DeletedKey key) {
+        return key.key()
+                + lease(key)
+                        .filter(_ -> key.lease() != 0)
+                        .map(lease -> "   " + RestoredLeaseTexts.row(lease, ui.texts()))
+                        .orElse("");
+    }
+
+    private Optional<RestoredLease> lease(DeletedKey key) {
+        return leases.restored(key.lease(), 0);
+    }
+
     private void filter(Duration delay) {
         List<Deletion> unfiltered = all;
         String typed = filter.getText();
@@ -196,6 +211,13 @@ final class DeletedDialog extends PastDialog<Deletions> {
         keys.setItems(FXCollections.observableList(
                 selected.stream().flatMap(deletion -> deletion.keys().stream()).toList()));
         browse.setDisable(selected.size() != 1);
+        leases.check(
+                keys.getItems().stream().mapToLong(DeletedKey::lease),
+                () -> {
+                    keys.refresh();
+                    showSummary();
+                },
+                this::showFailure);
         showSummary();
     }
 
@@ -206,15 +228,41 @@ final class DeletedDialog extends PastDialog<Deletions> {
                 : keys.getSelectionModel().getSelectedItems();
     }
 
+    /** Returns the listed keys that are restored without being selected. */
+    private List<DeletedKey> defaultKeys() {
+        return keys.getItems().stream()
+                .filter(key -> lease(key).filter(lease -> !lease.needsConsent()).isPresent())
+                .toList();
+    }
+
+    private List<DeletedKey> wantedKeys() {
+        return keys.getSelectionModel().isEmpty()
+                ? defaultKeys()
+                : List.copyOf(keys.getSelectionModel().getSelectedItems());
+    }
+
     private void showSummary() {
-        List<DeletedKey> wanted = List.copyOf(selectedOrAllKeys());
+        boolean isChecked = keys.getItems().stream().allMatch(key -> lease(key).isPresent());
+        boolean hasSelection = !keys.getSelectionModel().isEmpty();
+        List<DeletedKey> wanted = isChecked ? wantedKeys() : List.of();
+        int defaults = defaultKeys().size();
+        int omitted = keys.getItems().size() - defaults;
+        String warning = RestoredLeaseTexts.warning(
+                selectedOrAllKeys().stream().flatMap(key -> lease(key).stream()).toList(), ui.texts());
         keysToRestore.set(wanted.stream().map(DeletedKey::key).toList());
-        String leaseNote = wanted.stream().anyMatch(DeletedKey::hasLease) ? page.text("restore.lease") : "";
-        summary.setText(ui.texts().join(ui.text("summary", wanted.size(), valueBytes(wanted)), leaseNote));
+        summary.setText(
+                isChecked
+                        ? ui.texts()
+                                .join(
+                                        ui.text("summary", wanted.size(), valueBytes(wanted)),
+                                        warning,
+                                        hasSelection || omitted == 0 ? "" : ui.text("omitted", omitted))
+                        : ui.text("checking"));
+        setDestructive(hasSelection && !warning.isEmpty());
         action().setText(ui.text("action", wanted.size()));
         action().setDisable(wanted.isEmpty());
-        restoreAll.setText(ui.text("restore.all", keys.getItems().size()));
-        restoreAll.setVisible(wanted.size() < keys.getItems().size());
+        restoreAll.setText(ui.text(omitted == 0 ? "restore.all" : "restore.defaults", defaults));
+        restoreAll.setVisible(isChecked && wanted.size() < defaults);
     }
 
     private static long valueBytes(List<DeletedKey> deleted) {
@@ -242,7 +290,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
 
     @Override
     protected void send() {
-        restore(selectedOrAllKeys());
+        restore(wantedKeys());
     }
 
     /**
@@ -276,7 +324,8 @@ final class DeletedDialog extends PastDialog<Deletions> {
             notRestored(ui.text("incomplete"));
         } else {
             close();
-            restore.accept(values.get());
+            restore.accept(Plan.restoring(
+                    values.get(), leases.live(), page.context().clock().instant()));
         }
     }
 

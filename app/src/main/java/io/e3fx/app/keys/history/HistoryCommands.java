@@ -6,7 +6,6 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -119,9 +118,9 @@ public final class HistoryCommands {
         new DeletedDialog(page, path, this::travelTo, this::restore).show();
     }
 
-    private void restore(List<KeyEntry> keys) {
-        List<TreePath> paths = keys.stream()
-                .map(KeyEntry::key)
+    private void restore(Plan plan) {
+        List<TreePath> paths = plan.puts().stream()
+                .map(item -> item.target())
                 .map(page.session().access()::path)
                 .toList();
         TreePath first = paths.getFirst();
@@ -130,7 +129,7 @@ public final class HistoryCommands {
         cluster.readLive();
         operations.run(
                 new TaskLabel(Activity.RESTORE, path.toString()),
-                Plan.restoring(keys, page.context().clock().instant()),
+                plan,
                 () -> cluster.keys().reveal(first));
     }
 }

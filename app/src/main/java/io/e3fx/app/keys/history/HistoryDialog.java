@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.history;
 
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.keys.operations.RestoredLeaseTexts;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.ui.FormArea;
@@ -11,13 +12,16 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.RestoredLease;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.LongStream;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -38,7 +42,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     private final ListView<Event> changes = list("versions", this::line, HistoryDialog::icon);
     private final TextArea value = ui.named("value", new FormArea(), "code-input");
     private final ComparisonView comparison;
-    private final Label leaseNote = message(page.text("restore.lease"));
+    private final Label leaseNote = message("");
 
     /**
      * Starts reading the versions.
@@ -121,8 +125,8 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                         ByteKind.readable(bytes, selected().orElseThrow().node().modRevision()))
                 .orElse("");
         value.setText(shown.length() > SHOWN_CHARACTERS ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026" : shown);
-        action().setDisable(then.isEmpty() || selected().equals(Optional.of(latestChange())));
-        Nodes.show(leaseNote, selectedLease() != 0 && latestChange().isDelete());
+        leases.check(LongStream.of(selectedLease()), this::showAction, this::showFailure);
+        showAction();
         if (selected().isPresent()) {
             comparison.show(
                     ui.text(
@@ -133,10 +137,43 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         }
     }
 
+    /** Offers the restore once it is known what happens to the key's lease, with a warning if that needs consent. */
+    private void showAction() {
+        boolean isRestorable = selected()
+                .filter(change -> change.node().value().isPresent() && !change.equals(latestChange()))
+                .isPresent();
+        Optional<RestoredLease> lease = isRestorable
+                ? leases.restored(
+                        selectedLease(),
+                        latestChange().isDelete() ? 0 : latestChange().node().lease())
+                : Optional.empty();
+        boolean needsConsent = lease.filter(RestoredLease::needsConsent).isPresent();
+        leaseNote.setText(lease.map(this::leaseText).orElse(""));
+        Nodes.show(leaseNote, !leaseNote.getText().isEmpty());
+        setDestructive(needsConsent);
+        action().setText(ui.text(needsConsent ? "anyway" : "action"));
+        action().setDisable(lease.isEmpty());
+    }
+
+    /** A key that exists gets only its old value, and keeps the lease that it has now. */
+    private String leaseText(RestoredLease lease) {
+        if (lease.otherLease() != 0) {
+            return ui.text("lease.taken", Lease.hexId(lease.otherLease()));
+        }
+        if (lease.isGone()) {
+            return RestoredLeaseTexts.warning(List.of(lease), ui.texts());
+        }
+        if (selectedLease() == 0
+                || (!latestChange().isDelete() && latestChange().node().lease() != 0)) {
+            return "";
+        }
+        return ui.text(latestChange().isDelete() ? "lease.former" : "lease.detached", Lease.hexId(selectedLease()));
+    }
+
     @Override
     protected void send() {
         Bytes old = selected().flatMap(change -> change.node().value()).orElse(Bytes.EMPTY);
-        long lease = selectedLease();
+        Ttl ttl = leases.restored(selectedLease(), 0).orElseThrow().ttl();
         long newest = latestChange().node().modRevision();
         boolean isGone = latestChange().isDelete();
         showError("");
@@ -145,7 +182,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                 .background()
                 .run(
                         () -> isGone
-                                ? access.restore(key.key(), old, lease)
+                                ? access.create(key.key(), old, ttl)
                                 : access.save(key.key(), old, new Ttl.Unchanged(Optional.empty()), newest),
                         this::handleResult);
     }

@@ -40,6 +40,7 @@ abstract class PastDialog<R> extends RequestDialog {
     final Controls ui;
     final Subscriptions resources = new Subscriptions();
     final ObjectProperty<List<TreePath>> keysToRestore = new SimpleObjectProperty<>(List.of());
+    final FormerLeases leases;
     private final Latest latest;
     private final Label message;
     private final Button searchFurther;
@@ -62,6 +63,7 @@ abstract class PastDialog<R> extends RequestDialog {
         ui = new Controls(page.context().texts(), name);
         Controls shared = new Controls(ui.texts(), "past");
         latest = new Latest(page.context().background());
+        leases = new FormerLeases(page);
         message = shared.label("sentence", "dialog-sentence");
         searchFurther = shared.button("further", Icon.HISTORY, this::searchFurther);
         shared.named("progress", progress, Styles.SMALL).setMaxWidth(Double.MAX_VALUE);
@@ -71,6 +73,7 @@ abstract class PastDialog<R> extends RequestDialog {
         denyWhen(keysToRestore.flatMap(keys -> page.availability().denial(Need.RESTORE, keys)));
         widen();
         resources.add(latest::cancel);
+        resources.add(leases::cancel);
         onClosed(resources::close);
     }
 
@@ -126,6 +129,10 @@ abstract class PastDialog<R> extends RequestDialog {
     private void showProblem(EtcdException failure) {
         message.setText("");
         Nodes.show(progress, false);
+        showFailure(failure);
+    }
+
+    final void showFailure(EtcdException failure) {
         showError(page.context().failureMessages().apply(failure));
         action().setDisable(true);
     }

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.importexport;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.keys.importexport.DifferencesViewModel.Row;
 import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
+import io.e3fx.app.keys.operations.RestoredLeaseTexts;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.undo.ChangeTexts;
 import io.e3fx.app.ui.Controls;
@@ -32,6 +33,8 @@ import javafx.scene.layout.VBox;
 public final class DifferencesView extends VBox implements AutoCloseable {
 
     private static final double ROW_HEIGHT = 28;
+    private static final double KEY_COLUMN_WIDTH = 460;
+    private static final double LEASE_COLUMN_WIDTH = 280;
 
     private final DifferencesViewModel model;
     private final char separator;
@@ -62,9 +65,10 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         all.setOnAction(_ -> model.selectAll(all.isSelected()));
         table = ui.<Row>table("table", "accessible")
                 .column("kind", 110, row -> ui.text(row.difference().kind().name()), this::drawKind)
-                .column("key", 460, row -> row.difference().key().toString(separator))
+                .column("key", KEY_COLUMN_WIDTH, row -> row.difference().key().toString(separator))
                 .column("here", 145, row -> targetPreview(row.difference()))
-                .column("wanted", 145, row -> preview(row.difference().wanted()));
+                .column("wanted", 145, row -> wantedPreview(row.difference()))
+                .column("lease", LEASE_COLUMN_WIDTH, this::leaseText);
         Nodes.onKey(table, KeyCode.SPACE, () -> table.selected().ifPresent(DifferencesView::toggle));
         getChildren().addAll(summary, losses, all, table, comparison);
         subscriptions.add(model.stateProperty().subscribe(this::show));
@@ -92,10 +96,22 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         return difference
                 .blocker()
                 .map(blocked -> ChangeTexts.blocked(blocked, separator, texts))
-                .orElseGet(() -> preview(difference.current()));
+                .orElseGet(() -> preview(difference.current(), true));
     }
 
-    private String preview(Optional<KeyEntry> node) {
+    /** Omits the source's TTL if the lease column says what the key gets instead. */
+    private String wantedPreview(KeyDifference difference) {
+        return preview(difference.wanted(), !isSelectable || difference.lease().isEmpty());
+    }
+
+    private String leaseText(Row row) {
+        return row.difference()
+                .lease()
+                .map(lease -> RestoredLeaseTexts.row(lease, texts))
+                .orElse("");
+    }
+
+    private String preview(Optional<KeyEntry> node, boolean showsTtl) {
         return node.map(there -> {
                     Bytes bytes = there.value().orElse(Bytes.EMPTY);
                     String value = ByteKind.of(bytes) == ByteKind.TEXT
@@ -103,7 +119,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                             ? TreeEntry.valuePreview(bytes)
                             : texts.get("differences.bytes");
                     String ttl = there.ttl().map(Durations::text).orElseGet(() -> texts.get("details.lease"));
-                    return there.expires() ? value + " (" + ttl + ")" : value;
+                    return showsTtl && there.expires() ? value + " (" + ttl + ")" : value;
                 })
                 .orElse("");
     }
@@ -121,6 +137,9 @@ public final class DifferencesView extends VBox implements AutoCloseable {
             all.setSelected(found.rows().stream()
                     .filter(row -> row.difference().kind().isApplicable())
                     .allMatch(row -> row.included().get()));
+            showLeaseColumn(isSelectable
+                    && found.rows().stream()
+                            .anyMatch(row -> row.difference().lease().isPresent()));
             table.getItems().setAll(found.rows());
             double height = Math.clamp(found.rows().size() * ROW_HEIGHT + 44, 100, 240);
             table.setMinHeight(height);
@@ -129,6 +148,11 @@ public final class DifferencesView extends VBox implements AutoCloseable {
             summary.setText(texts.get("transfer.reading"));
             table.getItems().clear();
         }
+    }
+
+    private void showLeaseColumn(boolean isShown) {
+        table.getColumns().get(1).setPrefWidth(KEY_COLUMN_WIDTH - (isShown ? LEASE_COLUMN_WIDTH / 2 : 0));
+        table.getColumns().getLast().setVisible(isShown);
     }
 
     private String counts(State.Found found) {

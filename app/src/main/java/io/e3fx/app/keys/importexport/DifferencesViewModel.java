@@ -96,14 +96,10 @@ public final class DifferencesViewModel implements AutoCloseable {
         selected.set(KeyTally.NONE);
     }
 
-    /** Shows the differences with new and changed keys preselected. The user must select deletions explicitly. */
     private void show(Differences differences) {
         List<Row> rows = differences.list().stream()
                 .sorted(Comparator.comparing(KeyDifference::kind))
-                .map(difference -> {
-                    Kind kind = difference.kind();
-                    return new Row(difference, new SimpleBooleanProperty(kind == Kind.NEW || kind == Kind.CHANGED));
-                })
+                .map(difference -> new Row(difference, new SimpleBooleanProperty(difference.isPreselected())))
                 .toList();
         selected.set(KeyTally.NONE);
         for (Row row : rows) {

@@ -91,9 +91,7 @@ public final class ImportExportTool implements Tool {
         }
         return from.session().isSnapshot()
                 ? page.text("restoreKeys.snapshotPast", source, target, past.revision())
-                : page.context()
-                        .texts()
-                        .join(page.text("restoreKeys.past", past.revision(), target), page.text("restore.lease"));
+                : page.text("restoreKeys.past", past.revision(), target);
     }
 
     private void export() {

@@ -14,6 +14,7 @@ import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import java.util.List;
 import javafx.collections.FXCollections;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.control.RadioButton;
@@ -28,6 +29,7 @@ final class PlanPane extends VBox {
     private final Plan plan;
     private final Texts texts;
     private final ToggleGroup choices = new ToggleGroup();
+    private final CheckBox includesLeased = new CheckBox();
 
     PlanPane(Plan plan, boolean isFiles, Texts texts) {
         this.plan = plan;
@@ -58,6 +60,12 @@ final class PlanPane extends VBox {
         if (!warnings.isEmpty()) {
             getChildren().add(message(warnings));
         }
+        int leased = plan.leasesNeedingConsent().size();
+        if (leased > 0) {
+            includesLeased.setId("plan-leased");
+            includesLeased.setText(texts.get("plan.includeLeased", leased));
+            getChildren().add(includesLeased);
+        }
         long blocked = plan.puts().stream()
                 .filter(item -> item.targetState() == TargetState.BLOCKED)
                 .count();
@@ -81,11 +89,12 @@ final class PlanPane extends VBox {
     /** Runs the action now, and whenever {@link #plan} changes. */
     void onChoice(Runnable action) {
         var _ = choices.selectedToggleProperty().subscribe(_ -> action.run());
+        var _ = includesLeased.selectedProperty().subscribe(action);
     }
 
     /** Returns the plan with the selected policy for existing keys. */
     Plan plan() {
-        return plan.with(onExisting());
+        return (includesLeased.isSelected() ? plan : plan.withoutKeysNeedingConsent()).with(onExisting());
     }
 
     /**
@@ -108,7 +117,11 @@ final class PlanPane extends VBox {
                         + ChangeTexts.blocked(
                                 item.blocker().orElseThrow(), row.target().separator(), texts);
         };
-        cell.setText(row.target() + note);
+        cell.setText(row.target()
+                + note
+                + plan.restoredLease(item)
+                        .map(lease -> "   " + RestoredLeaseTexts.row(lease, texts))
+                        .orElse(""));
         cell.setGraphic(new IconView(
                 switch (item.targetState()) {
                     case FREE, SAME, MERGED -> item.source() instanceof DirectoryNode ? Icon.DIRECTORY : Icon.KEY;

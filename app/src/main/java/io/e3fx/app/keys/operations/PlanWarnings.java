@@ -43,14 +43,11 @@ public final class PlanWarnings {
     /** All warnings as one paragraph; empty if there are none. */
     public static String of(Plan plan, Texts texts) {
         int unrenewed = plan.unrenewedCount();
-        int detached = plan.detachedCount();
+        int detached = plan.kind().isRestore() ? 0 : plan.detachedCount();
         return texts.join(
                 unreadable(plan, texts),
-                unrenewed == 0
-                        ? ""
-                        : texts.get(
-                                plan.kind() == Plan.Kind.FROM_SNAPSHOT ? "snapshot.leasesGone" : "plan.unrenewed",
-                                unrenewed),
+                unrenewed == 0 ? "" : texts.get("plan.unrenewed", unrenewed),
+                RestoredLeaseTexts.warning(plan.leasesNeedingConsent(), texts),
                 detached == 0 ? "" : texts.get("plan.detached", detached));
     }
 }

@@ -15,8 +15,8 @@ import java.util.Optional;
  */
 public record Deletion(long revision, List<DeletedKey> keys, int omittedCount) {
 
-    /** A deleted key. Only the size of its value is kept. */
-    public record DeletedKey(TreePath key, long deletedRevision, int valueBytes, boolean hasLease) {
+    /** A deleted key. Only the size of its value is kept. The lease is 0 if it had none. */
+    public record DeletedKey(TreePath key, long deletedRevision, int valueBytes, long lease) {
         /** The last revision at which the key existed. */
         public long lastRevision() {
             return deletedRevision - 1;

@@ -64,7 +64,7 @@ final class DeletionCollector {
 
     private void add(KeyNode before, long revision) {
         DeletedKey deleted = new DeletedKey(
-                before.path(), revision, before.value().map(Bytes::size).orElse(0), before.lease() != 0);
+                before.path(), revision, before.value().map(Bytes::size).orElse(0), before.lease());
         deletions.computeIfAbsent(revision, _ -> new TreeMap<>()).put(deleted.key(), deleted);
         byKey.put(deleted.key(), deleted);
         keyBytes += deleted.key().bytes().size();

@@ -70,6 +70,6 @@ class DeletedValuesTest {
     }
 
     private static DeletedKey deleted(String key, long revision, int valueBytes) {
-        return new DeletedKey(TreePath.of(key), revision, valueBytes, false);
+        return new DeletedKey(TreePath.of(key), revision, valueBytes, 0);
     }
 }

@@ -66,10 +66,10 @@ public interface KeyValues {
     }
 
     /**
-     * Recreates a deleted key and attaches it to its former lease. If {@code lease} is 0 or that lease no longer
-     * exists, the key is created without a lease.
+     * Recreates a deleted key and attaches it to its former lease, unless that is 0. The write is rejected if the lease
+     * no longer exists.
      */
     default WriteOutcome restore(Key key, Bytes value, long lease) {
-        return create(key, value, lease == 0 ? Ttl.NONE : new Ttl.FormerLease(lease));
+        return create(key, value, lease == 0 ? Ttl.NONE : new Ttl.OnLease(lease));
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.client.kv;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The read operations that only a store with revisions and transactions (v3) supports. All methods block. Thread-safe.
@@ -20,8 +21,8 @@ public interface Revisions {
     /** The ranges that the user may not read, in order. */
     List<KeyRange> unreadable() throws EtcdException, InterruptedException;
 
-    /** Whether a write can attach keys to this lease now. */
-    boolean hasLease(long lease) throws EtcdException, InterruptedException;
+    /** Returns those of the leases to which a write can attach keys now. */
+    Set<Long> liveLeases(Set<Long> leases) throws EtcdException, InterruptedException;
 
     /** Counts the readable keys that a prefix delete would remove, without fetching the keys under the prefix. */
     long count(Write.DeletePrefix delete) throws EtcdException, InterruptedException;

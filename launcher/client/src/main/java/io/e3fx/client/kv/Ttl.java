@@ -48,14 +48,6 @@ public sealed interface Ttl {
         }
     }
 
-    /** Reattaches a deleted key to its former lease, or sets no TTL if that lease no longer exists. */
-    record FormerLease(long lease) implements Ttl {
-        @Override
-        public Optional<Seconds> toSeconds() {
-            return Optional.empty();
-        }
-    }
-
     /**
      * The TTL of keys that shared a lease in another cluster. In the v3 API, a mutation grants one new lease for all of
      * these keys.

@@ -55,23 +55,29 @@ public record Differences(Plan plan, List<KeyEntry> onlyInTarget, List<KeyEntry>
 
     /** Returns one difference per key, sorted by key. */
     public List<KeyDifference> list() {
-        Stream<KeyDifference> planned = plan.puts().stream().map(Differences::difference);
+        Stream<KeyDifference> planned = plan.puts().stream().map(this::difference);
         Stream<KeyDifference> onlyAtTarget = onlyInTarget.stream()
                 .map(node -> new KeyDifference(
-                        node.key(), Kind.ONLY_IN_TARGET, Optional.of(node), Optional.empty(), Optional.empty()));
+                        node.key(),
+                        Kind.ONLY_IN_TARGET,
+                        Optional.of(node),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
         Stream<KeyDifference> undecided = uncertain.stream()
                 .map(node -> new KeyDifference(
                         node.key(),
                         Kind.BLOCKED,
                         Optional.of(node),
                         Optional.empty(),
-                        Optional.of(new Blocked(node.key(), Blocked.Reason.UNKNOWN_AT_SOURCE))));
+                        Optional.of(new Blocked(node.key(), Blocked.Reason.UNKNOWN_AT_SOURCE)),
+                        Optional.empty()));
         return Stream.concat(planned, Stream.concat(onlyAtTarget, undecided))
                 .sorted(Comparator.comparing(KeyDifference::key))
                 .toList();
     }
 
-    private static KeyDifference difference(PlanItem<KeyEntry> item) {
+    private KeyDifference difference(PlanItem<KeyEntry> item) {
         Kind kind = switch (item.targetState()) {
             case FREE, MERGED -> Kind.NEW;
             case SAME -> Kind.SAME;
@@ -80,7 +86,12 @@ public record Differences(Plan plan, List<KeyEntry> onlyInTarget, List<KeyEntry>
         };
         Optional<KeyEntry> wanted = Optional.of(item.source());
         return new KeyDifference(
-                item.target(), kind, kind == Kind.SAME ? wanted : item.existing(), wanted, item.blocker());
+                item.target(),
+                kind,
+                kind == Kind.SAME ? wanted : item.existing(),
+                wanted,
+                item.blocker(),
+                plan.restoredLease(item));
     }
 
     /** Returns the plan that applies the differences of the given keys. */

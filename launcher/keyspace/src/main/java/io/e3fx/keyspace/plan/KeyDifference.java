@@ -13,9 +13,21 @@ import java.util.Optional;
  * @param current the entry at the destination; if the kind is {@code SAME}, the wanted entry stands in for it
  * @param wanted the desired entry
  * @param blocker why the key cannot be written, if the kind is {@code BLOCKED}
+ * @param lease the lease that a restore gives the key; absent if it neither had nor has one
  */
 public record KeyDifference(
-        Key key, Kind kind, Optional<KeyEntry> current, Optional<KeyEntry> wanted, Optional<Blocked> blocker) {
+        Key key,
+        Kind kind,
+        Optional<KeyEntry> current,
+        Optional<KeyEntry> wanted,
+        Optional<Blocked> blocker,
+        Optional<RestoredLease> lease) {
+
+    /** Whether the difference is applied by default. The user must select deletions, and some keys with leases. */
+    public boolean isPreselected() {
+        return (kind == Kind.NEW || kind == Kind.CHANGED)
+                && lease.filter(RestoredLease::needsConsent).isEmpty();
+    }
 
     public enum Kind {
         /** The key exists only at the source. */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param deletes the guarded deletes of keys and prefixes, which run after the puts
  * @param deleteCount the number of keys that the deletes remove; absent until they have been counted
  * @param readAt when the sources were read, for computing remaining TTLs
- * @param liveLeases for a copy from a snapshot, the IDs of the source leases that also exist at the destination
+ * @param liveLeases for a restore, the IDs of the source leases that also exist at the destination
  */
 public record Plan(
         Kind kind,
@@ -43,18 +43,19 @@ public record Plan(
     public enum Kind {
         MOVE,
         COPY,
-        /** Deleted keys are created again. */
+        /** Keys get the values that they had at an earlier revision. {@link RestoredLease} decides their leases. */
         RESTORE,
         /**
          * A copy from another cluster, another API or a file. The source's paths and lease IDs have no meaning at the
          * destination.
          */
         IMPORT,
-        /**
-         * A copy from a snapshot. A key keeps its lease if the lease exists at the destination, and otherwise gets a
-         * new lease.
-         */
-        FROM_SNAPSHOT
+        /** A copy from a snapshot. {@link RestoredLease} decides the leases. */
+        FROM_SNAPSHOT;
+
+        public boolean isRestore() {
+            return this == RESTORE || this == FROM_SNAPSHOT;
+        }
     }
 
     /**
@@ -73,19 +74,24 @@ public record Plan(
         liveLeases = Set.copyOf(liveLeases);
     }
 
-    /** Returns a plan that recreates deleted keys, except those that exist again. */
-    public static Plan restoring(List<KeyEntry> keys, Instant now) {
+    /**
+     * Returns a plan that recreates deleted keys, except those that exist again.
+     *
+     * @param liveLeases those of the keys' leases that still exist
+     */
+    public static Plan restoring(List<KeyEntry> keys, Set<Long> liveLeases, Instant now) {
         List<PlanItem<KeyEntry>> puts = keys.stream()
                 .map(key -> new PlanItem<>(key, key.key(), TargetState.FREE))
                 .toList();
-        return of(Kind.RESTORE, puts, List.of(), now);
+        return of(Kind.RESTORE, puts, List.of(), liveLeases, now);
     }
 
     public static Plan deleting(List<Write> deletes) {
-        return of(Kind.COPY, List.of(), deletes, Instant.EPOCH);
+        return of(Kind.COPY, List.of(), deletes, Set.of(), Instant.EPOCH);
     }
 
-    private static Plan of(Kind kind, List<PlanItem<KeyEntry>> puts, List<Write> deletes, Instant readAt) {
+    private static Plan of(
+            Kind kind, List<PlanItem<KeyEntry>> puts, List<Write> deletes, Set<Long> liveLeases, Instant readAt) {
         return new Plan(
                 kind,
                 List.of(),
@@ -94,7 +100,7 @@ public record Plan(
                 Optional.empty(),
                 OnExisting.SKIP,
                 readAt,
-                Set.of(),
+                liveLeases,
                 Unreadable.NONE);
     }
 
@@ -179,23 +185,49 @@ public record Plan(
     }
 
     /**
-     * Counts the imported keys whose lease does not exist in this cluster. Such a key gets a new lease (in v2, a TTL),
-     * which will expire because no client keeps it alive.
+     * Returns the lease that a restore gives the item's key. Empty if the plan is not a restore, the item is not
+     * written, or the key neither had nor has a lease.
+     */
+    public Optional<RestoredLease> restoredLease(PlanItem<?> item) {
+        long former = item.source().lease();
+        long current = item.existing().map(KeyEntry::lease).orElse(0L);
+        return kind.isRestore() && isWritable(item) && (former != 0 || current != 0)
+                ? Optional.of(RestoredLease.of(former, item.source().ttl(), current, liveLeases))
+                : Optional.empty();
+    }
+
+    /** Returns the leases of the keys that are {@linkplain RestoredLease#needsConsent restored only on request}. */
+    public List<RestoredLease> leasesNeedingConsent() {
+        return puts().stream()
+                .flatMap(item -> restoredLease(item).stream())
+                .filter(RestoredLease::needsConsent)
+                .toList();
+    }
+
+    /** Returns this plan without the keys that are {@linkplain RestoredLease#needsConsent restored only on request}. */
+    public Plan withoutKeysNeedingConsent() {
+        return with(targets.with(puts().stream()
+                .filter(item ->
+                        restoredLease(item).filter(RestoredLease::needsConsent).isEmpty())
+                .toList()));
+    }
+
+    /**
+     * Counts the imported keys that have a lease at their source. Such a key gets a new lease (in v2, a TTL), which
+     * will expire because no client keeps it alive.
      */
     public int unrenewedCount() {
-        return switch (kind) {
-            case MOVE, COPY, RESTORE -> 0;
-            case IMPORT, FROM_SNAPSHOT ->
-                (int) writtenLeases(puts())
-                        .filter(lease -> !liveLeases.contains(lease))
-                        .count();
-        };
+        return kind == Kind.IMPORT ? (int) writtenLeases(puts()).count() : 0;
+    }
+
+    private static boolean isWritable(PlanItem<?> item) {
+        return item.targetState() == TargetState.FREE || item.targetState() == TargetState.TAKEN;
     }
 
     /** Returns the lease IDs of the leased keys that would be written. */
     static Stream<Long> writtenLeases(List<PlanItem<KeyEntry>> puts) {
         return puts.stream()
-                .filter(item -> item.targetState() == TargetState.FREE || item.targetState() == TargetState.TAKEN)
+                .filter(Plan::isWritable)
                 .map(item -> item.source().lease())
                 .filter(lease -> lease != 0);
     }
@@ -249,6 +281,7 @@ public record Plan(
                 && count(TargetState.FREE) == 1
                 && keysWithLostBytes().isEmpty()
                 && unreadable.files().isEmpty()
-                && unrenewedCount() == 0;
+                && unrenewedCount() == 0
+                && leasesNeedingConsent().isEmpty();
     }
 }

@@ -137,13 +137,12 @@ public final class PlanRun implements Job {
         if (source.lease() != 0) {
             return switch (plan.kind()) {
                 case MOVE, COPY -> Optional.of(new Ttl.OnLease(source.lease()));
-                case RESTORE -> Optional.of(new Ttl.FormerLease(source.lease()));
+                case RESTORE, FROM_SNAPSHOT ->
+                    Optional.of(RestoredLease.of(source.lease(), source.ttl(), 0, plan.liveLeases())
+                            .ttl());
                 // Use the TTL as it was read, without subtracting the elapsed time, because a client may still be
                 // renewing the source's lease.
-                case IMPORT, FROM_SNAPSHOT ->
-                    plan.liveLeases().contains(source.lease())
-                            ? Optional.of(new Ttl.OnLease(source.lease()))
-                            : source.ttl().map(left -> new Ttl.Shared(source.lease(), Ttl.of(left)));
+                case IMPORT -> source.ttl().map(left -> new Ttl.Shared(source.lease(), Ttl.of(left)));
             };
         }
         if (!source.expires()) {

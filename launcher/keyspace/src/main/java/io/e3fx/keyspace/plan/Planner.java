@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Builds plans by comparing the wanted entries with the current entries of a keyspace. Never writes. Immutable.
@@ -61,7 +62,7 @@ public final class Planner {
                 })
                 .toList();
 
-        Set<Long> leases = kind == Plan.Kind.FROM_SNAPSHOT ? liveLeases(puts) : Set.of();
+        Set<Long> leases = kind.isRestore() ? liveLeases(puts) : Set.of();
         return new Plan(
                         kind,
                         sources,
@@ -83,12 +84,8 @@ public final class Planner {
 
     private Set<Long> liveLeases(List<PlanItem<KeyEntry>> puts) throws EtcdException, InterruptedException {
         Optional<Revisions> revisions = destination.keys().revisions();
-        Set<Long> live = new HashSet<>();
-        for (long lease : Plan.writtenLeases(puts).distinct().toList()) {
-            if (revisions.isPresent() && revisions.get().hasLease(lease)) {
-                live.add(lease);
-            }
-        }
-        return live;
+        return revisions.isPresent()
+                ? revisions.get().liveLeases(Plan.writtenLeases(puts).collect(Collectors.toSet()))
+                : Set.of();
     }
 }

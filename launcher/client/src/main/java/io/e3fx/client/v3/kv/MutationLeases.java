@@ -24,12 +24,6 @@ import java.util.stream.Collectors;
  */
 final class MutationLeases {
 
-    /**
-     * Up to this many leases are checked for existence one request at a time. If there are more, a single request lists
-     * all leases instead.
-     */
-    private static final int MAX_SINGLE_CHECKS = 8;
-
     private final V3Calls calls;
     private final Retries retries;
     private final List<Write> writes;
@@ -61,20 +55,14 @@ final class MutationLeases {
 
     /** Returns the ID of the existing lease that the write refers to, or 0 if it refers to none. */
     static long referencedLease(Write write) {
-        return switch (write.ttl()) {
-            case Ttl.OnLease(long lease) -> lease;
-            case Ttl.FormerLease(long lease) -> lease;
-            case Ttl.NoExpiry _, Ttl.Unchanged _, Ttl.Seconds _, Ttl.Shared _ -> 0;
-        };
+        return write.ttl() instanceof Ttl.OnLease(long lease) ? lease : 0;
     }
 
     /** Returns the lease ID for a put, granting a new lease if necessary; 0 if the put has no lease. */
     long of(Write write) throws EtcdException, InterruptedException {
         long seconds = grantedSeconds(write);
         if (seconds == 0) {
-            return write.ttl() instanceof Ttl.FormerLease(long lease) && gone.containsKey(lease)
-                    ? 0
-                    : referencedLease(write);
+            return referencedLease(write);
         }
         Long lease = granted.get(leaseOwner(write));
         if (lease == null) {
@@ -124,7 +112,7 @@ final class MutationLeases {
         try {
             if (suspects.size() == 1 && rejected.stream().allMatch(write -> grantedSeconds(write) == 0)) {
                 missing.addAll(suspects);
-            } else if (suspects.size() > MAX_SINGLE_CHECKS) {
+            } else if (suspects.size() > LeaseLookup.MAX_SINGLE_CHECKS) {
                 Set<Long> alive = Set.copyOf(retries.repeat(new V3LeaseAccess(calls)::ids));
                 candidates(writes).stream()
                         .filter(lease -> !alive.contains(lease))

@@ -37,6 +37,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Reads keys by ranges and writes them in guarded transactions. Thread-safe. */
@@ -163,8 +164,8 @@ public class V3Keys implements KeyValues, Revisions {
     }
 
     @Override
-    public boolean hasLease(long lease) throws EtcdException, InterruptedException {
-        return retries.read(() -> KeyExpirations.exists(calls, lease));
+    public Set<Long> liveLeases(Set<Long> leases) throws EtcdException, InterruptedException {
+        return new LeaseLookup(calls, retries).existing(leases);
     }
 
     @Override

@@ -1,0 +1,40 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.keyspace.plan.RestoredLease;
+import io.e3fx.text.Durations;
+import java.time.Duration;
+import java.util.List;
+
+/** Says what a restore does to the leases of keys. */
+public final class RestoredLeaseTexts {
+
+    private RestoredLeaseTexts() {}
+
+    /** Returns a few words for the key's row: what is written and, if the key needs consent, why. */
+    public static String row(RestoredLease lease, Texts texts) {
+        String written = lease.ttl()
+                .toSeconds()
+                .map(ttl -> texts.get("restore.lease.new", Durations.text(Duration.ofSeconds(ttl.seconds()))))
+                .orElseGet(() ->
+                        texts.get(lease.ttl() instanceof Ttl.OnLease ? "restore.lease.former" : "restore.lease.none"));
+        if (lease.otherLease() != 0) {
+            return texts.get("restore.lease.taken", written);
+        }
+        return lease.isGone() ? texts.get("restore.lease.gone", written) : written;
+    }
+
+    /** Returns the consequences of restoring keys with these leases; empty if none of them needs consent. */
+    public static String warning(List<RestoredLease> leases, Texts texts) {
+        long gone = leases.stream().filter(RestoredLease::isGone).count();
+        long permanent = leases.stream()
+                .filter(lease -> lease.isGone() && lease.ttl().equals(Ttl.NONE))
+                .count();
+        long taken = leases.stream().filter(lease -> lease.otherLease() != 0).count();
+        return texts.join(
+                permanent == 0 ? "" : texts.get("restore.warning.permanent", permanent),
+                gone == permanent ? "" : texts.get("restore.warning.replaced", gone - permanent),
+                taken == 0 ? "" : texts.get("restore.warning.taken", taken));
+    }
+}

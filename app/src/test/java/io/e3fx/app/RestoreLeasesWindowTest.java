@@ -1,0 +1,216 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.lease.Lease;
+import io.e3fx.messages.LeaseLeasesRequest;
+import io.e3fx.messages.LeaseTimeToLiveRequest;
+import java.nio.file.Path;
+import java.time.Duration;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+
+/** No kind of restore makes a released lock permanent, or takes a key from its holder, unless the user selects that. */
+class RestoreLeasesWindowTest extends KitWindow {
+
+    private static final String PERMANENT = "No expiry: its lease is gone";
+
+    @Test
+    void timeTravelPreselectsNeitherReleasedLockNorKeyOfAnotherLease() {
+        put("/svc/config", "old");
+        long alive = putLeased("/svc/alive", "a");
+        long lock = putLeased("/svc/lock", "");
+        putLeased("/svc/leader", "first");
+        put("/svc/plain", "first");
+        long revision = cluster.revision();
+        cluster.expireLease(lock);
+        cluster.delete("/svc/alive");
+        put("/svc/config", "new");
+        long holder = putLeased("/svc/leader", "second");
+        cluster.put("/svc/plain", "second", holder);
+
+        previewRestoreOf(revision);
+
+        driver.expect("the default", () -> driver.shows("Restore 2 keys, overwriting 1"));
+        assertThat(driver.texts()).contains(PERMANENT, "No expiry: now on another lease", "Its former lease");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#dialog-action");
+        driver.expect("the restore", () -> get("/svc/config").equals("old"));
+        assertThat(cluster.entry("/svc/lock")).isEmpty();
+        assertThat(leaseOf("/svc/alive")).isEqualTo(alive);
+        assertThat(leaseOf("/svc/leader")).isEqualTo(holder);
+        assertThat(leaseOf("/svc/plain")).isEqualTo(holder);
+    }
+
+    @Test
+    void selectedKeyIsWrittenAsItsRowSaysOrNotAtAll() {
+        long ended = putLeased("/svc/ended", "e");
+        long ending = putLeased("/svc/ending", "e");
+        long revision = cluster.revision();
+        cluster.expireLease(ended);
+        cluster.delete("/svc/ending");
+        previewRestoreOf(revision);
+        driver.click("#differences-all");
+        driver.expect("both", () -> driver.shows("Restore 2 keys"));
+
+        cluster.expireLease(ending);
+        driver.click("#dialog-action");
+
+        driver.expect("the report", () -> driver.showsToast("1 skipped or failed"));
+        assertThat(leaseOf("/svc/ended")).isZero();
+        assertThat(cluster.entry("/svc/ending")).isEmpty();
+    }
+
+    @Test
+    void checksManyLeasesWithOneRequest() {
+        long last = 0;
+        for (int i = 0; i < 20; i++) {
+            last = putLeased("/svc/" + i, "v");
+        }
+        long revision = cluster.revision();
+        cluster.expireLease(last);
+        cluster.deletePrefix("/svc/");
+
+        previewRestoreOf(revision);
+
+        driver.expect("the default", () -> driver.shows("Restore 19 keys"));
+        assertThat(cluster.traffic().takeRequests().stream().flatMap(request -> request.message().stream()))
+                .noneMatch(LeaseTimeToLiveRequest.class::isInstance)
+                .filteredOn(LeaseLeasesRequest.class::isInstance)
+                .hasSize(1);
+    }
+
+    @Test
+    void deletedKeysRestoresReleasedLockOnlyIfSelected() {
+        put("/svc/config", "c");
+        long lock = putLeased("/svc/lock", "l");
+        cluster.deletePrefix("/svc/");
+        cluster.expireLease(lock);
+        connect();
+
+        driver.choose(AppCommand.DELETED);
+        driver.expect("the default", () -> driver.shows("Restore 1 key") && driver.showsPartly(PERMANENT));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#dialog-action");
+        driver.expect("the restore", () -> get("/svc/config").equals("c"));
+        assertThat(cluster.entry("/svc/lock")).isEmpty();
+
+        driver.choose(AppCommand.DELETED);
+        driver.expect("no default", () -> driver.showsPartly(PERMANENT) && !driver.isUsable("#dialog-action"));
+        driver.robot().clickOn(driver.label("/svc/lock   " + PERMANENT));
+        driver.expect("the warning", () -> driver.showsPartly("will never expire"));
+        driver.click("#dialog-action");
+        driver.expect("the lock", () -> get("/svc/lock").equals("l"));
+        assertThat(leaseOf("/svc/lock")).isZero();
+    }
+
+    @Test
+    void historyWarnsAboutVersionWhoseLeaseIsGone() {
+        long lock = putLeased("/lock", "held");
+        connect();
+        driver.reveal("/lock");
+        driver.choose(AppCommand.HISTORY);
+        driver.expect("the version", () -> driver.shows("Revision 2: created"));
+        driver.press(KeyCode.ESCAPE);
+        cluster.expireLease(lock);
+        driver.choose(AppCommand.HISTORY);
+
+        driver.expect("the warning", () -> driver.showsPartly("will never expire") && driver.shows("Restore anyway"));
+        driver.press(KeyCode.ENTER);
+        assertThat(cluster.entry("/lock")).isEmpty();
+        driver.click("#dialog-action");
+        driver.expect("the restore", () -> get("/lock").equals("held"));
+    }
+
+    @Test
+    void historyWarnsAboutKeyOnAnotherLeaseAndKeepsThatLease() {
+        putLeased("/leader", "first");
+        long holder = putLeased("/leader", "second");
+        connect();
+        driver.reveal("/leader");
+        driver.choose(AppCommand.HISTORY);
+
+        driver.expect("the warning", () -> driver.showsPartly("now attached to lease " + Lease.hexId(holder)));
+        driver.click("#dialog-action");
+        driver.expect("the restore", () -> get("/leader").equals("first"));
+        assertThat(leaseOf("/leader")).isEqualTo(holder);
+    }
+
+    @Test
+    void editorAsksBeforeRecreatingKeyWithoutItsLease() {
+        long lock = putLeased("/lock", "held");
+        connect();
+        driver.reveal("/lock");
+        driver.click("#edit");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("mine");
+        cluster.expireLease(lock);
+        driver.expect("the banner", () -> driver.shows("Recreate key"));
+
+        driver.robot().clickOn(driver.label("Recreate key"));
+        driver.expect("the question", () -> driver.shows("Recreate without a lease"));
+        assertThat(cluster.entry("/lock")).isEmpty();
+        driver.robot().clickOn(driver.label("Recreate without a lease"));
+        driver.expect("the key", () -> get("/lock").equals("mine"));
+    }
+
+    @Test
+    void undoSkipsKeyWhoseLeaseIsGone() {
+        long lock = putLeased("/lock", "held");
+        connect();
+        driver.reveal("/lock");
+        driver.choose(AppCommand.DELETE);
+        driver.click("#dialog-action");
+        driver.expect("the delete", () -> cluster.entry("/lock").isEmpty());
+        cluster.expireLease(lock);
+
+        driver.choose(ChangesTool.UNDO);
+
+        driver.expect("the reason", () -> driver.showsToast("Its lease has expired or was revoked"));
+        assertThat(cluster.entry("/lock")).isEmpty();
+    }
+
+    @Test
+    void copyFromSnapshotOmitsReleasedLock() throws Exception {
+        put("/svc/config", "c");
+        long lock = putLeased("/svc/lock", "l");
+        Path backup = home.resolve("backup.db");
+        KitSnapshots.save(cluster, backup);
+        cluster.expireLease(lock);
+        cluster.deletePrefix("/svc/");
+        connect();
+        driver.robot().interact(() -> wiring.window().openSnapshot(backup));
+        driver.expect("the snapshot", () -> driver.workspace().isSnapshot());
+        driver.reveal("/svc");
+
+        driver.choose(AppCommand.COPY_TO_CLUSTER);
+
+        driver.expect("the plan", () -> driver.showsPartly("New lease, 1 h: its lease is gone"));
+        driver.click("#dialog-action");
+        driver.expect("the copy", () -> get("/svc/config").equals("c"));
+        assertThat(cluster.entry("/svc/lock")).isEmpty();
+    }
+
+    private long putLeased(String key, String value) {
+        long lease = cluster.grantLease(Duration.ofHours(1));
+        cluster.put(key, value, lease);
+        return lease;
+    }
+
+    private long leaseOf(String key) {
+        return cluster.entry(key).orElseThrow().lease();
+    }
+
+    private void previewRestoreOf(long revision) {
+        connect();
+        driver.choose(AppCommand.BROWSE_REVISION);
+        driver.enter("#revision", String.valueOf(revision));
+        driver.press(KeyCode.ENTER);
+        driver.reveal("/svc");
+        cluster.traffic().takeRequests();
+        driver.click("#revision-restore");
+    }
+}

@@ -227,6 +227,21 @@ public record ConnectForm(
         return parse(TlsFiles.Source.LOCAL);
     }
 
+    /**
+     * Returns the {@linkplain ConnectionSettings#storageKeys storage keys} that this form would connect with, or none if
+     * it is invalid. Does no I/O.
+     */
+    public List<String> storageKeys() {
+        try {
+            String suffix = tunnelSuffix();
+            return endpoints(tlsFiles(TlsFiles.Source.LOCAL)).stream()
+                    .map(endpoint -> endpoint + suffix)
+                    .toList();
+        } catch (InvalidFieldException | IllegalArgumentException _) {
+            return List.of();
+        }
+    }
+
     /** Returns the URLs, followed by the tunnel through which they are reached, if any. */
     String withTunnel(String urls) {
         String tunnel = ssh.isEmpty() ? command : "ssh " + ssh;
@@ -235,8 +250,7 @@ public record ConnectForm(
 
     private ConnectionSettings parse(TlsFiles.Source source) throws InvalidFieldException {
         try {
-            TlsFiles tls =
-                    new TlsFiles(path(files.ca()), path(files.certificate()), path(files.key()), files.check(), source);
+            TlsFiles tls = tlsFiles(source);
             List<Endpoint> endpoints = endpoints(tls);
             Optional<Credentials> credentials = credentials();
             AddressMap map = parseMapping(mapping, tls);
@@ -269,6 +283,17 @@ public record ConnectForm(
     @Override
     public String toString() {
         return "ConnectForm[" + addresses + "]";
+    }
+
+    private TlsFiles tlsFiles(TlsFiles.Source source) {
+        return new TlsFiles(path(files.ca()), path(files.certificate()), path(files.key()), files.check(), source);
+    }
+
+    private String tunnelSuffix() throws InvalidFieldException {
+        if (!command.isEmpty()) {
+            return TunnelCommand.parse(command, List.of()).suffix();
+        }
+        return ssh.isEmpty() ? "" : new Route.Ssh(new SshHost(ssh), RemoteFiles.NONE).suffix();
     }
 
     private List<Endpoint> endpoints(TlsFiles tls) throws InvalidFieldException {

@@ -36,6 +36,8 @@ public final class Banners extends HBox {
         EXPERIMENT,
         CONNECTION,
         HEALTH,
+        /** The offer to mark a cluster as production. */
+        PRODUCTION,
         /** A {@link Notice} from any tab. */
         NOTICE,
         SNAPSHOT,

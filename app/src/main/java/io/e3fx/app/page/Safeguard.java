@@ -42,6 +42,8 @@ public final class Safeguard {
     private final Availability availability;
     private final BooleanProperty isReadOnly = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper isProduction = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper isMarked = new ReadOnlyBooleanWrapper();
+    private Optional<String> doubt = Optional.empty();
 
     public Safeguard(ShownCluster cluster, Availability availability, PageContext context, PageHost host) {
 
@@ -79,12 +81,25 @@ public final class Safeguard {
         return availability;
     }
 
+    /** Whether the cluster is treated as production: it is marked, or it may turn out to be production. */
     public ReadOnlyBooleanProperty productionProperty() {
         return isProduction.getReadOnlyProperty();
     }
 
-    public void setProduction(boolean isMarked) {
-        isProduction.set(isMarked);
+    /** Whether the cluster is marked as production. */
+    public ReadOnlyBooleanProperty markedProperty() {
+        return isMarked.getReadOnlyProperty();
+    }
+
+    /**
+     * Sets whether the cluster is production.
+     *
+     * @param doubt if the cluster is not marked but may be production, a sentence that says so
+     */
+    public void setProduction(boolean isMarkedNow, Optional<String> doubt) {
+        this.doubt = doubt;
+        isMarked.set(isMarkedNow);
+        isProduction.set(isMarkedNow || doubt.isPresent());
     }
 
     /** Whether keys may be changed; if not, the user sees a warning. */
@@ -209,8 +224,7 @@ public final class Safeguard {
                 Nodes.shownWhen(
                         chip("read-only", Icon.BOOK, "readOnly.title", "readOnly.READ_ONLY", allow), isReadOnly),
                 unverified,
-                Nodes.shownWhen(
-                        chip("production-mark", Icon.ERROR, "production.mark", "production.effect"), isProduction));
+                Nodes.shownWhen(chip("production-mark", Icon.ERROR, "production.mark", "production.effect"), isMarked));
     }
 
     private Node chip(String id, Icon icon, String title, String sentence, Node... actions) {
@@ -242,7 +256,7 @@ public final class Safeguard {
         new Form(host.window(), Icon.WARNING, context.texts(), "production")
                 .destructive()
                 .add(Nodes.paragraph(what, "dialog-path"))
-                .paragraph(ui.text("marked", address))
+                .paragraph(doubt.orElse(ui.text("marked", address)))
                 .input(ui.text("word", wanted), word)
                 .submittedBy(word)
                 .require(word, () -> word.getText().strip().equalsIgnoreCase(wanted), ui.text("wrong", wanted))

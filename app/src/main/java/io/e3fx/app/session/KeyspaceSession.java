@@ -59,6 +59,11 @@ public interface KeyspaceSession extends AutoCloseable {
     /** The ID under which drafts, open keys and bookmarks are stored; absent before the first response. */
     Optional<String> clusterId();
 
+    /** etcd's own cluster ID, which is {@link #clusterId} without the suffixes for the tunnel and the API. */
+    default Optional<String> etcdClusterId() {
+        return clusterId().map(id -> id.split("-", 2)[0]);
+    }
+
     /** Whether both sessions reach the same keys. */
     boolean hasSameKeys(KeyspaceSession other);
 

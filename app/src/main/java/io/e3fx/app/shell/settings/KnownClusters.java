@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param open the connections of the open cluster tabs, from left to right
  * @param recent recently used addresses, most recent first
  * @param tabs the keys that are open in tabs, by cluster ID, most recently used cluster first
- * @param production the addresses marked as production, most recently marked first
+ * @param production the clusters marked as production
  * @param marks the bookmarked and watched paths, by cluster ID, most recently changed first
  * @param lastUsedWithV2 the clusters that the user switched to v2, most recent first; each is identified by its first
  *     address
@@ -29,7 +29,7 @@ public record KnownClusters(
         List<Connection> open,
         List<String> recent,
         Map<String, OpenTabs> tabs,
-        List<String> production,
+        ProductionMarks production,
         Map<String, Marks> marks,
         List<String> lastUsedWithV2) {
 
@@ -60,20 +60,19 @@ public record KnownClusters(
      * The size limit of both {@code production} and {@code marks}. It is generous, because the user created those
      * entries by hand and would miss an evicted one.
      */
-    private static final int MAX_MARKS = 200;
+    static final int MAX_MARKS = 200;
 
     public KnownClusters {
         connections = connections.stream().map(Connection::withoutPasswords).toList();
         open = open.stream().map(Connection::withoutPasswords).toList();
         recent = List.copyOf(recent);
         tabs = Collections.unmodifiableMap(new LinkedHashMap<>(tabs));
-        production = List.copyOf(production);
         marks = Collections.unmodifiableMap(new LinkedHashMap<>(marks));
         lastUsedWithV2 = List.copyOf(lastUsedWithV2);
     }
 
     static KnownClusters none() {
-        return new KnownClusters(List.of(), List.of(), List.of(), Map.of(), List.of(), Map.of(), List.of());
+        return new KnownClusters(List.of(), List.of(), List.of(), Map.of(), ProductionMarks.NONE, Map.of(), List.of());
     }
 
     KnownClusters with(List<Connection> saved) {
@@ -116,18 +115,7 @@ public record KnownClusters(
         return new KnownClusters(connections, open, recent, next, production, marks, lastUsedWithV2);
     }
 
-    KnownClusters withProduction(List<String> addresses) {
-        List<String> next = Stream.concat(addresses.stream(), production.stream())
-                .distinct()
-                .limit(MAX_MARKS)
-                .toList();
-        return new KnownClusters(connections, open, recent, tabs, next, marks, lastUsedWithV2);
-    }
-
-    KnownClusters withoutProduction(List<String> addresses) {
-        List<String> next = production.stream()
-                .filter(address -> !addresses.contains(address))
-                .toList();
+    KnownClusters with(ProductionMarks next) {
         return new KnownClusters(connections, open, recent, tabs, next, marks, lastUsedWithV2);
     }
 

@@ -60,7 +60,12 @@ final class SettingsJson {
                 .with("toolsDivider", dividers.tools())
                 .with("columns", columns)
                 .with("recent", clusters.recent())
-                .with("production", clusters.production())
+                .with("production", clusters.production().addresses())
+                // These two fields need no new format. If an older release drops them, the marks remain, the members
+                // are
+                // recorded again, and the user is asked again.
+                .with("productionClusters", seenJson(clusters.production().seen()))
+                .with("notProduction", seenJson(clusters.production().declined()))
                 .with("leftOnV2", clusters.lastUsedWithV2())
                 .with("tabs", tabs)
                 .with("bookmarks", marks)
@@ -93,6 +98,22 @@ final class SettingsJson {
 
     private static List<JsonObject> json(List<Connection> connections) {
         return connections.stream().map(ConnectionsJson::json).toList();
+    }
+
+    private static List<JsonObject> seenJson(List<ProductionMarks.Seen> clusters) {
+        return clusters.stream()
+                .map(seen -> JsonObject.EMPTY
+                        .with("address", seen.address())
+                        .with("cluster", seen.clusterId())
+                        .with("members", seen.members()))
+                .toList();
+    }
+
+    private static List<ProductionMarks.Seen> seen(JsonObject json, String name) {
+        return json.objects(name).stream()
+                .map(each ->
+                        new ProductionMarks.Seen(each.text("address"), each.text("cluster"), each.texts("members")))
+                .toList();
     }
 
     private static JsonObject json(String clusterId, OpenTabs open) {
@@ -154,7 +175,10 @@ final class SettingsJson {
                         Connections.oneTabPerCluster(connections(json, "open")),
                         json.texts("recent"),
                         tabs(json),
-                        json.texts("production"),
+                        new ProductionMarks(
+                                json.texts("production"),
+                                seen(json, "productionClusters"),
+                                seen(json, "notProduction")),
                         marks(json),
                         json.texts("leftOnV2")));
     }

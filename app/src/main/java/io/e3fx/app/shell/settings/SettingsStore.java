@@ -138,17 +138,19 @@ public final class SettingsStore {
         return isV2 ? access.with(ApiVersion.V2) : access;
     }
 
-    /** The addresses of the clusters marked as production. */
-    public ObservableValue<List<String>> productionProperty() {
+    /** The clusters marked as production. */
+    public ObservableValue<ProductionMarks> productionProperty() {
         return clusters.map(KnownClusters::production);
     }
 
     public void markProduction(List<String> addresses) {
-        clusters.set(clusters.get().withProduction(addresses));
+        remember(clusters.get().production().with(addresses));
     }
 
-    public void unmarkProduction(List<String> addresses) {
-        clusters.set(clusters.get().withoutProduction(addresses));
+    public void remember(ProductionMarks production) {
+        if (!production.equals(clusters.get().production())) {
+            clusters.set(clusters.get().with(production));
+        }
     }
 
     /** Saves the window's position and size. */

@@ -75,6 +75,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final ConnectionRecovery recovery;
     private final Availability availability;
     private final Safeguard safeguard;
+    private final ProductionMark production;
     private final WritePermissions permissions;
     private final KeysSplit split;
     private final ToolPanes panes;
@@ -105,6 +106,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         availability = new Availability(cluster, members().clusterProperty(), permissions, context, subscriptions);
         safeguard = new Safeguard(cluster, availability, context, host);
         Page page = new Page(cluster, safeguard, context, host, subscriptions);
+        production = new ProductionMark(page, members().clusterProperty(), settingsStore);
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         search = new SearchTool(page, commands, operations, cluster.bookmarks());
         KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), search, permissions);
@@ -166,6 +168,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .<Node>map(snapshot -> new SnapshotStrip(snapshot, commands, banners(), texts))
                 .orElseGet(this::strip));
         banners().add(Banners.Source.CONNECTION, stale.banner());
+        banners().add(Banners.Source.PRODUCTION, production.offer());
         Tools.of(page, cluster).forEach(tool -> tool.addTo(commands, panes));
         commands.offer(panes::paletteActions);
 
@@ -196,7 +199,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                         Optional.ofNullable(denied.getOrDefault(AppCommand.EDIT, denied.get(AppCommand.NEW_KEY)))
                                 .map(path -> texts.get("readOnly.denied", path))));
         subscriptions.add(permissions.follow());
-        subscriptions.add(settingsStore.productionProperty().subscribe(this::markProduction));
+        subscriptions.add(production.follow());
+        subscriptions.watch(safeguard.markedProperty(), isMarked -> pseudoClassStateChanged(PRODUCTION, isMarked));
         subscriptions.add(ClusterIdentification.restore(page, cluster, settingsStore));
         if (cluster.isStarting()) {
             setDisable(true);
@@ -368,7 +372,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 },
                 host::warn);
         commands.on(AppCommand.EDIT, center::edit)
-                .toggle(AppCommand.PRODUCTION, safeguard.productionProperty(), this::toggleProduction)
+                .toggle(AppCommand.PRODUCTION, safeguard.markedProperty(), production::toggle)
                 .on(AppCommand.SAVE, editor()::save)
                 .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center::toggleComparison)
                 .on(AppCommand.REVERT, editor()::revert)
@@ -422,24 +426,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
             other.panes.showKeys();
             other.operations.copyFrom(cluster, keys);
         });
-    }
-
-    private void markProduction(List<String> marked) {
-        boolean isMarked = addresses().stream().anyMatch(marked::contains);
-        pseudoClassStateChanged(PRODUCTION, isMarked);
-        safeguard.setProduction(isMarked);
-    }
-
-    private void toggleProduction() {
-        if (getPseudoClassStates().contains(PRODUCTION)) {
-            settingsStore.unmarkProduction(addresses());
-        } else {
-            settingsStore.markProduction(addresses());
-        }
-    }
-
-    private List<String> addresses() {
-        return cluster.session().access().storageKeys();
     }
 
     /** Focuses the drawer that holds the tool panes, or closes the drawer if it already has the focus. */

@@ -133,7 +133,11 @@ class SettingsFileTest {
                                 new OpenTabs(
                                         List.of(TreePath.of("/a"), TreePath.of("/ä/\"b")),
                                         Optional.of(TreePath.of("/a")))),
-                        List.of("https://prod:2379"),
+                        new ProductionMarks(
+                                List.of("https://prod:2379"),
+                                List.of(new ProductionMarks.Seen(
+                                        "https://prod:2379", "c1", List.of("https://m2:2379"))),
+                                List.of(new ProductionMarks.Seen("http://twin:2379", "c1", List.of()))),
                         Map.of(
                                 "id",
                                 new KnownClusters.Marks(
@@ -178,7 +182,12 @@ class SettingsFileTest {
     @Test
     void readsProductionAddressesEvenIfFileFormatIsNewer() throws IOException {
         Files.writeString(folder.resolve("settings.json"), "{\"version\":4,\"production\":[\"a\"]}");
-        assertThat(new SettingsFile(folder).load().settings().clusters().production())
+        assertThat(new SettingsFile(folder)
+                        .load()
+                        .settings()
+                        .clusters()
+                        .production()
+                        .addresses())
                 .containsExactly("a");
     }
 
@@ -212,12 +221,11 @@ class SettingsFileTest {
 
     @Test
     void addressStaysMarkedAsProductionAfterLeavingRecentList() {
-        KnownClusters settings = KnownClusters.none().withProduction(List.of("https://a:1", "b"));
+        KnownClusters settings = KnownClusters.none().with(ProductionMarks.NONE.with(List.of("https://a:1", "b")));
         for (int number = 0; number < 20; number++) {
             settings = settings.withRecent("http://other:" + number);
         }
-        assertThat(settings.production()).containsExactly("https://a:1", "b");
-        assertThat(settings.withoutProduction(List.of("b")).production()).containsExactly("https://a:1");
+        assertThat(settings.production().addresses()).containsExactly("https://a:1", "b");
     }
 
     @Test
@@ -270,7 +278,7 @@ class SettingsFileTest {
                                                 new OpenTabs(
                                                         List.of(TreePath.of("/a"), TreePath.of("/b")),
                                                         Optional.of(TreePath.of("/a")))),
-                                        List.of("http://p:2379"),
+                                        ProductionMarks.NONE.with(List.of("http://p:2379")),
                                         Map.of(),
                                         List.of())),
                         Optional.empty()));

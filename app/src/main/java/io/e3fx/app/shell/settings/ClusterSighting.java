@@ -1,0 +1,94 @@
+package io.e3fx.app.shell.settings;
+
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.client.members.Hosts;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.transport.Endpoint;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a page knows about the identity of its cluster. Each address is a {@linkplain ConnectionSettings#storageKeys
+ * storage key}: a URL, followed by the tunnel, if any. Immutable.
+ *
+ * @param entered the addresses that the user entered
+ * @param clusterId etcd's cluster ID; empty before the first response
+ * @param located the addresses at which the app has found members, and which it therefore uses as this cluster
+ * @param advertised the members' client and peer URLs, which may lead elsewhere
+ * @param isPolled whether the member list has been read, or the cluster responds but does not return it
+ */
+public record ClusterSighting(
+        List<String> entered, String clusterId, List<String> located, List<String> advertised, boolean isPolled) {
+
+    public ClusterSighting {
+        entered = List.copyOf(entered);
+        located = List.copyOf(located);
+        advertised = List.copyOf(advertised);
+    }
+
+    public static ClusterSighting of(ConnectionSettings access, Optional<String> clusterId, ObservedCluster seen) {
+        List<ObservedMember> members = seen.members();
+        Stream<URI> located = members.stream().flatMap(member -> member.clientUrl().stream());
+        Stream<URI> advertised = members.stream()
+                .flatMap(member ->
+                        Stream.concat(member.route().advertised().stream(), member.route().peerUrls().stream()));
+        return new ClusterSighting(
+                access.storageKeys(),
+                clusterId.orElse(""),
+                located.map(url -> url + access.tunnelSuffix()).toList(),
+                advertised.map(url -> url + access.tunnelSuffix()).toList(),
+                !members.isEmpty() || (clusterId.isPresent() && seen.failure().isPresent()));
+    }
+
+    /** Whether the address was entered, in any spelling. */
+    boolean isEntered(String address) {
+        return entered.stream().anyMatch(own -> isSame(own, address));
+    }
+
+    /** Whether the address is known to lead to this cluster. */
+    boolean isAt(String address) {
+        return isEntered(address) || located.stream().anyMatch(own -> isSame(own, address));
+    }
+
+    /**
+     * Whether a member names the address's host, so that the address may lead to this cluster through another port or
+     * tunnel. A loopback host says too little, unless the port and the tunnel match too.
+     */
+    boolean mayBeAt(String address) {
+        Optional<String> host = endpoint(address).map(Endpoint::host).filter(name -> !Hosts.isRelative(name));
+        return advertised.stream()
+                .anyMatch(url -> isSame(url, address)
+                        || endpoint(url)
+                                .flatMap(own -> host.filter(own.host()::equalsIgnoreCase))
+                                .isPresent());
+    }
+
+    /** Whether this can be the cluster with the given ID, because the IDs are equal or one of them is unknown. */
+    boolean allowsId(String other) {
+        return clusterId.isEmpty() || other.isEmpty() || clusterId.equals(other);
+    }
+
+    private static boolean isSame(String first, String second) {
+        return first.equals(second)
+                || (tunnel(first).equals(tunnel(second))
+                        && endpoint(first)
+                                .flatMap(one -> endpoint(second).filter(other -> Hosts.isSame(one, other)))
+                                .isPresent());
+    }
+
+    private static String tunnel(String address) {
+        int space = address.indexOf(' ');
+        return space < 0 ? "" : address.substring(space);
+    }
+
+    private static Optional<Endpoint> endpoint(String address) {
+        try {
+            return Optional.of(Endpoint.parse(address.split(" ", 2)[0]));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,193 @@
+package io.e3fx.app.shell.settings;
+
+import io.e3fx.app.connect.Connection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a cluster is production. A cluster is marked if it shares an address with one that the user marked
+ * or saved as production. An equal cluster ID only makes that possible, because separate clusters that were
+ * bootstrapped with the same flags have equal cluster and member IDs. All lists have the newest entry first. Immutable.
+ *
+ * @param addresses the addresses that the user marked
+ * @param seen the clusters that have responded at marked addresses
+ * @param declined the clusters that the user said are not production, although they resemble one that is
+ */
+public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen> declined) {
+
+    static final ProductionMarks NONE = new ProductionMarks(List.of(), List.of(), List.of());
+
+    /** The most addresses that are stored for one cluster's members, including former members. */
+    private static final int MAX_MEMBERS = 32;
+
+    /**
+     * The cluster that responded at an entered address.
+     *
+     * @param clusterId empty if it is unknown
+     * @param members the addresses at which its members were found
+     */
+    public record Seen(String address, String clusterId, List<String> members) {
+        public Seen {
+            members = List.copyOf(members);
+        }
+    }
+
+    /** Whether a cluster is production. */
+    public sealed interface Standing {
+        record Marked() implements Standing {}
+
+        /**
+         * The user must decide.
+         *
+         * @param production the name or address of the production cluster that this one resembles
+         */
+        record Possible(String production) implements Standing {}
+
+        /** There are production clusters, and the members that would identify one are not known yet. */
+        record Unknown() implements Standing {}
+
+        record Unmarked() implements Standing {}
+    }
+
+    public ProductionMarks {
+        addresses = addresses.stream().distinct().limit(KnownClusters.MAX_MARKS).toList();
+        seen = seen.stream().limit(KnownClusters.MAX_MARKS).toList();
+        declined = declined.stream().limit(KnownClusters.MAX_MARKS).toList();
+    }
+
+    /** Decides for one cluster. A saved production connection counts even if it has never been opened. */
+    public Standing standing(ClusterSighting cluster, List<Connection> saved) {
+        if (addresses.stream().anyMatch(cluster::isEntered)) {
+            return new Standing.Marked();
+        }
+        List<String> production =
+                Stream.concat(savedAddresses(saved), addresses.stream()).toList();
+        if (production.isEmpty()
+                || declined.stream()
+                        .anyMatch(no -> cluster.isEntered(no.address()) && cluster.allowsId(no.clusterId()))) {
+            return new Standing.Unmarked();
+        }
+        if (production.stream().anyMatch(address -> leadsTo(address, cluster))) {
+            return new Standing.Marked();
+        }
+        if (!cluster.isPolled()) {
+            return new Standing.Unknown();
+        }
+        return production.stream()
+                .filter(address -> mayLeadTo(address, cluster))
+                .findFirst()
+                .<Standing>map(address ->
+                        new Standing.Possible(savedName(saved, address::equals).orElse(address)))
+                .orElseGet(Standing.Unmarked::new);
+    }
+
+    /** Returns the name of a saved production connection that leads to the cluster. */
+    public Optional<String> savedName(ClusterSighting cluster, List<Connection> saved) {
+        return savedName(saved, address -> leadsTo(address, cluster));
+    }
+
+    /** Marks the addresses, and forgets that the user declined to. */
+    public ProductionMarks with(List<String> marked) {
+        return new ProductionMarks(
+                Stream.concat(marked.stream(), addresses.stream()).toList(),
+                seen,
+                except(declined, no -> marked.contains(no.address())));
+    }
+
+    /**
+     * Records the ID and the members of a cluster whose entered address is marked. A cluster that is only recognized is
+     * not recorded, so that a mark cannot spread by mistake.
+     */
+    public ProductionMarks withMembersOf(ClusterSighting cluster) {
+        ProductionMarks next = this;
+        if (cluster.isPolled() && !cluster.clusterId().isEmpty()) {
+            for (String address : addresses.stream().filter(cluster::isEntered).toList()) {
+                next = next.withMembersAt(address, cluster);
+            }
+        }
+        return next;
+    }
+
+    private ProductionMarks withMembersAt(String address, ClusterSighting cluster) {
+        Predicate<Seen> isSame =
+                old -> old.address().equals(address) && old.clusterId().equals(cluster.clusterId());
+        List<String> before = seen.stream()
+                .filter(isSame)
+                .flatMap(old -> old.members().stream())
+                .toList();
+        boolean isNew = seen.stream().noneMatch(isSame);
+        if (!isNew && before.containsAll(cluster.located())) {
+            return this;
+        }
+        List<String> members = Stream.concat(cluster.located().stream(), before.stream())
+                .distinct()
+                .limit(MAX_MEMBERS)
+                .toList();
+        return new ProductionMarks(
+                addresses,
+                Stream.concat(Stream.of(new Seen(address, cluster.clusterId(), members)), except(seen, isSame).stream())
+                        .toList(),
+                except(declined, no -> isNew && cluster.isAt(no.address())));
+    }
+
+    /**
+     * Removes the mark from every address that is known to lead to the cluster, except from the other addresses of
+     * saved production connections. If the cluster would still be marked or offered the mark, records the refusal.
+     */
+    public ProductionMarks without(ClusterSighting cluster, List<Connection> saved) {
+        List<String> kept = savedAddresses(saved).toList();
+        List<String> removed = addresses.stream()
+                .filter(address -> cluster.isEntered(address) || (leadsTo(address, cluster) && !kept.contains(address)))
+                .toList();
+        ProductionMarks rest = new ProductionMarks(
+                except(addresses, removed::contains), except(seen, old -> removed.contains(old.address())), declined);
+        if (rest.standing(cluster, saved) instanceof Standing.Unmarked) {
+            return rest;
+        }
+        Stream<Seen> refusals =
+                cluster.entered().stream().map(address -> new Seen(address, cluster.clusterId(), List.of()));
+        return new ProductionMarks(
+                rest.addresses,
+                rest.seen,
+                Stream.concat(refusals, declined.stream()).toList());
+    }
+
+    private boolean leadsTo(String address, ClusterSighting cluster) {
+        return cluster.isAt(address)
+                || seenAt(address)
+                        .anyMatch(old -> cluster.allowsId(old.clusterId())
+                                && old.members().stream().anyMatch(cluster::isAt));
+    }
+
+    /** Compares the cluster IDs or, if nothing has responded at the address yet, the URLs. */
+    private boolean mayLeadTo(String address, ClusterSighting cluster) {
+        return seenAt(address).findAny().isPresent()
+                ? seenAt(address).anyMatch(old -> old.clusterId().equals(cluster.clusterId()))
+                : cluster.mayBeAt(address);
+    }
+
+    private Stream<Seen> seenAt(String address) {
+        return seen.stream().filter(old -> old.address().equals(address));
+    }
+
+    private static Optional<String> savedName(List<Connection> saved, Predicate<String> isWanted) {
+        return production(saved)
+                .filter(connection -> connection.form().storageKeys().stream().anyMatch(isWanted))
+                .map(Connection::name)
+                .findFirst();
+    }
+
+    private static Stream<String> savedAddresses(List<Connection> saved) {
+        return production(saved).flatMap(connection -> connection.form().storageKeys().stream());
+    }
+
+    private static Stream<Connection> production(List<Connection> saved) {
+        return saved.stream().filter(connection -> connection.kind() == Connection.Kind.PRODUCTION);
+    }
+
+    private static <T> List<T> except(List<T> all, Predicate<T> isRemoved) {
+        return all.stream().filter(isRemoved.negate()).toList();
+    }
+}

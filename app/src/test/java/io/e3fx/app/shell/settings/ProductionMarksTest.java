@@ -1,0 +1,105 @@
+package io.e3fx.app.shell.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.connect.ConnectForm;
+import io.e3fx.app.connect.Connection;
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.shell.settings.ProductionMarks.Standing;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ProductionMarksTest {
+
+    private static final String A = "http://a:2379";
+    private static final String B = "http://b:2379";
+    private static final String C = "http://c:2379";
+    private static final String LOCAL = "http://localhost:2379";
+    private static final String SSH = " (ssh bastion)";
+    private static final Standing MARKED = new Standing.Marked();
+    private static final Standing UNMARKED = new Standing.Unmarked();
+
+    private final ProductionMarks marks = marked(seen(A, "id", A, B));
+
+    @Test
+    void knownMemberIsMarkedBeforeItResponds() {
+        assertThat(marks.standing(connecting(B), List.of())).isEqualTo(MARKED);
+        assertThat(marks.standing(connecting(C), List.of())).isEqualTo(new Standing.Unknown());
+        assertThat(ProductionMarks.NONE.standing(connecting(C), List.of())).isEqualTo(UNMARKED);
+    }
+
+    @Test
+    void followsMembershipChanges() {
+        assertThat(marks.standing(seen(C, "id", B, C), List.of())).isEqualTo(MARKED);
+        assertThat(marks.standing(seen(C, "id", C), List.of())).isEqualTo(new Standing.Possible(A));
+        assertThat(marks.standing(seen(B, "reused", B), List.of())).isEqualTo(UNMARKED);
+        assertThat(marks.standing(seen(B, "restored", A, B), List.of())).isEqualTo(MARKED);
+    }
+
+    @Test
+    void memberThatIsDownIsNotForgotten() {
+        assertThat(marks.withMembersOf(seen(A, "id", A))).isEqualTo(marks);
+    }
+
+    @Test
+    void sameUrlThroughAnotherTunnelIsOnlyPossible() {
+        assertThat(marks.standing(seen(A + SSH, "id", A + SSH), List.of())).isEqualTo(new Standing.Possible(A));
+        assertThat(marks.standing(seen(A + SSH, "other", A + SSH), List.of())).isEqualTo(UNMARKED);
+    }
+
+    @Test
+    void savedConnectionThatWasNeverOpenedIsComparedByUrl() {
+        List<Connection> saved = List.of(saved("a:2379,localhost:2379", "bastion"), saved("not a url", ""));
+        ProductionMarks none = ProductionMarks.NONE;
+
+        assertThat(none.standing(seen(B + SSH, "id", A + SSH, B + SSH), saved)).isEqualTo(MARKED);
+        assertThat(none.standing(connecting("http://127.0.0.1:2379" + SSH), saved))
+                .isEqualTo(MARKED);
+        assertThat(none.standing(seen(B, "id", A, B), saved)).isEqualTo(new Standing.Possible("orders"));
+        assertThat(none.standing(seen(LOCAL, "id", LOCAL), saved)).isEqualTo(UNMARKED);
+    }
+
+    @Test
+    void refusalAppliesOnlyToTheClusterThatWasAskedAbout() {
+        ProductionMarks declined =
+                marks.with(List.of(C)).withMembersOf(seen(C, "second", C)).without(seen(LOCAL, "id", LOCAL), List.of());
+
+        assertThat(declined.standing(seen(LOCAL, "id", LOCAL), List.of())).isEqualTo(UNMARKED);
+        assertThat(declined.standing(seen(LOCAL, "second", LOCAL), List.of())).isEqualTo(new Standing.Possible(C));
+        assertThat(declined.standing(seen(B, "id", B), List.of())).isEqualTo(MARKED);
+    }
+
+    @Test
+    void removingTheMarkAtOneMemberLeavesNothing() {
+        assertThat(marks.without(seen(B, "id", B), List.of())).isEqualTo(ProductionMarks.NONE);
+    }
+
+    @Test
+    void removingTheMarkElsewhereKeepsSavedConnectionMarked() {
+        List<Connection> saved = List.of(saved(A, ""));
+        ProductionMarks rest = marks.without(seen(B, "id", A, B), saved);
+
+        assertThat(rest.standing(seen(B, "id", A, B), saved)).isEqualTo(UNMARKED);
+        assertThat(rest.standing(seen(A, "id", A, B), saved)).isEqualTo(MARKED);
+    }
+
+    private static ProductionMarks marked(ClusterSighting cluster) {
+        return ProductionMarks.NONE.with(cluster.entered()).withMembersOf(cluster);
+    }
+
+    private static ClusterSighting connecting(String entered) {
+        return new ClusterSighting(List.of(entered), "", List.of(), List.of(), false);
+    }
+
+    private static ClusterSighting seen(String entered, String id, String... members) {
+        return new ClusterSighting(List.of(entered), id, List.of(members), List.of(members), true);
+    }
+
+    private static Connection saved(String addresses, String ssh) {
+        Set<WriteCaution> cautions = Set.of(WriteCaution.PRODUCTION);
+        return Connection.of(new ConnectForm(
+                        addresses, "", "", ConnectForm.Files.none(), "", "", cautions, '/', ssh, "", ""))
+                .named("orders");
+    }
+}

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.messages.LeaseLeasesRequest;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
@@ -31,11 +34,12 @@ class RestoreLeasesWindowTest extends KitWindow {
         put("/svc/config", "new");
         long holder = putLeased("/svc/leader", "second");
         cluster.put("/svc/plain", "second", holder);
+        connect();
 
         previewRestoreOf(revision);
 
         driver.expect("the default", () -> driver.shows("Restore 2 keys, overwriting 1"));
-        assertThat(driver.texts()).contains(PERMANENT, "No expiry: now on another lease", "Its former lease");
+        assertThat(driver.texts()).contains(PERMANENT, "No expiry: replaces a live lease", "Former lease");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.expect("the restore", () -> get("/svc/config").equals("old"));
@@ -52,6 +56,7 @@ class RestoreLeasesWindowTest extends KitWindow {
         long revision = cluster.revision();
         cluster.expireLease(ended);
         cluster.delete("/svc/ending");
+        connect();
         previewRestoreOf(revision);
         driver.click("#differences-all");
         driver.expect("both", () -> driver.shows("Restore 2 keys"));
@@ -73,6 +78,7 @@ class RestoreLeasesWindowTest extends KitWindow {
         long revision = cluster.revision();
         cluster.expireLease(last);
         cluster.deletePrefix("/svc/");
+        connect();
 
         previewRestoreOf(revision);
 
@@ -81,6 +87,30 @@ class RestoreLeasesWindowTest extends KitWindow {
                 .noneMatch(LeaseTimeToLiveRequest.class::isInstance)
                 .filteredOn(LeaseLeasesRequest.class::isInstance)
                 .hasSize(1);
+    }
+
+    @Test
+    void checksEachLeaseOnceForUserWhoMayNotListLeases() throws Exception {
+        putLeased("/private", "v");
+        long last = 0;
+        for (int i = 0; i < 20; i++) {
+            last = putLeased("/svc/" + i, "v");
+            cluster.put("/svc/also" + i, "v", last);
+        }
+        long revision = cluster.revision();
+        cluster.expireLease(last);
+        cluster.deletePrefix("/svc/");
+        Credentials user = cluster.addUser("alice", "/svc/");
+        Accounts accounts = cluster.otherClient(ApiVersion.V3).accounts().read();
+        cluster.enableAuth();
+        open(access(ApiVersion.V3).withCredentials(user, accounts));
+
+        previewRestoreOf(revision);
+
+        driver.expect("the default", () -> driver.shows("Restore 38 keys"));
+        assertThat(cluster.traffic().takeRequests().stream().flatMap(request -> request.message().stream()))
+                .filteredOn(LeaseTimeToLiveRequest.class::isInstance)
+                .hasSize(20);
     }
 
     @Test
@@ -205,7 +235,6 @@ class RestoreLeasesWindowTest extends KitWindow {
     }
 
     private void previewRestoreOf(long revision) {
-        connect();
         driver.choose(AppCommand.BROWSE_REVISION);
         driver.enter("#revision", String.valueOf(revision));
         driver.press(KeyCode.ENTER);

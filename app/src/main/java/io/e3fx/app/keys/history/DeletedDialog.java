@@ -53,7 +53,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private final Button everywhere = ui.button("everywhere", Icon.HOME, () -> searchIn(top));
     private final TextField filter = ui.filter("filter");
     private final ListView<Deletion> deletions = list("deletions", this::line, _ -> Icon.DELETE);
-    private final ListView<DeletedKey> keys = list("keys", this::line, _ -> Icon.KEY);
+    private final ListView<DeletedKey> keys = list("keys", this::line, this::icon);
     private final Button browse = ui.button("browse", Icon.HISTORY, this::browse);
     private final Button restoreAll = ui.button("restore.all", Icon.REVERT, () -> restore(defaultKeys()));
     private final Label summary = ui.label("summary", "dialog-sentence");
@@ -177,6 +177,10 @@ final class DeletedDialog extends PastDialog<Deletions> {
                         .filter(_ -> key.lease() != 0)
                         .map(lease -> "   " + RestoredLeaseTexts.row(lease, ui.texts()))
                         .orElse("");
+    }
+
+    private Icon icon(DeletedKey key) {
+        return lease(key).filter(RestoredLease::needsConsent).isPresent() ? Icon.WARNING : Icon.KEY;
     }
 
     private Optional<RestoredLease> lease(DeletedKey key) {

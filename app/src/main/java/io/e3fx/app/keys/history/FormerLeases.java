@@ -21,7 +21,7 @@ final class FormerLeases {
     private final Set<Long> live = new HashSet<>();
 
     FormerLeases(Page page) {
-        revisions = page.session().keys().revisions().orElseThrow();
+        revisions = page.cluster().access().revisions().orElseThrow();
         lookup = new Latest(page.context().background());
     }
 

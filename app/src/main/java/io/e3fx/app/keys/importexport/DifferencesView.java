@@ -34,7 +34,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
 
     private static final double ROW_HEIGHT = 28;
     private static final double KEY_COLUMN_WIDTH = 460;
-    private static final double LEASE_COLUMN_WIDTH = 280;
+    private static final double LEASE_COLUMN_WIDTH = 330;
 
     private final DifferencesViewModel model;
     private final char separator;

@@ -66,16 +66,6 @@ public final class KeychainPasswords {
         }
     }
 
-    /** Stores the form's passwords. Returns false if no keychain is available. */
-    public boolean store(ConnectForm form) {
-        Map<String, String> typed = new HashMap<>();
-        KeychainEdit.userEntry(form).ifPresent(entry -> typed.put(entry, form.password()));
-        KeychainEdit.keyEntry(form)
-                .ifPresent(entry -> typed.put(entry, form.files().password()));
-        typed.values().removeIf(String::isEmpty);
-        return apply(KeychainEdit.restoring(typed)).isPresent();
-    }
-
     private static Optional<String> find(Keyring keychain, String account) {
         try {
             return Optional.ofNullable(keychain.getPassword(APPLICATION, account));

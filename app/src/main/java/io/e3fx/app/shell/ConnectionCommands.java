@@ -6,6 +6,7 @@ import io.e3fx.app.connect.ConnectPrompts;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.Connections;
 import io.e3fx.app.connect.ConnectionsJson;
+import io.e3fx.app.connect.KeychainEdit;
 import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
@@ -20,7 +21,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -35,6 +38,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private final BiConsumer<ConnectionSettings, Connection> show;
     private final Tunnels tunnels;
     private final KeychainPasswords passwords = new KeychainPasswords();
+    private final KeychainUpdates keychain;
 
     /**
      * Creates the commands for one window.
@@ -50,6 +54,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         this.settingsStore = settingsStore;
         this.context = context;
         this.show = show;
+        this.keychain = new KeychainUpdates(passwords, this::all, host, context);
         this.tunnels = new Tunnels(
                 ConnectPrompts.sshHandler(host::window, context.background().mailbox(), context.texts()));
     }
@@ -100,10 +105,14 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         loadPasswords(
                 pages.getFirst(),
                 filled -> filled.ifPresentOrElse(
-                        ready -> context.background().run(() -> restore(ready), outcome -> {
-                            outcome.run();
-                            next.run();
-                        }),
+                        ready -> context.background()
+                                .request(
+                                        () -> restore(ready),
+                                        outcome -> {
+                                            outcome.run();
+                                            next.run();
+                                        },
+                                        _ -> next.run()),
                         next));
     }
 
@@ -126,10 +135,14 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         settingsStore
                 .connectionsProperty()
                 .set(before.stream().filter(each -> !each.equals(connection)).toList());
-        host.toastWithAction(
-                text("connection.deleted", connection.name()),
-                text("changes.undo"),
-                () -> settingsStore.connectionsProperty().set(Connections.with(all(), Optional.empty(), connection)));
+        KeychainEdit edit = KeychainEdit.between(before, all());
+        // Only the toast's undo action retains the deleted passwords.
+        Map<String, String> deleted = new HashMap<>();
+        keychain.submit(connection.name(), () -> edit, deleted::putAll);
+        host.toastWithAction(text("connection.deleted", connection.name()), text("changes.undo"), () -> {
+            store(Optional.empty(), connection);
+            keychain.submit(connection.name(), () -> KeychainEdit.restoring(deleted), _ -> {});
+        });
     }
 
     @Override
@@ -292,14 +305,12 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     private void store(Optional<String> oldName, Connection connection) {
-        settingsStore.connectionsProperty().set(Connections.with(all(), oldName, connection.withoutPasswords()));
-        if (connection.secrets() == Connection.Secrets.KEYCHAIN && !connection.equals(connection.withoutPasswords())) {
-            context.background().run(() -> passwords.store(connection.form()), isStored -> {
-                if (!isStored) {
-                    host.warn(text("connection.noKeychain"));
-                }
-            });
-        }
+        List<Connection> before = all();
+        settingsStore.connectionsProperty().set(Connections.with(before, oldName, connection.withoutPasswords()));
+        Optional<Connection> old =
+                before.stream().filter(each -> oldName.equals(nameOf(each))).findFirst();
+        KeychainEdit edit = KeychainEdit.between(before, all()).saving(old, connection);
+        keychain.submit(connection.name(), () -> edit, _ -> {});
     }
 
     private static Optional<String> nameOf(Connection connection) {

@@ -10,6 +10,7 @@ import io.e3fx.client.members.AddressSurvey.Visit;
 import io.e3fx.client.members.AddressSurveyor;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.Scheduler;
@@ -94,6 +95,8 @@ public final class HealthProbe {
                 run(cluster, hasChanged);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
+            } catch (RuntimeException | Error defect) {
+                Defects.report(defect);
             } finally {
                 ended();
             }

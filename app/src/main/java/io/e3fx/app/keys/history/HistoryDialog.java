@@ -180,7 +180,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         action().setDisable(true);
         page.context()
                 .background()
-                .run(
+                .write(
                         () -> isGone
                                 ? access.create(key.key(), old, ttl)
                                 : access.save(key.key(), old, new Ttl.Unchanged(Optional.empty()), newest),
@@ -199,7 +199,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
             }
             case WriteOutcome.Rejected(var problem) ->
                 showError(page.context().failureMessages().apply(problem));
-            case WriteOutcome.Unknown _ -> showError(page.text("problem.unknown"));
+            case WriteOutcome.Unknown(var problem) -> showError(page.describe(problem));
         }
     }
 }

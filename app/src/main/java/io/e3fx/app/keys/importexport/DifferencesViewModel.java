@@ -75,18 +75,21 @@ public final class DifferencesViewModel implements AutoCloseable {
     /** Starts a comparison and cancels the previous one. */
     public void compare(Callable<Differences> comparison) {
         state.set(new State.Reading());
-        work.<Runnable>run(
+        work.<Runnable>request(
                 () -> {
                     try {
                         Differences differences = comparison.call();
                         return () -> show(differences);
-                    } catch (EtcdException failure) {
-                        return () -> state.set(new State.Failed(failure));
                     } catch (InvalidFileException failure) {
                         return () -> state.set(new State.InvalidFile(failure));
+                    } catch (EtcdException | InterruptedException | RuntimeException e) {
+                        throw e;
+                    } catch (Exception unexpected) {
+                        throw new IllegalStateException(unexpected);
                     }
                 },
-                Runnable::run);
+                Runnable::run,
+                failure -> state.set(new State.Failed(failure)));
     }
 
     /** Discards the differences and cancels any running comparison. */

@@ -62,8 +62,7 @@ final class SettingsJson {
                 .with("recent", clusters.recent())
                 .with("production", clusters.production().addresses())
                 // These two fields need no new format. If an older release drops them, the marks remain, the members
-                // are
-                // recorded again, and the user is asked again.
+                // are recorded again, and the user is asked again.
                 .with("productionClusters", seenJson(clusters.production().seen()))
                 .with("notProduction", seenJson(clusters.production().declined()))
                 .with("leftOnV2", clusters.lastUsedWithV2())

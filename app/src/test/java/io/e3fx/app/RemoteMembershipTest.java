@@ -12,6 +12,7 @@ import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.TestMember;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,6 +178,73 @@ class RemoteMembershipTest extends KitWindow {
     }
 
     @Test
+    void rejectsNewPeerUrlsForLearnerOfAffectedRelease() {
+        cluster.addLearner();
+        connect();
+        driver.open("overview");
+        begin("UPDATE", 1);
+        expectBlocked("Remove the learner and add it again");
+    }
+
+    @Test
+    void transfersLeadershipBeforeRemovingLeader() {
+        show(3);
+        begin("REMOVE", 0);
+        expect("Leadership is transferred");
+        cluster.traffic().dropNextResponse(named("MoveLeader"));
+        confirm();
+        assertThat(transfersAndRemovals()).containsExactly("MoveLeader", "MemberRemove");
+        assertThat(voters()).isEqualTo(2);
+    }
+
+    @Test
+    void keepsLeaderIfNoOtherMemberTakesOver() {
+        show(2);
+        begin("REMOVE", 0);
+        cluster.traffic().dropNextRequest(named("MoveLeader"));
+        confirm();
+        expect("no evidence that m2 can vote");
+        assertThat(transfersAndRemovals()).containsExactly("MoveLeader");
+    }
+
+    @Test
+    void removesFollowerAndLearnerWithoutTransfer() {
+        cluster = kit.cluster(3);
+        cluster.addLearner();
+        connect();
+        driver.open("overview");
+        for (int row : List.of(3, 2)) {
+            begin("REMOVE", row);
+            confirm();
+        }
+        assertThat(transfersAndRemovals()).containsExactly("MemberRemove", "MemberRemove");
+    }
+
+    @Test
+    void verifiesSecondVoterIfAnotherIsDown() {
+        show(5);
+        cluster.member("m5").kill();
+        driver.advance(Duration.ofSeconds(5));
+        begin("REMOVE", 3);
+        expect("may be transferred");
+        confirm();
+        assertThat(transfersAndRemovals()).containsExactly("MoveLeader", "MemberRemove");
+    }
+
+    @Test
+    void keepsLeadershipIfUserMayNotRemoveLeader() {
+        cluster = kit.cluster(3);
+        Credentials alice = cluster.addUser("alice", "/");
+        cluster.enableAuth();
+        open(access(ApiVersion.V3).withCredentials(alice, Accounts.UNKNOWN));
+        driver.open("overview");
+        begin("REMOVE", 0);
+        confirm();
+        expect("Membership changes require the root role");
+        assertThat(transfersAndRemovals()).isEmpty();
+    }
+
+    @Test
     void removesCorruptMember() {
         show(3);
         cluster.raiseAlarm(cluster.member("m3"), Alarm.Kind.CORRUPT);
@@ -273,6 +341,13 @@ class RemoteMembershipTest extends KitWindow {
 
     private int voters() {
         return cluster.state().membership().voters().size();
+    }
+
+    private List<String> transfersAndRemovals() {
+        return cluster.traffic().takeRequests().stream()
+                .flatMap(request -> Stream.of("MoveLeader", "MemberRemove")
+                        .filter(method -> named(method).test(request)))
+                .toList();
     }
 
     private long sent(String method) {

@@ -93,6 +93,7 @@ class RequestsPaneTest extends KitWindow {
         put("/b", "2");
         openDialog(access(ApiVersion.V3));
         assertRejected(curl("cluster/member/remove", "{'ID':1}"), "Use the Cluster page");
+        assertRejected("curl -XDELETE " + cluster.url() + "/v2/members/1", "Use the Cluster page");
 
         run(curl("kv/deleterange", "{'key':'AA==','range_end':'__8='}"));
         expect("could not be counted");

@@ -25,8 +25,10 @@ record RequestRules(Page page, String name, String summary, RawRequest request, 
     }
 
     Optional<String> rejection() {
+        boolean isV2MemberChange = name.startsWith("/v2/members") && !request.isRead();
         return Optional.of(page.text("run.clusterPage", name))
-                .filter(_ -> name.matches("(/v3/\\w+/)?(member[ /](?!list)|defrag|move-?leader|transfer-leader).*"));
+                .filter(_ -> isV2MemberChange
+                        || name.matches("(/v3/\\w+/)?(member[ /](?!list)|defrag|move-?leader|transfer-leader).*"));
     }
 
     /** Returns the warning that the user must confirm before the request is sent, if any. Blocks. */
@@ -48,9 +50,7 @@ record RequestRules(Page page, String name, String summary, RawRequest request, 
                     case String line when line.contains(" /v3/kv/compact") -> "run.compacts";
                     case String line when line.contains(" /v3/auth/enable") -> "run.enablesAuth";
                     case String line when line.contains(" /v3/auth/disable") -> "accounts.DISABLE.sentence";
-                    case String line
-                    when line.matches(".* /v3/auth/.*/(delete|change|revoke).*|(?!GET).* /v2/members.*") ->
-                        "run.noUndo";
+                    case String line when line.matches(".* /v3/auth/.*/(delete|change|revoke).*") -> "run.noUndo";
                     case String line
                     when line.matches(".* /v3/.*/(deleterange|txn|revoke).*|DELETE .*recursive=.*") -> "run.uncounted";
                     default -> null;

@@ -299,7 +299,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public Optional<ClusterMembership> membership() {
         return client instanceof V3Client actions && pollClient instanceof V3Client polls
-                ? Optional.of(new ClusterMembership(actions, polls, poll))
+                ? Optional.of(new ClusterMembership(actions, polls, http, poll))
                 : Optional.empty();
     }
 

@@ -158,7 +158,7 @@ final class MembershipDialog extends RequestDialog {
                 .join(
                         movedNames.isEmpty() ? "" : ui.text("moved", movedNames),
                         plan.cluster().hasUnreachable() ? ui.text("unreachable") : "",
-                        removes && plan.target().equals(plan.cluster().reportedLeader()) ? ui.text("leader") : "",
+                        removes ? leadership(plan) : "",
                         removes
                                         && plan.receivers()
                                                 .equals(plan.target().stream().toList())
@@ -166,6 +166,15 @@ final class MembershipDialog extends RequestDialog {
                                 : ""));
         obstacle.setText(explain(plan).orElse(""));
         action().setDisable(plan.obstacle().isPresent());
+    }
+
+    /** Says what a removal does to the leadership; empty if nothing. */
+    private String leadership(MembershipPlan plan) {
+        boolean isLeaderReachable = plan.cluster().leader().isPresent();
+        if (plan.target().equals(plan.cluster().reportedLeader())) {
+            return ui.text(isLeaderReachable ? "leader.transferred" : "leader");
+        }
+        return isLeaderReachable && plan.needsEvidence() ? ui.text("mayTransfer") : "";
     }
 
     private String describe(String when, Quorum state) {
@@ -204,6 +213,14 @@ final class MembershipDialog extends RequestDialog {
     private void finish(MembershipPlan plan, String typed, Outcome outcome) {
         switch (outcome) {
             case Outcome.Unhealthy _ -> fail(ui.text("unhealthy"));
+            case Outcome.Unverified(List<ObservedMember> voters, boolean isLeaderReachable) -> {
+                String names = voters.stream().map(ObservedMember::name).collect(Collectors.joining(", "));
+                fail(ui.texts()
+                        .join(
+                                ui.text("notSent"),
+                                ui.text("unverified", names),
+                                ui.text(isLeaderReachable ? "unverified.repair" : "unverified.noLeader")));
+            }
             case Outcome.NotSent(MembershipPlan current) ->
                 fail(ui.texts()
                         .join(

@@ -9,6 +9,7 @@ import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FanOut;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +35,9 @@ public final class ClusterMembership {
          */
         record NotSent(MembershipPlan current) implements Outcome {}
 
+        /** The removal was not sent, because there is no evidence that these remaining voters can vote. */
+        record Unverified(List<ObservedMember> voters, boolean isLeaderReachable) implements Outcome {}
+
         /** etcd's {@code --strict-reconfig-check} has rejected the change. */
         record Unhealthy() implements Outcome {}
     }
@@ -41,11 +45,13 @@ public final class ClusterMembership {
     private final V3Client client;
     private final V3Client pollClient;
     private final MemberPollLoop poll;
+    private final VoterCheck voters;
 
-    public ClusterMembership(V3Client client, V3Client pollClient, MemberPollLoop poll) {
+    public ClusterMembership(V3Client client, V3Client pollClient, V2Client http, MemberPollLoop poll) {
         this.client = client;
         this.pollClient = pollClient;
         this.poll = poll;
+        this.voters = new VoterCheck(client, http);
     }
 
     /**
@@ -61,12 +67,26 @@ public final class ClusterMembership {
             throw cluster.failure().get();
         }
         MembershipPlan polled = new MembershipPlan(change, cluster, confirmed.moved(), Set.of());
-        Set<String> stalled = FanOut.poll(client.calls().scheduler(), polled.receivers(), this::idIfStalled).stream()
-                .flatMap(Optional::stream)
-                .collect(Collectors.toSet());
-        MembershipPlan plan = new MembershipPlan(change, cluster, confirmed.moved(), stalled);
+        MembershipPlan plan = withStalled(polled);
         if (plan.obstacle().isPresent() || !polled.after().equals(confirmed.after())) {
             return new Outcome.NotSent(plan);
+        }
+        if (plan.needsEvidence()) {
+            Set<String> verifiedIds = voters.verifiedIds(plan, isCancelled);
+            if (isCancelled.getAsBoolean()) {
+                return new Outcome.NotSent(plan);
+            }
+            if (!plan.isSafeWith(verifiedIds)) {
+                List<ObservedMember> unverified = plan.healthyRemainingVoters().stream()
+                        .filter(member -> !verifiedIds.contains(member.id()))
+                        .toList();
+                return new Outcome.Unverified(unverified, cluster.leader().isPresent());
+            }
+            // The check may have taken many seconds.
+            MembershipPlan current = withStalled(polled);
+            if (!plan.stalled().containsAll(current.stalled())) {
+                return new Outcome.NotSent(current);
+            }
         }
         V3Client receiver = client.via(endpoint(plan.receivers().getFirst()));
         // The polled member list may be stale, so read it again from the member that will receive the change. That
@@ -83,6 +103,13 @@ public final class ClusterMembership {
                     ? new Outcome.Unhealthy()
                     : lookUp(change).orElseThrow(() -> lost);
         }
+    }
+
+    private MembershipPlan withStalled(MembershipPlan polled) throws InterruptedException {
+        Set<String> stalled = FanOut.poll(client.calls().scheduler(), polled.receivers(), this::idIfStalled).stream()
+                .flatMap(Optional::stream)
+                .collect(Collectors.toSet());
+        return new MembershipPlan(polled.change(), polled.cluster(), polled.moved(), stalled);
     }
 
     private static boolean hasSameRoles(ObservedCluster cluster, List<Member> members) {
@@ -122,7 +149,7 @@ public final class ClusterMembership {
         return Optional.empty();
     }
 
-    private static Endpoint endpoint(ObservedMember member) {
+    static Endpoint endpoint(ObservedMember member) {
         return new Endpoint(member.clientUrl().orElseThrow());
     }
 }

@@ -45,6 +45,7 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
         PROXY,
         NO_QUORUM,
         NOT_MEMBER,
+        LEARNER_URLS,
         URL_IN_USE,
         NOT_LEARNER,
         LEARNER_DOWN,
@@ -94,13 +95,67 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
                 .toList();
     }
 
+    /** Whether the change needs more {@linkplain VoterCheck evidence} than the last poll provides. */
+    public boolean needsEvidence() {
+        return !isSafeWith(
+                cluster.reportedLeader().map(leader -> Set.of(leader.id())).orElse(Set.of()));
+    }
+
+    /**
+     * Whether a removal keeps the quorum even if only the given members are known to be able to vote. In the worst case,
+     * all other healthy voters are learners, and all failed ones are real voters. Other changes need no evidence.
+     */
+    boolean isSafeWith(Set<String> verifiedIds) {
+        if (!(change instanceof MemberChange.Remove)
+                || targetIs(ObservedMember::isLearner)
+                || LearnerDefect.isE3fx(cluster)) {
+            return true;
+        }
+        // The current quorum does not depend on an absent voter.
+        return removesAbsentVoter()
+                ? verifiedIds.stream().anyMatch(id -> !id.equals(change.id()))
+                : healthyRemainingVoters().stream()
+                                .filter(member -> verifiedIds.contains(member.id()))
+                                .count()
+                        > after().voters() - after().healthy();
+    }
+
+    List<ObservedMember> healthyRemainingVoters() {
+        return cluster.voters().stream()
+                .filter(member -> !member.id().equals(change.id()) && countsTowardQuorum(member))
+                .toList();
+    }
+
+    /** The remaining voters that respond and could take over the leadership. */
+    List<ObservedMember> successors() {
+        return healthyRemainingVoters().stream()
+                .filter(member -> member.observedState().isConnected())
+                .toList();
+    }
+
+    private boolean removesAbsentVoter() {
+        return change instanceof MemberChange.Remove
+                && targetIs(member -> !member.isLearner()
+                        && !member.observedState().isConnected()
+                        && member.observedState() != ObservedState.UNREACHABLE);
+    }
+
     private boolean applies(Obstacle obstacle) {
         boolean isPromotion = change instanceof MemberChange.Promote;
         return switch (obstacle) {
             case PROXY ->
                 cluster.members().stream().anyMatch(member -> member.id().equals(MemberLocator.PROXY_ID));
-            case NO_QUORUM -> !cluster.hasQuorum() || receivers().isEmpty();
+            // A leader steps down without a quorum. If it has not, a voter that is down may really be a learner, and
+            // removing it repairs the member list.
+            case NO_QUORUM ->
+                receivers().isEmpty()
+                        || !(cluster.hasQuorum()
+                                || (removesAbsentVoter() && cluster.leader().isPresent()));
             case NOT_MEMBER -> !(change instanceof MemberChange.Add) && target().isEmpty();
+            case LEARNER_URLS ->
+                change instanceof MemberChange.Update
+                        && targetIs(ObservedMember::isLearner)
+                        && !LearnerDefect.isFixedIn(cluster);
             case URL_IN_USE ->
                 cluster.members().stream()
                         .filter(member -> !member.id().equals(change.id()))

@@ -15,6 +15,9 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ssh.TunnelException;
 import io.e3fx.app.ssh.Tunnels;
+import io.e3fx.app.ui.SavePrompt;
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.SaveTarget;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.UserFiles;
 import java.io.File;
@@ -157,10 +160,14 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     public void exportFile() {
         FileChooser chooser = chooser("connections.giveFile");
         chooser.setInitialFileName("connections.json");
-        File selected = chooser.showSaveDialog(host.window());
-        if (selected != null) {
-            exportTo(selected.toPath());
-        }
+        SavePrompt prompt = new SavePrompt(host::window, context.texts(), context.background());
+        prompt.choose(
+                chooser,
+                path -> prompt.confirm(path, false, this::exportTo, problem -> {
+                    if (!problem.isEmpty()) {
+                        host.warn(problem);
+                    }
+                }));
     }
 
     /** Imports the connections in the file, keeping the existing ones. */
@@ -183,17 +190,21 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     /** Exports all connections to the file, without passwords. */
-    void exportTo(Path file) {
+    private void exportTo(SaveTarget file) {
         String json = ConnectionsJson.render(all());
         context.background().run(() -> write(file, json), Runnable::run);
     }
 
-    private Runnable write(Path file, String json) {
+    private Runnable write(SaveTarget target, String json) {
         try {
-            Files.writeString(file, json);
-            return () -> host.toast(text("connections.given", file));
+            Path file = target.write(path -> AtomicFile.sync(Files.writeString(path, json)));
+            String done = text("connections.given", file);
+            String renamed = SavePrompt.renamed(target, file, context.texts());
+            return renamed.isEmpty()
+                    ? () -> host.toast(done)
+                    : () -> host.warn(context.texts().join(renamed, done));
         } catch (IOException failure) {
-            return () -> host.warn(text("connections.notGiven", file, String.valueOf(failure.getMessage())));
+            return () -> host.warn(text("connections.notGiven", target.path(), String.valueOf(failure.getMessage())));
         }
     }
 

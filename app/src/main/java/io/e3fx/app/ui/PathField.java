@@ -45,19 +45,10 @@ public final class PathField extends HBox {
         applySelection(new DirectoryChooser().showDialog(owner));
     }
 
-    /** Shows the system's Save dialog, which asks before replacing an existing file. */
-    public Optional<Path> saveFile(Window owner) {
-        FileChooser chooser = new FileChooser();
-        path().map(Path::getFileName).ifPresent(name -> chooser.setInitialFileName(name.toString()));
-        return applySelection(chooser.showSaveDialog(owner));
-    }
-
-    private Optional<Path> applySelection(File selected) {
-        if (selected == null) {
-            return Optional.empty();
+    private void applySelection(File selected) {
+        if (selected != null) {
+            textField.setText(selected.getPath());
         }
-        textField.setText(selected.getPath());
-        return path();
     }
 
     /** The entered path, if it is valid, absolute and not a root. */

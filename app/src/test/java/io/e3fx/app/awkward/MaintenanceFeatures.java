@@ -11,6 +11,7 @@ import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.files.SaveTarget;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
@@ -60,7 +61,7 @@ final class MaintenanceFeatures {
         check(true, () -> {
             Outcome result;
             try {
-                result = maintenance.snapshot(cell.view(), file, UNWATCHED);
+                result = maintenance.snapshot(cell.view(), SaveTarget.keeping(file), UNWATCHED);
             } catch (EtcdException failure) {
                 assertThat(file).doesNotExist();
                 throw failure;

@@ -22,6 +22,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.files.SaveTarget;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.launcher.usage.ClusterScan;
@@ -125,7 +126,7 @@ final class ReadFeatures {
                         ExportViewModel.State.Ready.class, model.stateProperty().get());
                 assertThat(ready.keyCount()).isEqualTo(cell.readable("/app").size());
                 assertThat(ready.losses().counts().containsKey(Loss.UNREADABLE)).isEqualTo(cell.hasUnreadable("/app"));
-                model.write(file, _ -> {});
+                model.write(SaveTarget.keeping(file), _ -> {});
                 drain(work);
             } finally {
                 drain(work);

@@ -12,13 +12,14 @@ import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.PathField;
+import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.health.Finding;
-import java.nio.file.Path;
-import java.time.LocalDate;
+import java.io.File;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -36,6 +37,10 @@ public final class MaintenanceTool {
             new AppCommand("reclaimSpace", Icon.REFRESH, "Shortcut+Shift+R", AppCommand.Place.CLUSTER);
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+    private static final DateTimeFormatter FILE_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss");
+
+    /** In code points of up to four bytes, so that a file name stays below 255 bytes. */
+    private static final int MAX_CLUSTER_NAME_LENGTH = 50;
 
     private final Page page;
     private final Controls ui;
@@ -102,31 +107,34 @@ public final class MaintenanceTool {
     }
 
     private void confirm(Action action) {
-
         Form form = page.form(action.isRead() ? MaintenanceView.icon(action) : Icon.WARNING, "maintenance." + action);
-        Runnable operation = switch (action) {
-            case RECLAIM -> reclaim(form);
-            case COMPACT -> compact(form);
+        Runnable show = switch (action) {
+            case RECLAIM -> confirming(form, action, reclaim(form));
+            case COMPACT -> confirming(form, action, compact(form));
             case SNAPSHOT -> snapshot(form);
-            case MOVE_LEADER -> moveLeader(form);
-            case DEFRAGMENT -> model::defragment;
-            case DISARM -> model::disarm;
-            case CHECK -> () -> model.checkConsistency(compared);
+            case MOVE_LEADER -> confirming(form, action, moveLeader(form));
+            case DEFRAGMENT -> confirming(form.focusingCancel(), action, model::defragment);
+            case DISARM -> confirming(form.focusingCancel(), action, model::disarm);
+            case CHECK -> confirming(form, action, () -> model.checkConsistency(compared));
         };
-        if (action == Action.DEFRAGMENT || action == Action.DISARM) {
-            form.focusingCancel();
-        }
-        Runnable start = () -> {
-            // Show the progress first, which moves the focus away from the button. The operation disables that button,
-            // and JavaFX would otherwise focus the next one.
-            showProgress.run();
-            operation.run();
-        };
-        form.paragraph(model.caveat(action))
-                .confirm(
-                        action.isRead()
-                                ? start
-                                : () -> page.safeguard().confirmIfProduction(ui.text(action + ".title"), start));
+        form.paragraph(model.caveat(action));
+        show.run();
+    }
+
+    /** Returns a command that shows the form, and starts the operation once the user has confirmed it. */
+    private Runnable confirming(Form form, Action action, Runnable operation) {
+        Runnable start = () -> start(operation);
+        return () -> form.confirm(
+                action.isRead()
+                        ? start
+                        : () -> page.safeguard().confirmIfProduction(ui.text(action + ".title"), start));
+    }
+
+    private void start(Runnable operation) {
+        // Show the progress first, which moves the focus away from the button. The operation disables that button,
+        // and JavaFX would otherwise focus the next one.
+        showProgress.run();
+        operation.run();
     }
 
     private Runnable reclaim(Form form) {
@@ -159,17 +167,35 @@ public final class MaintenanceTool {
         }
     }
 
+    /** Returns a command that shows the form, which stays open until it is settled which file may be replaced. */
     private Runnable snapshot(Form form) {
-        LocalDate today = LocalDate.ofInstant(page.context().clock().instant(), ZoneId.systemDefault());
+        String cluster = page.host().title(page.cluster());
+        LocalDateTime now = LocalDateTime.ofInstant(page.context().clock().instant(), ZoneId.systemDefault());
         PathField file = new PathField("maintenance-typed", ui.texts());
-        file.textField()
-                .setText(Path.of(System.getProperty("user.home"), "etcd-" + today + ".db")
-                        .toString());
-        file.addChooser("connect.choose", () -> file.saveFile(page.host().window()));
+        SavePrompt prompt = new SavePrompt(
+                () -> file.getScene().getWindow(), ui.texts(), page.context().background());
+        file.textField().setText(new File(System.getProperty("user.home"), snapshotName(cluster, now)).getPath());
+        file.addChooser("connect.choose", () -> prompt.choose(file));
         form.input(ui.text("SNAPSHOT.field"), file)
                 .focusing(file.textField())
-                .require(file.textField(), () -> file.path().isPresent(), ui.text("SNAPSHOT.wrong"));
-        return () -> model.snapshot(file.path().orElseThrow());
+                .require(file.textField(), () -> file.path().isPresent(), ui.text("SNAPSHOT.wrong"))
+                .onClosed(prompt::close);
+        return () -> form.submit(done -> prompt.confirm(
+                file.path().orElseThrow(),
+                false,
+                target -> {
+                    form.close();
+                    start(() -> model.snapshot(target));
+                },
+                problem -> done.accept(Optional.of(problem))));
+    }
+
+    /** Returns a name that is valid on every file system, and needs no quotes in a shell. */
+    static String snapshotName(String cluster, LocalDateTime time) {
+        String name = cluster.replaceAll("[^\\p{L}\\p{M}\\p{N}._]+", "-");
+        int length = Math.min(name.codePointCount(0, name.length()), MAX_CLUSTER_NAME_LENGTH);
+        return ("etcd-" + name.substring(0, name.offsetByCodePoints(0, length)) + "-" + FILE_TIME.format(time) + ".db")
+                .replaceAll("-+", "-");
     }
 
     private Runnable moveLeader(Form form) {

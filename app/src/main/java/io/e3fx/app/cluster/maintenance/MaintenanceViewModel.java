@@ -7,6 +7,7 @@ import io.e3fx.app.session.maintenance.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
+import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnexpectedReplyException;
@@ -14,6 +15,7 @@ import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.files.SaveTarget;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
 import io.e3fx.text.Sizes;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -205,9 +208,19 @@ final class MaintenanceViewModel {
     }
 
     /** Saves the database in a file. */
-    void snapshot(Path file) {
+    void snapshot(SaveTarget file) {
         ObservedCluster members = cluster.get();
-        start(Action.SNAPSHOT, monitor -> maintenance.snapshot(members, file, monitor), () -> "");
+        AtomicReference<String> renamed = new AtomicReference<>("");
+        start(
+                Action.SNAPSHOT,
+                monitor -> {
+                    Outcome result = maintenance.snapshot(members, file, monitor);
+                    if (result instanceof Outcome.Saved saved) {
+                        renamed.set(SavePrompt.renamed(file, saved.file(), texts));
+                    }
+                    return result;
+                },
+                renamed::get);
     }
 
     void moveLeader(ObservedMember next) {
@@ -293,6 +306,7 @@ final class MaintenanceViewModel {
                                 file,
                                 member,
                                 Texts.number(revision)),
+                        done.get(),
                         skipped);
             case Outcome.Outdated(String member, long revision, long clusterRevision) ->
                 texts.get(

@@ -4,11 +4,11 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Digests;
 import io.e3fx.files.Folders;
+import io.e3fx.files.SaveTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -87,7 +87,7 @@ public final class DraftFiles {
 
     private static Path quarantine(Path file) throws IOException {
         Path aside = file.resolveSibling(file.getFileName() + CORRUPT_SUFFIX);
-        return Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
+        return SaveTarget.keeping(aside).moveFrom(file);
     }
 
     private Optional<Draft> read(Path file) {

@@ -9,14 +9,15 @@ import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.files.SaveTarget;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
 import io.e3fx.keyspace.formats.UserFiles;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class ExportDialog extends RequestDialog {
     private final Label summary = Nodes.label("", "dialog-sentence");
     private final LossesView losses;
     private final TextArea preview = new FormArea();
-    private Optional<Path> fileToOverwrite = Optional.empty();
+    private final SavePrompt prompt;
 
     /** Starts reading the given keys and directories, which must not overlap. */
     ExportDialog(PageHost host, ExportViewModel model, List<TreePath> paths, PageContext context) {
@@ -52,7 +53,8 @@ final class ExportDialog extends RequestDialog {
         format = ui.choice("format", List.of(FileFormat.values()));
         format.valueProperty().bindBidirectional(model.formatProperty());
         destination = new PathField("export-place", texts);
-        destination.addChooser("connect.choose", this::choose);
+        prompt = new SavePrompt(() -> destination.getScene().getWindow(), texts, context.background());
+        destination.addChooser("connect.choose", () -> prompt.choose(destination));
         summary.setWrapText(true);
         losses = new LossesView(texts);
 
@@ -69,8 +71,8 @@ final class ExportDialog extends RequestDialog {
                 ui.field("beginning", preview, "code-input"),
                 field(texts.get("export.place"), destination));
         onClosed(model::close);
+        onClosed(prompt::close);
         scope().add(format.valueProperty().subscribe(this::suggestPath));
-        scope().add(destination.textField().textProperty().subscribe(_ -> setActionText("export.action")));
         scope().add(model.stateProperty().subscribe(state -> show(state)));
         content().getStyleClass().add("exchange");
         widen();
@@ -88,39 +90,28 @@ final class ExportDialog extends RequestDialog {
         Optional<Path> path = destination.path();
         if (path.isEmpty()) {
             showError(texts.get("export.place.wrong"));
-        } else if (Files.exists(path.get()) && !fileToOverwrite.equals(path)) {
-            if (format.getValue() == FileFormat.FOLDER || Files.isDirectory(path.get())) {
-                showError(texts.get("export.exists"));
-                return;
-            }
-            showError(texts.get("export.replace.sentence"));
-            setActionText("export.replace");
-            fileToOverwrite = path;
         } else {
-            model.write(path.get(), this::written);
+            boolean isFolder = format.getValue() == FileFormat.FOLDER;
+            prompt.confirm(
+                    path.get(),
+                    isFolder,
+                    target -> model.write(target, result -> written(target, result)),
+                    this::showError);
         }
     }
 
-    private void written(Written result) {
+    private void written(SaveTarget target, Written result) {
         switch (result) {
             case Written.Done(Path file) -> {
                 close();
-                host.toast(texts.get("export.done", file));
+                String renamed = SavePrompt.renamed(target, file, texts);
+                if (renamed.isEmpty()) {
+                    host.toast(texts.get("export.done", file));
+                } else {
+                    host.warn(texts.join(renamed, texts.get("export.done", file)));
+                }
             }
-            case Written.Exists _ -> showError(texts.get("export.exists"));
             case Written.Failed(String details) -> showError(texts.get("export.failed", details));
-        }
-    }
-
-    private void setActionText(String action) {
-        fileToOverwrite = Optional.empty();
-        action().setText(texts.get(action));
-    }
-
-    private void choose() {
-        Optional<Path> selected = destination.saveFile(host.window());
-        if (selected.isPresent() && format.getValue() != FileFormat.FOLDER) {
-            fileToOverwrite = selected;
         }
     }
 

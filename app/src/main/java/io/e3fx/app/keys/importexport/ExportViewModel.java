@@ -5,6 +5,7 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.files.SaveTarget;
 import io.e3fx.keyspace.formats.Export;
 import io.e3fx.keyspace.formats.ExportAdapter;
 import io.e3fx.keyspace.formats.ExportSource;
@@ -12,7 +13,6 @@ import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.Losses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,9 +59,6 @@ public final class ExportViewModel implements AutoCloseable {
     public sealed interface Written {
         /** The file or folder is complete. */
         record Done(Path destination) implements Written {}
-
-        /** The target already exists and was left unchanged. */
-        record Exists(String destination) implements Written {}
 
         /** An I/O error occurred. The destination file or folder is unchanged. */
         record Failed(String details) implements Written {}
@@ -169,7 +166,7 @@ public final class ExportViewModel implements AutoCloseable {
      *
      * @param destination the file, or the folder to create
      */
-    public void write(Path destination, Consumer<? super Written> done) {
+    public void write(SaveTarget destination, Consumer<? super Written> done) {
         if (state.get() instanceof State.Ready ready) {
             Export prepared = export.orElseThrow();
             state.set(new State.Writing(0, ready.keyCount()));
@@ -181,12 +178,9 @@ public final class ExportViewModel implements AutoCloseable {
         }
     }
 
-    private static Written write(Export prepared, Path destination, IntConsumer progress) {
+    private static Written write(Export prepared, SaveTarget destination, IntConsumer progress) {
         try {
-            prepared.write(destination, progress);
-            return new Written.Done(destination);
-        } catch (FileAlreadyExistsException e) {
-            return new Written.Exists(e.getFile());
+            return new Written.Done(destination.write(path -> prepared.write(path, progress)));
         } catch (IOException | UncheckedIOException | InvalidPathException e) {
             return new Written.Failed(details(e));
         }

@@ -9,6 +9,7 @@ import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.files.SaveTarget;
 import io.e3fx.launcher.health.ConsistencyCheck;
 import io.e3fx.launcher.health.Finding;
 import java.io.IOException;
@@ -168,9 +169,8 @@ public final class ClusterMaintenance {
     }
 
     /** Saves the cluster's database. An existing file is replaced only by a complete and verified snapshot. */
-    public Outcome snapshot(ObservedCluster cluster, Path file, Monitor monitor) throws EtcdException {
-        return run(() ->
-                new SnapshotDownload(maintenance, file.toAbsolutePath(), monitor).run(new MaintenanceMembers(cluster)));
+    public Outcome snapshot(ObservedCluster cluster, SaveTarget file, Monitor monitor) throws EtcdException {
+        return run(() -> new SnapshotDownload(maintenance, file, monitor).run(new MaintenanceMembers(cluster)));
     }
 
     public Outcome checkConsistency(ObservedCluster cluster) throws EtcdException {

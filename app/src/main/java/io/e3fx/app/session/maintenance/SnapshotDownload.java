@@ -12,6 +12,7 @@ import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.files.AtomicFile;
+import io.e3fx.files.SaveTarget;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -19,17 +20,15 @@ import java.io.OutputStream;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Implements {@link ClusterMaintenance#snapshot}. An etcd member sends its local database even if it lags behind the
  * cluster. If a snapshot turns out to be outdated, this class tries the next member.
  */
-record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
+record SnapshotDownload(Maintenance maintenance, SaveTarget file, Monitor monitor) {
 
     Outcome run(MaintenanceMembers members) throws EtcdException, IOException, InterruptedException {
         OptionalLong required = clusterRevision();
@@ -74,7 +73,7 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
     /** Downloads the member's snapshot, and replaces the target file only after the snapshot has been verified. */
     private Outcome save(ObservedMember member, OptionalLong required)
             throws EtcdException, IOException, InterruptedException {
-        Path unverified = file.resolveSibling("e3fx-" + UUID.randomUUID() + ".part");
+        Path unverified = file.temporary();
         try {
             if (!download(member, unverified)) {
                 return new Outcome.Cancelled();
@@ -89,8 +88,7 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
             if (revision < required.orElse(0)) {
                 return new Outcome.Outdated(member.name(), revision, required.orElseThrow());
             }
-            AtomicFile.rename(unverified, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            return new Outcome.Saved(file, member.name(), revision, required.isPresent());
+            return new Outcome.Saved(file.moveFrom(unverified), member.name(), revision, required.isPresent());
         } catch (SnapshotException corrupt) {
             return new Outcome.Corrupt(member.name(), String.valueOf(corrupt.getMessage()));
         } catch (ClosedByInterruptException _) {

@@ -1,13 +1,13 @@
 package io.e3fx.app.shell.settings;
 
 import io.e3fx.files.AtomicFile;
+import io.e3fx.files.SaveTarget;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
 
@@ -70,7 +70,7 @@ public final class SettingsFile {
     private Path moveCorruptAside() {
         Path backup = file.resolveSibling(FILE_NAME + ".damaged");
         try {
-            return Files.move(file, backup, StandardCopyOption.REPLACE_EXISTING);
+            return SaveTarget.keeping(backup).moveFrom(file);
         } catch (IOException _) {
             return file;
         }

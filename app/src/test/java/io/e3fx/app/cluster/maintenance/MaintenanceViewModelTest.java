@@ -15,6 +15,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.files.SaveTarget;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,12 +44,12 @@ class MaintenanceViewModelTest {
     @Test
     void snapshotResultShowsRevisionAndSourceAndSkippedMembers(FxRobot robot, @TempDir Path folder) {
         createModel(robot);
-        robot.interact(() -> model.snapshot(folder.resolve("a.db")));
+        robot.interact(() -> model.snapshot(SaveTarget.keeping(folder.resolve("a.db"))));
         assertThat(FxExtension.onFx(model.outcomeProperty()::get))
                 .contains("Revision 22 from etcd2, checksum verified. Skipped: etcd3 (Learner), etcd4 (Isolated).");
 
         members.revision = OptionalLong.empty();
-        robot.interact(() -> model.snapshot(folder.resolve("a.db")));
+        robot.interact(() -> model.snapshot(SaveTarget.keeping(folder.resolve("a.db"))));
         assertThat(FxExtension.onFx(model.outcomeProperty()::get)).contains("may lack later writes");
     }
 

@@ -18,11 +18,13 @@ import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Walk;
 import io.e3fx.client.v2.DirectoryWalk;
+import io.e3fx.files.SaveTarget;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.testkit.TestKit;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,9 +56,9 @@ class ExportViewModelTest {
         return (State.Ready) model.stateProperty().get();
     }
 
-    private Written write(Path place) {
+    private Written write(Path place) throws IOException {
         List<Written> results = new ArrayList<>();
-        model.write(place, results::add);
+        model.write(SaveTarget.replacing(place), results::add);
         return results.getFirst();
     }
 
@@ -119,7 +121,7 @@ class ExportViewModelTest {
         Path folder = home.resolve("keys");
         assertThat(write(folder)).isEqualTo(new Written.Done(folder));
         assertThat(folder.resolve("app/in/a")).hasContent("1");
-        assertThat(write(folder)).isInstanceOf(Written.Exists.class);
+        assertThat(write(folder)).isEqualTo(new Written.Done(home.resolve("keys-2")));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
+import io.e3fx.files.SaveTarget;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ class ClusterMaintenanceTest {
                 member(5, ObservedState.FOLLOWER));
 
         assertThat(maintenance.defragment(awkward, done, cancelledAfter(9))).isEqualTo(new Outcome.Done());
-        assertThat(maintenance.snapshot(awkward, folder.resolve("a.db"), cancelledAfter(9)))
+        assertThat(maintenance.snapshot(awkward, SaveTarget.keeping(folder.resolve("a.db")), cancelledAfter(9)))
                 .isInstanceOf(Outcome.Saved.class);
         for (ObservedMember next : awkward.members()) {
             maintenance.moveLeader(awkward, next);
@@ -132,7 +133,7 @@ class ClusterMaintenanceTest {
         members.partitioned = Set.of(3);
         members.revisions.put(4, 21L);
 
-        assertThat(maintenance.snapshot(cluster, file, cancelledAfter(9)))
+        assertThat(maintenance.snapshot(cluster, SaveTarget.keeping(file), cancelledAfter(9)))
                 .isEqualTo(new Outcome.Saved(file, "etcd1", 22, true));
         assertThat(members.done).containsExactly("snapshot 4", "snapshot 1");
     }
@@ -145,38 +146,39 @@ class ClusterMaintenanceTest {
         ObservedCluster leaderless =
                 view(member(1, ObservedState.LEADERLESS, 17, false), member(2, ObservedState.LEADERLESS, 19, false));
 
-        assertThat(maintenance.snapshot(leaderless, file, cancelledAfter(9)))
+        assertThat(maintenance.snapshot(leaderless, SaveTarget.keeping(file), cancelledAfter(9)))
                 .isEqualTo(new Outcome.Saved(file, "etcd2", 19, false));
     }
 
     @Test
     void onlyAVerifiedSnapshotReplacesTheFile(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("a.db"), "before");
-        assertThat(maintenance.snapshot(connected, file, cancelledAfter(1))).isEqualTo(new Outcome.Cancelled());
+        SaveTarget target = SaveTarget.replacing(file);
+        assertThat(maintenance.snapshot(connected, target, cancelledAfter(1))).isEqualTo(new Outcome.Cancelled());
         members.revision = OptionalLong.of(23);
-        assertThat(maintenance.snapshot(connected, file, cancelledAfter(9)))
+        assertThat(maintenance.snapshot(connected, target, cancelledAfter(9)))
                 .isEqualTo(new Outcome.Outdated("etcd1", 22, 23));
         members.revision = OptionalLong.of(22);
         members.transfer = bytes -> Arrays.copyOf(bytes, bytes.length - 32);
-        assertThat(maintenance.snapshot(connected, file, cancelledAfter(9))).isInstanceOf(Outcome.Corrupt.class);
+        assertThat(maintenance.snapshot(connected, target, cancelledAfter(9))).isInstanceOf(Outcome.Corrupt.class);
         members.transfer = bytes -> {
             bytes[bytes.length - 1]++;
             return bytes;
         };
-        assertThat(maintenance.snapshot(connected, file, cancelledAfter(9))).isInstanceOf(Outcome.Corrupt.class);
+        assertThat(maintenance.snapshot(connected, target, cancelledAfter(9))).isInstanceOf(Outcome.Corrupt.class);
         members.rejects = true;
-        assertThatThrownBy(() -> maintenance.snapshot(connected, file, cancelledAfter(9)))
+        assertThatThrownBy(() -> maintenance.snapshot(connected, target, cancelledAfter(9)))
                 .isInstanceOf(RejectedException.class);
         assertThat(file).hasContent("before");
 
         members.rejects = false;
         members.transfer = bytes -> bytes;
-        assertThat(maintenance.snapshot(connected, file, cancelledAfter(9)))
+        assertThat(maintenance.snapshot(connected, target, cancelledAfter(9)))
                 .isEqualTo(new Outcome.Saved(file, "etcd3", 22, true));
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files).containsExactly(file);
         }
-        assertThat(maintenance.snapshot(connected, folder.resolve("no/a.db"), cancelledAfter(9)))
+        assertThat(maintenance.snapshot(connected, SaveTarget.keeping(folder.resolve("no/a.db")), cancelledAfter(9)))
                 .isInstanceOf(Outcome.NotWritten.class);
     }
 

@@ -274,7 +274,7 @@ final class MaintenanceViewModel {
         });
         List<ObservedMember> skipped =
                 action.hasSteps() || action == Action.CHECK ? members().skipped() : List.of();
-        var _ = background.request(
+        background.change(
                 () -> work.run(new Steps(action, steps)),
                 result -> {
                     reportsDisarming = action == Action.DISARM || result instanceof Outcome.Disarmed;

@@ -199,9 +199,9 @@ final class MembershipDialog extends RequestDialog {
         caution.setText(ui.text("busy"));
         flags.rememberName(plan.change().peerUrls(), typed);
         ClusterMembership membership = page.session().membership().orElseThrow();
-        var _ = page.context()
+        page.context()
                 .background()
-                .request(
+                .change(
                         () -> membership.apply(plan, () -> isClosed),
                         outcome -> finish(plan, typed, outcome),
                         failure -> fail(

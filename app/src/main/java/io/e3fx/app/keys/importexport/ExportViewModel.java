@@ -171,10 +171,14 @@ public final class ExportViewModel implements AutoCloseable {
             Export prepared = export.orElseThrow();
             state.set(new State.Writing(0, ready.keyCount()));
             IntConsumer progress = progress(count -> new State.Writing(count, ready.keyCount()));
-            work.run(() -> write(prepared, destination, progress), result -> {
+            Consumer<Written> finish = result -> {
                 state.set(ready);
                 done.accept(result);
-            });
+            };
+            work.request(
+                    () -> write(prepared, destination, progress),
+                    finish,
+                    failure -> finish.accept(new Written.Failed(failure.details())));
         }
     }
 

@@ -161,6 +161,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         Consumer<ObservedCluster> probing = view -> {
             probes.refresh(view);
             health.refresh(view, executor);
+            cluster.diverged(health.evidence().survey().divergedRevisions().keySet());
         };
         this.poll = new MemberPollLoop(
                 pollClient,

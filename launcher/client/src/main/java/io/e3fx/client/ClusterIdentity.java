@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -34,6 +35,7 @@ public final class ClusterIdentity {
     private final Scheduler clock;
     private final SequencedMap<Endpoint, Rollback> rollbacks = new LinkedHashMap<>();
     private final Map<Endpoint, Long> verifiedNanos = new ConcurrentHashMap<>();
+    private final Set<Endpoint> diverged = ConcurrentHashMap.newKeySet();
     private Optional<String> id = Optional.empty();
     private long newestIndex;
     private boolean isRetired;
@@ -83,6 +85,18 @@ public final class ClusterIdentity {
             verifiedNanos.clear();
         }
         return rollbacks.values().stream().findFirst();
+    }
+
+    /**
+     * Records that these members belong to the cluster, although their revisions differ. One that is behind still
+     * serves no keys, but it may report its status and its hash.
+     */
+    public void diverged(Set<Endpoint> members) {
+        diverged.addAll(members);
+    }
+
+    public boolean hasDiverged(Endpoint member) {
+        return diverged.contains(member);
     }
 
     /** Whether this member was verified recently enough to receive a write without another quorum check. */

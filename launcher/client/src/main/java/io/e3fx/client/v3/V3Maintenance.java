@@ -83,7 +83,14 @@ final class V3Maintenance implements Maintenance {
 
     @Override
     public void catchUp(Endpoint member) throws EtcdException, InterruptedException {
-        var _ = calls.via(member).currentRevision();
+        try {
+            var _ = calls.via(member).currentRevision();
+        } catch (EtcdException failure) {
+            // A diverged member has caught up with the log, although its lower revision looks like a rollback.
+            if (!failure.is(EtcdException.Reason.OTHER_CLUSTER) || !calls.hasDiverged(member)) {
+                throw failure;
+            }
+        }
     }
 
     @Override

@@ -199,7 +199,11 @@ public final class V3Calls {
         return asUser(endpoint, rpc, token -> {
             A response = transport.call(endpoint, rpc, query, token);
             Reply<A> reply = reply(endpoint, rpc, response);
-            check(reply, isNew ? newestIndex : 0);
+            boolean isAboutMember = rpc.equals(V3Method.STATUS) || rpc.equals(V3Method.HASH_KV);
+            boolean hasSameId = reply.clusterId().equals(options.cluster().flatMap(ClusterIdentity::id));
+            if (!(isAboutMember && hasSameId && hasDiverged(endpoint))) {
+                check(reply, isNew ? newestIndex : 0);
+            }
             return reply;
         });
     }
@@ -255,6 +259,11 @@ public final class V3Calls {
 
     private static OptionalLong positive(long number) {
         return number > 0 ? OptionalLong.of(number) : OptionalLong.empty();
+    }
+
+    /** Whether the member is known to have {@linkplain ClusterIdentity#diverged diverged} from others. */
+    public boolean hasDiverged(Endpoint member) {
+        return options.cluster().filter(cluster -> cluster.hasDiverged(member)).isPresent();
     }
 
     private void check(Reply<?> reply, long minIndex) throws OtherClusterException {

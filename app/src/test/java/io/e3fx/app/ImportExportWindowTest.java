@@ -98,7 +98,7 @@ class ImportExportWindowTest extends KitWindow {
         });
         driver.click("#dialog-action");
         driver.expect("only one differs", () -> driver.shows("1 only here, 2 identical."));
-        assertThat(driver.shows("No changes")).isTrue();
+        assertThat(driver.shows("Nothing selected")).isTrue();
         assertThat(top("#differences-directory"))
                 .as("one row of fields leaves the height to the differences")
                 .isEqualTo(top("#compare-directory"));

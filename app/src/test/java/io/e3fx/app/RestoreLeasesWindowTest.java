@@ -130,7 +130,7 @@ class RestoreLeasesWindowTest extends KitWindow {
 
         driver.choose(AppCommand.DELETED);
         driver.expect("no default", () -> driver.showsPartly(PERMANENT) && !driver.isUsable("#dialog-action"));
-        driver.robot().clickOn(driver.label("/svc/lock   " + PERMANENT));
+        driver.robot().clickOn(driver.label("/svc/lock\n" + PERMANENT));
         driver.expect("the warning", () -> driver.showsPartly("will never expire"));
         driver.click("#dialog-action");
         driver.expect("the lock", () -> get("/svc/lock").equals("l"));

@@ -13,6 +13,7 @@ import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
 import java.time.Duration;
 import java.util.List;
+import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,19 @@ class VerdictWindowTest extends KitWindow {
     }
 
     @Test
+    void totalOutageIsNotMerelyDegraded() {
+        cluster = kit.cluster(3);
+        connect();
+        driver.open("overview");
+        driver.expect("proof", () -> driver.shows("Healthy"));
+
+        cluster.members().forEach(TestMember::kill);
+        driver.advance(Duration.ofSeconds(20));
+
+        driver.expect("the outage", () -> driver.shows("Down or unreachable") && !driver.shows("Degraded"));
+    }
+
+    @Test
     void v2TabSaysWhatItCannotCheck() {
         openPage(ApiVersion.V2);
         driver.open("overview");
@@ -76,11 +90,46 @@ class VerdictWindowTest extends KitWindow {
         twin.addLearner().listenAt(learner.endpoint());
         learner.listenAt(kit.freeEndpoint());
         cluster.put("/a", "1");
-        twin.delete("/a");
         connect();
+        driver.advance(Duration.ofSeconds(2));
+        // Bring the learner to the same Raft index, with entries that change no revision.
+        for (long i = raftIndex(twin); i < raftIndex(cluster); i++) {
+            twin.delete("/a");
+        }
         driver.advance(Duration.ofSeconds(4));
 
         driver.expect("the banner", () -> driver.shows("Members have diverged: revisions 2 (m1), 2 (m2), 1 (m3)"));
+    }
+
+    private long raftIndex(TestCluster of) {
+        return kit.clock()
+                .call(() -> of.otherClient(ApiVersion.V3).stats().raftIndex().orElseThrow());
+    }
+
+    @Test
+    void divergedMemberThatWasEnteredCountsAsUpAndIsCompared() {
+        cluster = kit.cluster(3);
+        TestCluster twin = cluster.twin();
+        Endpoint entered = cluster.member("m3").endpoint();
+        cluster.members()
+                .forEach(member ->
+                        twin.member(member.name()).advertise(member.endpoint().toString()));
+        twin.member("m3").listenAt(entered);
+        cluster.member("m3").listenAt(kit.freeEndpoint());
+        cluster.put("/a", "1");
+        ConnectionSettings access =
+                ConnectionSettings.of(List.of(entered)).with(ApiVersion.V3).withEnvironment(kit.environment());
+        driver.robot().interact(() -> wiring.window().openRemote(access));
+        driver.advance(Duration.ofSeconds(30));
+        driver.open("overview");
+
+        driver.expect("the finding", () -> driver.shows("Equal revisions: failed") && driver.shows("3 of 3 up"));
+
+        driver.scrollTo("#maintenance-CHECK");
+        driver.click("#maintenance-CHECK");
+        driver.press(KeyCode.ENTER);
+        driver.advance(Duration.ofSeconds(2));
+        driver.expect("the comparison", () -> driver.shows("Members differ at revision 2: m1, m2 \u2260 m3"));
     }
 
     @ParameterizedTest
@@ -97,9 +146,14 @@ class VerdictWindowTest extends KitWindow {
         driver.expect("the question", () -> driver.shows("Which cluster do you mean?"));
 
         driver.press(KeyCode.ESCAPE);
-        assertThat(List.of(AppCommand.NEW_KEY, AppCommand.IMPORT, AppCommand.EXPORT))
+        assertThat(List.of(AppCommand.NEW_KEY, AppCommand.IMPORT, AppCommand.EXPORT, AppCommand.ALLOW_CHANGES))
                 .noneMatch(command ->
                         driver.workspace().commands().enabledProperty(command).getValue());
+
+        driver.open("overview");
+        assertThat(driver.robot().lookup("#maintenance-SNAPSHOT").<Node>queryAll())
+                .allMatch(Node::isDisabled);
+        driver.open("keys");
 
         driver.click("#choose-cluster");
         driver.robot()

@@ -57,6 +57,8 @@ public final class Availability {
         READ,
         /** A read of each member's own data, which needs no quorum. */
         READ_MEMBERS,
+        /** Maintenance that changes nothing and may work without a quorum, such as saving a snapshot. */
+        INSPECT,
         /** A change that may work without a quorum, such as maintenance or a raw request. */
         MAINTAIN,
         ACCOUNTS,
@@ -72,6 +74,7 @@ public final class Availability {
                 case SIGN_IN -> obstacle == Obstacle.OUTAGE;
                 case READ -> obstacle == Obstacle.SPLIT || obstacle == Obstacle.OUTAGE || obstacle == Obstacle.LOGIN;
                 case READ_MEMBERS -> obstacle == Obstacle.TOTAL_OUTAGE;
+                case INSPECT -> obstacle == Obstacle.SPLIT;
                 case MAINTAIN -> obstacle == Obstacle.READ_ONLY || obstacle == Obstacle.SPLIT;
                 case ACCOUNTS -> READ.isBlockedBy(obstacle) || MAINTAIN.isBlockedBy(obstacle);
                 case DRAFT -> EnumSet.range(Obstacle.PAST, Obstacle.GUARD).contains(obstacle);
@@ -142,6 +145,11 @@ public final class Availability {
 
     public boolean isDenied(Need need) {
         return obstacles.get().stream().anyMatch(need::isBlockedBy);
+    }
+
+    /** Whether the connection itself forbids changes, which the user can lift. */
+    ObservableValue<Boolean> readOnly() {
+        return obstacles.map(now -> now.contains(Obstacle.READ_ONLY));
     }
 
     public boolean isOutOfSpace() {

@@ -54,7 +54,7 @@ public final class Safeguard {
         this.host = host;
 
         this.availability = availability;
-        isReadOnly.bind(availability.denied(Need.MAINTAIN));
+        isReadOnly.bind(availability.readOnly());
         chips = createChips();
     }
 

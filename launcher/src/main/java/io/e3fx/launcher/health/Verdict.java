@@ -23,7 +23,9 @@ public record Verdict(List<Finding> findings, Set<HealthCheck> proven) {
         /** The worst finding is a warning. */
         DEGRADED,
         /** A finding is critical. */
-        UNHEALTHY
+        UNHEALTHY,
+        /** No member responds any more. From here, a dead cluster and a broken link look the same. */
+        UNREACHABLE
     }
 
     public enum Result {
@@ -47,10 +49,15 @@ public record Verdict(List<Finding> findings, Set<HealthCheck> proven) {
     public Level level() {
         return switch (findings.isEmpty() ? Severity.INFO : findings.getFirst().severity()) {
             case CRITICAL -> Level.UNHEALTHY;
-            case WARNING -> Level.DEGRADED;
+            case WARNING -> hasLostAllMembers() ? Level.UNREACHABLE : Level.DEGRADED;
             case UNCHECKED -> Level.INCOMPLETE;
             case INFO -> proven.size() == HealthCheck.values().length ? Level.HEALTHY : Level.INCOMPLETE;
         };
+    }
+
+    private boolean hasLostAllMembers() {
+        return findings.contains(new Finding.Unchecked(Finding.Check.MEMBERS, List.of()))
+                && findings.stream().anyMatch(finding -> finding.isDown() || finding instanceof Finding.Unresponsive);
     }
 
     public Result result(HealthCheck check) {

@@ -10,7 +10,6 @@ import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
-import io.e3fx.launcher.health.HealthCheck;
 import io.e3fx.launcher.health.HealthHistory;
 import io.e3fx.launcher.health.KnownCause;
 import io.e3fx.launcher.health.MemberFacts;
@@ -23,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -91,8 +89,7 @@ public final class HealthViewModel {
         if (finding instanceof Finding.NoQuorum) {
             return Optional.of(texts.get("badge.noQuorum"));
         }
-        boolean failsCheck = Stream.of(HealthCheck.values()).anyMatch(finding::fails);
-        return failsCheck && finding.severity() == Finding.Severity.CRITICAL
+        return finding.severity() == Finding.Severity.CRITICAL
                 ? Optional.of(texts.get("health.level." + Verdict.Level.UNHEALTHY))
                 : Optional.empty();
     }

@@ -42,6 +42,8 @@ final class VerdictView {
             level.setText(title);
             level.setGraphic(new IconView(icon(verdict.level())));
             Nodes.toggleStyleClass(summary, "healthy", verdict.level() == Verdict.Level.HEALTHY);
+            Nodes.toggleStyleClass(summary, "degraded", verdict.level() == Verdict.Level.DEGRADED);
+            Nodes.toggleStyleClass(summary, "unhealthy", icon(verdict.level()) == Icon.ERROR);
         }
         List<Verdict.Result> results =
                 Stream.of(HealthCheck.values()).map(verdict::result).toList();
@@ -59,7 +61,7 @@ final class VerdictView {
             case HEALTHY -> Icon.CHECK;
             case INCOMPLETE -> Icon.INFO;
             case DEGRADED -> Icon.WARNING;
-            case UNHEALTHY -> Icon.ERROR;
+            case UNHEALTHY, UNREACHABLE -> Icon.ERROR;
         };
     }
 

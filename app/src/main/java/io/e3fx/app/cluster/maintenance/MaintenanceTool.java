@@ -75,6 +75,7 @@ public final class MaintenanceTool {
                 context.failureMessages());
         view = new MaintenanceView(model, this::confirm, ui);
         var isReadOnly = page.availability().denied(Need.MAINTAIN);
+        var denial = page.availability().denial(Need.INSPECT);
         page.scope().add(model::cancel);
         page.scope().onChange(model::checkAlarms, members.clusterProperty());
         page.scope()
@@ -86,9 +87,10 @@ public final class MaintenanceTool {
                                         : TIME.format(context.clock().instant().atZone(ZoneId.systemDefault()))));
         page.scope()
                 .onChange(
-                        () -> view.update(isReadOnly.getValue()),
+                        () -> view.update(isReadOnly.getValue(), denial.getValue()),
                         members.clusterProperty(),
                         isReadOnly,
+                        denial,
                         model.progressProperty(),
                         model.outcomeProperty());
         commands.on(RECLAIM, () -> confirm(Action.RECLAIM))

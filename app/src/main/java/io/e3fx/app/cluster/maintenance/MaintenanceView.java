@@ -70,10 +70,16 @@ public final class MaintenanceView extends VBox {
         return Objects.requireNonNull(buttons.get(action)).disableProperty().not();
     }
 
-    void update(boolean isReadOnly) {
-        buttons.forEach(
-                (action, button) -> button.setDisable(!model.isPossible(action) || (isReadOnly && !action.isRead())));
-        restriction.setText(model.members().isDenied() ? ui.text("denied") : isReadOnly ? ui.text("readOnly") : "");
+    /**
+     * Enables the possible operations, and shows the progress.
+     *
+     * @param denial why no operation can run, if that is so
+     */
+    void update(boolean isReadOnly, Optional<String> denial) {
+        buttons.forEach((action, button) ->
+                button.setDisable(denial.isPresent() || !model.isPossible(action) || (isReadOnly && !action.isRead())));
+        restriction.setText(
+                denial.orElse(model.members().isDenied() ? ui.text("denied") : isReadOnly ? ui.text("readOnly") : ""));
         Optional<Progress> progress = model.progressProperty().get();
         boolean hasSteps = progress.filter(now -> now.action().hasSteps()).isPresent();
         Nodes.show(bar, hasSteps);

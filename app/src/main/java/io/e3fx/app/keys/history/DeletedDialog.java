@@ -175,7 +175,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
         return key.key()
                 + lease(key)
                         .filter(_ -> key.lease() != 0)
-                        .map(lease -> "   " + RestoredLeaseTexts.row(lease, ui.texts()))
+                        .map(lease -> "\n" + RestoredLeaseTexts.row(lease, ui.texts()))
                         .orElse("");
     }
 

@@ -136,14 +136,19 @@ final class DifferencesDialog extends RequestDialog {
         KeyTally selected = model.selectedProperty().get();
         setDestructive(!isReadOnly && selected.isDestructive());
         action().setText(
-                        state instanceof State.Found && !isReadOnly
-                                ? actionText(selected)
+                        state instanceof State.Found found && !isReadOnly
+                                ? actionText(found, selected)
                                 : texts.get("differences.look"));
         action().setDisable(state instanceof State.Reading
                 || (state instanceof State.Found && (isReadOnly || selected.equals(KeyTally.NONE))));
     }
 
-    private String actionText(KeyTally selected) {
+    private String actionText(State.Found found, KeyTally selected) {
+        if (!side.isFixed()
+                && selected.equals(KeyTally.NONE)
+                && found.rows().stream().anyMatch(row -> row.difference().kind().isApplicable())) {
+            return texts.get("differences.noneSelected");
+        }
         int updated = selected.count(KeyTally.Effect.UPDATE);
         return side.isFixed()
                 ? texts.get("restoreKeys.action", selected.count(KeyTally.Effect.CREATE) + updated, updated)

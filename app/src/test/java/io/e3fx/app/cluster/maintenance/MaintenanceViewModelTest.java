@@ -64,7 +64,7 @@ class MaintenanceViewModelTest {
         createModel(robot);
         robot.interact(() -> {
             MaintenanceView view = new MaintenanceView(model, _ -> {}, new Controls(Texts.load(), "maintenance"));
-            view.update(false);
+            view.update(false, Optional.empty());
             assertThat(((Labeled) view.lookup("#maintenance-restriction")).getText())
                     .contains("require the root role");
             assertThat(Action.values()).noneMatch(action -> view.enabled(action).getValue());

@@ -13,6 +13,7 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.transport.Endpoint;
@@ -65,11 +66,12 @@ class WriteProbeIT {
             assertCommits(anonymous.with(ApiVersion.V2), root);
 
             long before = status(root).value().getRaftIndex();
-            assertThat(probe(anonymous.with(WriteCaution.READ_ONLY)))
-                    .hasSize(PROBES)
-                    .allMatch(failure -> failure.is(Reason.READ_ONLY));
-            // The session's health check commits an entry even on a read-only connection.
-            assertThat(status(root).value().getRaftIndex()).isLessThan(before + PROBES);
+            // Do not start the session, because its health check commits an entry even on a read-only connection.
+            try (Session readOnly = new Session(anonymous.with(WriteCaution.READ_ONLY), _ -> {}, _ -> {}, _ -> {})) {
+                assertThat(readOnly.keys().get(Key.of("/none"))).isEmpty();
+                assertThat(sendUntilReached(readOnly).orElseThrow().reason()).isEqualTo(Reason.READ_ONLY);
+            }
+            assertThat(status(root).value().getRaftIndex()).isEqualTo(before);
 
             for (String command : List.of(
                     "user add root:pw",

@@ -72,7 +72,9 @@ public final class SnapshotSession implements KeyspaceSession {
             throws IOException, InterruptedException {
         Runtime jvm = Runtime.getRuntime();
         long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
-        return new SnapshotSession(path, SnapshotIndex.open(path, freeBytes / 2, progress), separator, scheduler);
+        SnapshotIndex index =
+                SnapshotIndex.open(path, freeBytes / 2, task -> scheduler.start("snapshot-hash", task), progress);
+        return new SnapshotSession(path, index, separator, scheduler);
     }
 
     /** Returns an opener that passes this session to a single page, which is then responsible for closing it. */

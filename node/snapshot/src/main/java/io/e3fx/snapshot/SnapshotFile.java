@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Stream;
@@ -80,7 +81,7 @@ public final class SnapshotFile implements Closeable {
      * @throws SnapshotException if the file is truncated, corrupt or not a snapshot
      */
     public static SnapshotFile open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
-        return open(path, progress, (file, _) -> file);
+        return open(path, progress, _ -> {}, (file, _) -> file);
     }
 
     static SnapshotFile openUnverified(Path path) throws IOException, InterruptedException {
@@ -93,29 +94,39 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /** Reads the contents of a newly opened snapshot file, while another thread verifies the file's hash. */
+    /** Reads the contents of a newly opened snapshot file, whose hash is not verified yet. */
     interface Reading<T> {
         T read(SnapshotFile file, DoubleConsumer progress) throws IOException, InterruptedException;
     }
 
-    /** Reads a file while another thread verifies its SHA-256, because hashing takes about as long as reading. */
-    static <T> T open(Path path, DoubleConsumer progress, Reading<T> reading) throws IOException, InterruptedException {
+    /**
+     * Reads a file and verifies its SHA-256.
+     *
+     * @param hashing may verify the hash meanwhile, which takes about as long as reading the whole file; otherwise this
+     *     thread does so afterwards
+     */
+    static <T> T open(Path path, DoubleConsumer progress, Executor hashing, Reading<T> reading)
+            throws IOException, InterruptedException {
         double[] decompressed = {0};
         DatabaseFile file = DatabaseFile.open(locate(path), share -> {
             decompressed[0] = share / 2;
             progress.accept(decompressed[0]);
         });
         var hashMatches = new FutureTask<>(() -> !file.hasHash() || file.hashMatches());
-        Thread.ofPlatform().name("snapshot-hash").daemon().start(hashMatches);
+        hashing.execute(hashMatches);
         try {
             T result = reading.read(
                     new SnapshotFile(file), share -> progress.accept(decompressed[0] + (1 - decompressed[0]) * share));
+            hashMatches.run();
             if (!hashMatches.get()) {
                 throw SnapshotException.corrupt("its SHA-256 does not match its content");
             }
             return result;
         } catch (ExecutionException e) {
             file.close();
+            if (e.getCause() instanceof InterruptedException interrupted) {
+                throw interrupted;
+            }
             throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
         } catch (IOException | InterruptedException | RuntimeException e) {
             hashMatches.cancel(true);

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.DoubleConsumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
@@ -134,10 +135,12 @@ public final class SnapshotIndex {
     /**
      * Opens and indexes a file. This is equivalent to {@link SnapshotFile#open} followed by {@link #of}, but reads the
      * file only once. The caller must close {@link #file}.
+     *
+     * @param hashing verifies the file's hash meanwhile
      */
-    public static SnapshotIndex open(Path path, long maxBytes, DoubleConsumer progress)
+    public static SnapshotIndex open(Path path, long maxBytes, Executor hashing, DoubleConsumer progress)
             throws IOException, InterruptedException {
-        return SnapshotFile.open(path, progress, (file, share) -> of(file, maxBytes, share));
+        return SnapshotFile.open(path, progress, hashing, (file, share) -> of(file, maxBytes, share));
     }
 
     /**

@@ -130,7 +130,11 @@ public final class DuCommand implements Callable<Integer> {
             throw new CommandFailure(ExitCode.FAILED, "no such file: " + path);
         }
         try {
-            SnapshotIndex index = SnapshotIndex.open(path, Runtime.getRuntime().maxMemory() / 3 * 2, _ -> {});
+            SnapshotIndex index = SnapshotIndex.open(
+                    path,
+                    Runtime.getRuntime().maxMemory() / 3 * 2,
+                    Thread.ofPlatform().name("snapshot-hash").daemon()::start,
+                    _ -> {});
             try (SnapshotFile opened = index.file()) {
                 context.warnOfLaterWrites(path, opened.laterWrites());
                 return SnapshotUsage.of(index, Bytes.of(prefix), target.separator());

@@ -69,7 +69,7 @@ final class KitChannel implements HttpChannel, GrpcChannel {
     }
 
     private Roundtrip begin(SentRequest request, BodySubscriber<?> responseBody) {
-        Roundtrip roundtrip = new Roundtrip(request.member(), responseBody);
+        Roundtrip roundtrip = new Roundtrip(kit.clock(), request.member(), responseBody);
         roundtrip.register(open);
         request.member().accept(roundtrip);
         if (isIntercepted) {

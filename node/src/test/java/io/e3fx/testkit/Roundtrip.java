@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** One request and its response between a client and a member, including any injected faults. Thread-safe. */
 final class Roundtrip implements InMemoryServer.HttpSink, Flow.Subscription {
@@ -27,14 +28,27 @@ final class Roundtrip implements InMemoryServer.HttpSink, Flow.Subscription {
     private final Flow.Subscriber<List<ByteBuffer>> body;
     private final CompletableFuture<HttpChannel.Head> head = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final DelayLine uplink;
+    private final DelayLine execution;
+    private final DelayLine downlink;
     private volatile Hold requests = Hold.released();
     private volatile Hold responses = Hold.released();
     private volatile Optional<Runnable> beforeDrop = Optional.empty();
 
-    Roundtrip(TestMember member, Flow.Subscriber<List<ByteBuffer>> body) {
+    Roundtrip(VirtualScheduler clock, TestMember member, Flow.Subscriber<List<ByteBuffer>> body) {
         this.member = member;
         this.body = body;
+        uplink = new DelayLine(clock);
+        execution = new DelayLine(clock);
+        downlink = new DelayLine(clock);
         body.onSubscribe(this);
+    }
+
+    /** Delays each message on the link, and each of the client's messages again when it has reached the member. */
+    void delay(Supplier<Duration> oneWay, Supplier<Duration> atMember) {
+        uplink.setDelay(oneWay);
+        execution.setDelay(atMember);
+        downlink.setDelay(oneWay);
     }
 
     void holdRequest(Hold hold) {
@@ -61,16 +75,16 @@ final class Roundtrip implements InMemoryServer.HttpSink, Flow.Subscription {
 
     void toMember(Runnable delivery) {
         if (!ended.isDone()) {
-            requests.pass(() -> member.whenRunning(delivery));
+            uplink.pass(() -> requests.pass(() -> execution.pass(() -> member.whenRunning(delivery))));
         }
     }
 
     private void toClient(Runnable delivery) {
-        member.whenRunning(() -> responses.pass(() -> {
+        member.whenRunning(() -> downlink.pass(() -> responses.pass(() -> {
             if (!ended.isDone()) {
                 beforeDrop.ifPresentOrElse(this::drop, delivery);
             }
-        }));
+        })));
     }
 
     private void drop(Runnable before) {

@@ -62,13 +62,14 @@ public final class TestCluster {
     private final MemberFlags flags;
     private final ReplicatedLog log;
     private final List<TestMember> members = new CopyOnWriteArrayList<>();
-    private final Traffic traffic = new Traffic();
+    private final Traffic traffic;
     private final AtomicLong lastLease = new AtomicLong(0x1000);
 
     TestCluster(TestKit kit, String token, int size, MemberFlags flags) {
         this.kit = kit;
         this.token = token;
         this.flags = flags;
+        traffic = new Traffic(kit.clock());
         List<String> names =
                 IntStream.rangeClosed(1, size).mapToObj(i -> "m" + i).toList();
         Membership membership = Membership.initial(

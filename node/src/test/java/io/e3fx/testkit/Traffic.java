@@ -1,21 +1,67 @@
 package io.e3fx.testkit;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Records the requests to one cluster and injects faults into them. Thread-safe. */
+/** Records the requests to one cluster and injects latency and faults into them. Thread-safe. */
 public final class Traffic {
 
     private record Rule(Predicate<SentRequest> filter, boolean isOnce, BiConsumer<SentRequest, Roundtrip> action) {}
 
     private final List<Rule> rules = new CopyOnWriteArrayList<>();
     private final List<SentRequest> requests = new ArrayList<>();
+    private final VirtualScheduler clock;
+    private volatile Duration roundTrip = Duration.ZERO;
+    private volatile Function<SentRequest, Duration> delayAtMember = _ -> Duration.ZERO;
 
-    Traffic() {}
+    Traffic(VirtualScheduler clock) {
+        this.clock = clock;
+    }
+
+    /**
+     * Sets the link's latency. Each message takes half of it in either direction, also on streams that are already
+     * open. Messages do not wait for each other, and connecting takes no time.
+     */
+    public void setRoundTrip(Duration duration) {
+        roundTrip = duration;
+    }
+
+    /**
+     * Makes a member work on each request for the given time before it executes the request. A request whose time is
+     * zero does not wait.
+     *
+     * @param workers how many requests one member works on at a time; the others wait in the order of their arrival
+     */
+    public void setServerTime(int workers, Function<SentRequest, Duration> time) {
+        Map<TestMember, Queue<Long>> busyUntilNanos = new ConcurrentHashMap<>();
+        delayAtMember = request -> {
+            Duration work = time.apply(request);
+            return work.isZero()
+                    ? work
+                    : enqueue(
+                            busyUntilNanos.computeIfAbsent(request.member(), _ -> new PriorityQueue<>()),
+                            workers,
+                            work);
+        };
+    }
+
+    /** Gives the work to the worker that is free first, and returns the time until it is done. */
+    private synchronized Duration enqueue(Queue<Long> busyUntilNanos, int workers, Duration work) {
+        long nowNanos = clock.nanoTime();
+        long startNanos = busyUntilNanos.size() < workers ? nowNanos : Math.max(nowNanos, busyUntilNanos.remove());
+        busyUntilNanos.add(startNanos + work.toNanos());
+        return work.plusNanos(startNanos - nowNanos);
+    }
 
     /** The member executes the next matching request, but the response is held until it is released. */
     public Hold holdNextResponse(Predicate<SentRequest> filter) {
@@ -86,6 +132,7 @@ public final class Traffic {
         synchronized (this) {
             requests.add(request);
         }
+        roundtrip.delay(() -> roundTrip.dividedBy(2), () -> delayAtMember.apply(request));
         boolean hasUsedOne = false;
         for (Rule rule : rules) {
             if (rule.filter().test(request) && (!rule.isOnce() || (!hasUsedOne && rules.remove(rule)))) {

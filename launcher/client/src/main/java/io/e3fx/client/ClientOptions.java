@@ -2,6 +2,7 @@ package io.e3fx.client;
 
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Environment;
+import io.e3fx.client.transport.RequestBudget;
 import io.e3fx.client.transport.RequestListener;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.transport.Tunnel;
@@ -22,6 +23,7 @@ import javax.net.ssl.SSLContext;
  * @param separator the path separator for v3 keys
  * @param tunnel carries all connections; absent for direct connections
  * @param userAgent the User-Agent header; e3fx members inject no client faults into requests with the default value
+ * @param budget shared by all clients that are opened with these options or with copies of them
  */
 public record ClientOptions(
         ClientLimits limits,
@@ -34,7 +36,8 @@ public record ClientOptions(
         char separator,
         Optional<Tunnel> tunnel,
         Environment environment,
-        String userAgent) {
+        String userAgent,
+        RequestBudget budget) {
 
     /**
      * Returns options with default limits and trust store, no credentials or listener, and a slash as separator. Allows
@@ -52,7 +55,8 @@ public record ClientOptions(
                 '/',
                 Optional.empty(),
                 Environment.SYSTEM,
-                "e3fx");
+                "e3fx",
+                new RequestBudget(Scheduler.SYSTEM));
     }
 
     public ClientOptions withLimits(ClientLimits other) {
@@ -67,7 +71,8 @@ public record ClientOptions(
                 separator,
                 tunnel,
                 environment,
-                userAgent);
+                userAgent,
+                budget);
     }
 
     public ClientOptions withCredentials(Credentials user) {
@@ -82,7 +87,8 @@ public record ClientOptions(
                 separator,
                 tunnel,
                 environment,
-                userAgent);
+                userAgent,
+                budget);
     }
 
     public ClientOptions withTls(SSLContext context) {
@@ -97,7 +103,8 @@ public record ClientOptions(
                 separator,
                 tunnel,
                 environment,
-                userAgent);
+                userAgent,
+                budget);
     }
 
     public ClientOptions withCertificateUser(Optional<String> name) {
@@ -112,7 +119,8 @@ public record ClientOptions(
                 separator,
                 tunnel,
                 environment,
-                userAgent);
+                userAgent,
+                budget);
     }
 
     public ClientOptions withListener(RequestListener other) {
@@ -127,7 +135,8 @@ public record ClientOptions(
                 separator,
                 tunnel,
                 environment,
-                userAgent);
+                userAgent,
+                budget);
     }
 
     public ClientOptions withCluster(ClusterIdentity identity) {
@@ -142,7 +151,8 @@ public record ClientOptions(
                 separator,
                 tunnel,
                 environment,
-                userAgent);
+                userAgent,
+                budget);
     }
 
     public ClientOptions withWriteRule(WriteRule rule) {
@@ -157,7 +167,8 @@ public record ClientOptions(
                 separator,
                 tunnel,
                 environment,
-                userAgent);
+                userAgent,
+                budget);
     }
 
     public ClientOptions withTunnel(Optional<Tunnel> other) {
@@ -172,9 +183,11 @@ public record ClientOptions(
                 separator,
                 other,
                 environment,
-                userAgent);
+                userAgent,
+                budget);
     }
 
+    /** Returns a copy with a new budget, which uses the environment's clock. */
     public ClientOptions withEnvironment(Environment other) {
         return new ClientOptions(
                 limits,
@@ -187,7 +200,8 @@ public record ClientOptions(
                 separator,
                 tunnel,
                 other,
-                userAgent);
+                userAgent,
+                new RequestBudget(other.scheduler()));
     }
 
     public Scheduler scheduler() {
@@ -206,7 +220,8 @@ public record ClientOptions(
                 other,
                 tunnel,
                 environment,
-                userAgent);
+                userAgent,
+                budget);
     }
 
     /**
@@ -225,6 +240,7 @@ public record ClientOptions(
                 separator,
                 tunnel,
                 environment,
-                "e3fx-etcdctl");
+                "e3fx-etcdctl",
+                budget);
     }
 }

@@ -3,22 +3,25 @@ package io.e3fx.client.v3.range;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.LeaseGrantRequest;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
 /** Looks up when keys expire by reading their leases, and caches each lease's TTL. Confined to one thread. */
 public final class KeyExpirations {
 
-    private static final int MAX_CACHED = 10_000;
+    private static final int MAX_CACHED = 20_000;
 
     private final V3Calls calls;
-    private final SequencedMap<Long, Optional<Duration>> cache = new LinkedHashMap<>();
+    private final SequencedMap<Long, Optional<Duration>> cache = new LinkedHashMap<>(16, 0.75f, true);
 
     public KeyExpirations(V3Calls calls) {
         this.calls = calls;
@@ -34,13 +37,36 @@ public final class KeyExpirations {
         }
         Optional<Duration> left = cache.get(lease);
         if (left == null) {
-            left = fetch(lease);
-            cache.put(lease, left);
-            if (cache.size() > MAX_CACHED) {
-                cache.pollFirstEntry();
-            }
+            left = fetch(calls, lease);
+            remember(lease, left);
         }
         return left;
+    }
+
+    /**
+     * Reads the TTLs of the leases concurrently, so that {@link #remainingTtl} needs no request for them. The cache
+     * holds {@value #MAX_CACHED} leases, so pass at most half as many.
+     */
+    public void prefetch(Collection<Long> leases) throws EtcdException, InterruptedException {
+        if (calls.pinnedRevision() > 0) {
+            return;
+        }
+        List<Long> missing = leases.stream()
+                .distinct()
+                .filter(lease -> lease != 0 && cache.get(lease) == null)
+                .toList();
+        V3Calls limited = calls.inBulk();
+        List<Optional<Duration>> ttls = InFlight.map(calls.scheduler(), missing, lease -> fetch(limited, lease));
+        for (int i = 0; i < missing.size(); i++) {
+            remember(missing.get(i), ttls.get(i));
+        }
+    }
+
+    private void remember(long lease, Optional<Duration> ttl) {
+        cache.put(lease, ttl);
+        if (cache.size() > MAX_CACHED) {
+            cache.pollFirstEntry();
+        }
     }
 
     /** Returns a copy of the entry with the remaining TTL of its lease. */
@@ -60,7 +86,7 @@ public final class KeyExpirations {
                 node.version());
     }
 
-    private Optional<Duration> fetch(long lease) throws EtcdException, InterruptedException {
+    private static Optional<Duration> fetch(V3Calls calls, long lease) throws EtcdException, InterruptedException {
         try {
             return Optional.of(Duration.ofSeconds(Math.max(1, ttlSeconds(calls, lease))));
         } catch (RejectedException _) {

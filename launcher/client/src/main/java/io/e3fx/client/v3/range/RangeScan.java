@@ -15,8 +15,11 @@ import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Scans a v3 store, one request at a time. A retry repeats only the failed request. Used once, by one thread. */
 public final class RangeScan {
@@ -47,14 +50,40 @@ public final class RangeScan {
                 .flatMap(range -> range.intersection(rest).stream())
                 .toList();
         readPages(ranges, scan.hasSmallPages() ? Paging.SMALL : Paging.NAMES, scan.wantsValues(), (response, page) -> {
+            List<KeyEntry> entries = new ArrayList<>();
             for (KeyValue pair : response.getKvsList()) {
                 Key key = Pairs.key(pair.getKey());
-                KeyEntry entry = scan.wantsValues() ? Pairs.withValue(key, pair) : Pairs.withoutValue(key, pair);
-                sink.entry(entry.lease() != 0 && scan.wantsValues() && sink.wantsTtl(entry) ? withTtl(entry) : entry);
+                entries.add(scan.wantsValues() ? Pairs.withValue(key, pair) : Pairs.withoutValue(key, pair));
             }
+            emit(entries, entry -> entry, (_, withTtl) -> withTtl, sink);
             sink.pageEnded(page);
         });
         return coverage();
+    }
+
+    /**
+     * Passes rows to the sink, with the TTLs that it wants. Those are read concurrently, once for each lease.
+     *
+     * @param withEntry returns a copy of a row with another entry
+     */
+    public <R> void emit(
+            List<R> rows, Function<R, KeyEntry> entryOf, BiFunction<R, KeyEntry, R> withEntry, Scan.Sink<R> sink)
+            throws EtcdException, InterruptedException {
+        BitSet needsTtl = new BitSet();
+        for (int i = 0; i < rows.size(); i++) {
+            KeyEntry entry = entryOf.apply(rows.get(i));
+            needsTtl.set(i, entry.lease() != 0 && entry.value().isPresent() && sink.wantsTtl(rows.get(i)));
+        }
+        var _ = retries.read(() -> {
+            leases.prefetch(needsTtl.stream()
+                    .mapToObj(i -> entryOf.apply(rows.get(i)).lease())
+                    .toList());
+            return true;
+        });
+        for (int i = 0; i < rows.size(); i++) {
+            R row = rows.get(i);
+            sink.entry(needsTtl.get(i) ? withEntry.apply(row, leases.withTtl(entryOf.apply(row))) : row);
+        }
     }
 
     /** Reads the ranges page by page without filtering by permission. Fails unless the user may read all of them. */
@@ -84,11 +113,6 @@ public final class RangeScan {
         List<ByteRange> parts = retries.read(() -> calls.readableOf(range));
         unreadable.addAll(range.without(parts));
         return parts;
-    }
-
-    /** Returns the entry with the remaining TTL of its lease. Each lease is read only once. */
-    public KeyEntry withTtl(KeyEntry entry) throws EtcdException, InterruptedException {
-        return retries.read(() -> leases.withTtl(entry));
     }
 
     /**

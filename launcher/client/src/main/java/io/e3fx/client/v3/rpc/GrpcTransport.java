@@ -86,11 +86,12 @@ final class GrpcTransport implements V3Transport {
     }
 
     @Override
-    public <A extends Message> A call(Endpoint endpoint, V3Method<A> rpc, Message payload, Optional<String> token)
+    public <A extends Message> A call(
+            Endpoint endpoint, V3Method<A> rpc, Message payload, Optional<String> token, Runnable onHeaders)
             throws IOException, GrpcException, InterruptedException {
         Map<String, String> metadata = metadata(token);
         try {
-            return call(endpoint, rpc, payload, metadata);
+            return call(endpoint, rpc, payload, metadata, onHeaders);
         } catch (NoResponseException noResponse) {
             if (waitsForQuorum(rpc, payload)) {
                 requireLeader(endpoint);
@@ -125,7 +126,8 @@ final class GrpcTransport implements V3Transport {
                             endpoint,
                             V3Method.MEMBERS,
                             MemberListRequest.getDefaultInstance(),
-                            Map.of("hasleader", "true"));
+                            Map.of("hasleader", "true"),
+                            () -> {});
         } catch (GrpcException rejection) {
             if (rejection.text().contains("no leader")) {
                 throw rejection;
@@ -140,9 +142,10 @@ final class GrpcTransport implements V3Transport {
     }
 
     private <A extends Message> A call(
-            Endpoint endpoint, V3Method<A> rpc, Message payload, Map<String, String> metadata)
+            Endpoint endpoint, V3Method<A> rpc, Message payload, Map<String, String> metadata, Runnable onHeaders)
             throws IOException, GrpcException, InterruptedException {
         try (GrpcResponse<A> response = open(endpoint, rpc, List.of(payload), metadata, limits.idleTimeout())) {
+            onHeaders.run();
             A message = response.next().orElseThrow(() -> new EOFException("the response has no message"));
             if (response.next().isPresent()) {
                 throw new IOException("the response has more than one message");

@@ -87,7 +87,7 @@ final class Login {
                 .build();
         try {
             token = Optional.of(transport
-                    .call(endpoint, V3Method.AUTHENTICATE, request, Optional.empty())
+                    .call(endpoint, V3Method.AUTHENTICATE, request, Optional.empty(), () -> {})
                     .getToken());
         } catch (GrpcException e) {
             if (e.text().contains(EtcdError.AUTHENTICATION_FAILED)) {
@@ -112,11 +112,14 @@ final class Login {
                         || error.text().contains("user name is empty"));
     }
 
-    void forget() throws InterruptedException {
+    /** Forgets an outdated token. If many concurrent requests report the same one, the user logs in only once. */
+    void forget(Optional<String> outdated) throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            token = Optional.empty();
-            isNeeded = true;
+            if (token.equals(outdated)) {
+                token = Optional.empty();
+                isNeeded = true;
+            }
         } finally {
             lock.unlock();
         }

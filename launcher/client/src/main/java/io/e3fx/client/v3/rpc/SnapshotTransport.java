@@ -86,7 +86,8 @@ public final class SnapshotTransport implements V3Transport {
 
     @Override
     @SuppressWarnings("unchecked") // The cast is safe: the request type determines the response type.
-    public <A extends Message> A call(Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token)
+    public <A extends Message> A call(
+            Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token, Runnable onHeaders)
             throws IOException, GrpcException, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();

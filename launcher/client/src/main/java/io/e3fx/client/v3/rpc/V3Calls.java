@@ -14,6 +14,9 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
+import io.e3fx.client.transport.RequestBudget;
+import io.e3fx.client.transport.RequestBudget.Permit;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.ResponseHeader;
@@ -38,6 +41,12 @@ public final class V3Calls {
     private final ReadableKeys readableKeys;
     private final long pinnedRevision;
     private final boolean isSerializable;
+    private final Demand demand;
+
+    /** What each call asks of the {@link RequestBudget}. */
+    private record Demand(Priority priority, long responseBytes) {
+        static final Demand IMMEDIATE = new Demand(Priority.IMMEDIATE, 0);
+    }
 
     public V3Calls(List<Endpoint> endpoints, ClientOptions options) {
         this(endpoints, options, new GrpcTransport(options));
@@ -65,9 +74,10 @@ public final class V3Calls {
         this.readableKeys = readableKeys;
         this.pinnedRevision = 0;
         this.isSerializable = false;
+        this.demand = Demand.IMMEDIATE;
     }
 
-    private V3Calls(V3Calls origin, V3Transport transport, long pinnedRevision, boolean isSerializable) {
+    private V3Calls(V3Calls origin, V3Transport transport, long pinnedRevision, boolean isSerializable, Demand demand) {
         this.transport = transport;
         this.options = origin.options;
         this.rotation = origin.rotation;
@@ -75,6 +85,7 @@ public final class V3Calls {
         this.readableKeys = origin.readableKeys;
         this.pinnedRevision = pinnedRevision;
         this.isSerializable = isSerializable;
+        this.demand = demand;
     }
 
     /** Returns a view that reads at the given revision and rejects writes. */
@@ -82,12 +93,12 @@ public final class V3Calls {
         if (revision < 1) {
             throw new IllegalArgumentException("the revision must be at least 1: " + revision);
         }
-        return new V3Calls(this, transport, revision, isSerializable);
+        return new V3Calls(this, transport, revision, isSerializable, demand);
     }
 
     /** Like {@link #at}, but reads are serializable: a member serves them from its own store, without a quorum. */
     public V3Calls serializableAt(long revision) {
-        return new V3Calls(this, transport, revision, true).at(revision);
+        return new V3Calls(this, transport, revision, true, demand).at(revision);
     }
 
     /** The revision at which keys must be read; 0 for the current revision. */
@@ -97,13 +108,34 @@ public final class V3Calls {
 
     /** Returns a view with a lower response size limit, for range requests that may be too large. */
     public V3Calls withMaxReplyBytes(long maxBytes) {
-        return new V3Calls(this, transport.withMaxReplyBytes(maxBytes), pinnedRevision, isSerializable);
+        return new V3Calls(this, transport.withMaxReplyBytes(maxBytes), pinnedRevision, isSerializable, demand);
+    }
+
+    /** Returns a view whose unary calls wait for the connection's {@link RequestBudget} with this priority. */
+    public V3Calls withPriority(Priority priority) {
+        return new V3Calls(
+                this, transport, pinnedRevision, isSerializable, new Demand(priority, demand.responseBytes()));
+    }
+
+    /** Returns a view whose unary calls each reserve this much of the budget for their response. */
+    public V3Calls expecting(long responseBytes) {
+        return new V3Calls(
+                this, transport, pinnedRevision, isSerializable, new Demand(demand.priority(), responseBytes));
+    }
+
+    /** Returns a view for many concurrent calls. It has a priority that the budget limits, but does not serialize. */
+    public V3Calls inBulk() {
+        return withPriority(
+                switch (demand.priority()) {
+                    case IMMEDIATE, VISIBLE -> Priority.VISIBLE;
+                    case TASK, BACKGROUND -> Priority.TASK;
+                });
     }
 
     /** Returns a view that calls only the given member. */
     public V3Calls via(Endpoint endpoint) {
         V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys);
-        return new V3Calls(member, transport, pinnedRevision, isSerializable);
+        return new V3Calls(member, transport, pinnedRevision, isSerializable, demand);
     }
 
     /** Like {@link #via}, but the view logs in separately. */
@@ -146,10 +178,14 @@ public final class V3Calls {
         }
         Message request = isSerializable ? serializable(query) : query;
         return rotation.execute(rpc.isRead(), endpoint -> {
-            if (!rpc.isRead()) {
-                confirm(endpoint);
+            long bytes = request.getSerializedSize() + demand.responseBytes();
+            try (Permit permit = options.budget().acquire(endpoint, demand.priority(), bytes)) {
+                // Verify the member after the wait, because its connection may have been lost meanwhile.
+                if (!rpc.isRead()) {
+                    withPriority(Priority.IMMEDIATE).confirm(endpoint);
+                }
+                return at(endpoint, rpc, request, permit);
             }
-            return at(endpoint, rpc, request);
         });
     }
 
@@ -194,10 +230,18 @@ public final class V3Calls {
 
     private <A extends Message> Reply<A> at(Endpoint endpoint, V3Method<A> rpc, Message query)
             throws IOException, EtcdException, InterruptedException {
+        try (Permit permit = options.budget().acquire(endpoint, Priority.IMMEDIATE, 0)) {
+            return at(endpoint, rpc, query, permit);
+        }
+    }
+
+    private <A extends Message> Reply<A> at(Endpoint endpoint, V3Method<A> rpc, Message query, Permit permit)
+            throws IOException, EtcdException, InterruptedException {
         long newestIndex = options.cluster().map(ClusterIdentity::newestIndex).orElse(0L);
         boolean isNew = query instanceof RangeRequest range && !range.getSerializable();
         return asUser(endpoint, rpc, token -> {
-            A response = transport.call(endpoint, rpc, query, token);
+            permit.sending();
+            A response = transport.call(endpoint, rpc, query, token, permit::responded);
             Reply<A> reply = reply(endpoint, rpc, response);
             boolean isAboutMember = rpc.equals(V3Method.STATUS) || rpc.equals(V3Method.HASH_KV);
             boolean hasSameId = reply.clusterId().equals(options.cluster().flatMap(ClusterIdentity::id));
@@ -216,13 +260,14 @@ public final class V3Calls {
     private <T> T asUser(Endpoint endpoint, V3Method<?> rpc, Call<T> call)
             throws IOException, EtcdException, InterruptedException {
         try {
+            Optional<String> token = login.token(endpoint);
             try {
-                return call.run(login.token(endpoint));
+                return call.run(token);
             } catch (GrpcException rejection) {
                 if (!login.isOutdated(rejection)) {
                     throw rejection;
                 }
-                login.forget();
+                login.forget(token);
                 readableKeys.forget();
                 return call.run(login.token(endpoint));
             }

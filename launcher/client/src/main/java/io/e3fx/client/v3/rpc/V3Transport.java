@@ -27,8 +27,9 @@ public interface V3Transport extends AutoCloseable {
         void close();
     }
 
-    /** Calls a unary method. */
-    <A extends Message> A call(Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token)
+    /** Calls a unary method, and runs {@code onHeaders} when the server starts to respond. */
+    <A extends Message> A call(
+            Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token, Runnable onHeaders)
             throws IOException, GrpcException, InterruptedException;
 
     /** Opens a streaming call. */

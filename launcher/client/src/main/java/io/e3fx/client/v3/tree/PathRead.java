@@ -16,6 +16,7 @@ import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
@@ -36,6 +37,7 @@ final class PathRead {
      */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
+    private final List<KeyRow> decided = new ArrayList<>();
     private boolean hasKeysBelow;
 
     PathRead(V3Calls calls, RangeScan ranges, TreePath path, boolean wantsValues, Scan.Sink<KeyRow> sink) {
@@ -58,6 +60,7 @@ final class PathRead {
         }
         if (!own.isEmpty()) {
             report(hasKeysBelow ? path.asOwnKey() : path, own.getFirst());
+            emitDecided();
         } else if (!hasKeysBelow && !path.isRoot()) {
             Endpoint endpoint = calls.rotation().endpoints().getFirst();
             throw !isReadable && ranges.readable(ByteRange.of(path.range())).isEmpty()
@@ -79,16 +82,19 @@ final class PathRead {
                 resolveUndecided(pair.getKey());
                 undecided.push(pair);
             }
+            if (page.isLast()) {
+                resolveUndecided(ByteString.EMPTY);
+            }
+            emitDecided();
             sink.pageEnded(page);
         });
-        resolveUndecided(ByteString.EMPTY);
     }
 
     /**
      * Reports each key in {@code undecided} once it is known whether that key is also a directory. The scan is in key
      * order, so the next scanned key, {@code next}, reveals whether there are keys below it.
      */
-    private void resolveUndecided(ByteString next) throws EtcdException, InterruptedException {
+    private void resolveUndecided(ByteString next) {
         while (!undecided.isEmpty()) {
             ByteString key = undecided.getFirst().getKey();
             boolean isPrefix = next.startsWith(key);
@@ -99,10 +105,13 @@ final class PathRead {
         }
     }
 
-    private void report(TreePath keyPath, KeyValue pair) throws EtcdException, InterruptedException {
-        KeyRow row = new KeyRow(
-                keyPath, wantsValues ? Pairs.withValue(keyPath.key(), pair) : Pairs.withoutValue(keyPath.key(), pair));
-        boolean needsTtl = pair.getLease() != 0 && wantsValues && sink.wantsTtl(row);
-        sink.entry(needsTtl ? new KeyRow(keyPath, ranges.withTtl(row.entry())) : row);
+    private void report(TreePath keyPath, KeyValue pair) {
+        decided.add(new KeyRow(
+                keyPath, wantsValues ? Pairs.withValue(keyPath.key(), pair) : Pairs.withoutValue(keyPath.key(), pair)));
+    }
+
+    private void emitDecided() throws EtcdException, InterruptedException {
+        ranges.emit(decided, KeyRow::entry, (row, entry) -> new KeyRow(row.path(), entry), sink);
+        decided.clear();
     }
 }

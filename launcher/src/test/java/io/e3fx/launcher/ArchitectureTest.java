@@ -59,7 +59,7 @@ class ArchitectureTest {
             auth: .
             cluster: . auth kv maintenance transport tree
             connect: . cluster transport v2 v3
-            http: . transport
+            http: . tls transport
             kv: .
             lease: .
             maintenance: . transport

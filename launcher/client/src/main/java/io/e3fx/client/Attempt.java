@@ -4,6 +4,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
+import java.net.ProtocolException;
 import java.net.http.HttpConnectTimeoutException;
 import java.util.OptionalInt;
 import javax.net.ssl.SSLException;
@@ -49,6 +50,7 @@ public record Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt 
                 switch (e.getCause()) {
                     case HttpConnectTimeoutException _ -> Kind.TIMED_OUT;
                     case SSLException _ -> Kind.NOT_TRUSTED;
+                    case ProtocolException _ -> Kind.BROKEN;
                     case ServerFaultException fault -> kind(fault);
                     case OtherClusterException other -> kind(other);
                     case NoResponseException silent -> kind(silent);

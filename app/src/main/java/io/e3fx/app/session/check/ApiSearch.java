@@ -32,8 +32,12 @@ public final class ApiSearch {
      *     proxy that blocks gRPC may be hiding v3 keys.
      */
     public static Optional<ApiVersion> of(ConnectionSettings access) throws InterruptedException {
+        // Try gRPC first, so that no HTTP request goes to a port that serves only gRPC.
+        Use v3 = probe(access.with(ApiVersion.V3), false);
         Use v2 = probe(access.with(ApiVersion.V2), true);
-        Use v3 = probe(access.with(ApiVersion.V3), v2.compareTo(Use.EMPTY) > 0);
+        if (v3 == Use.EMPTY && v2.compareTo(Use.EMPTY) > 0) {
+            v3 = probe(access.with(ApiVersion.V3), true);
+        }
         if (v2.compareTo(v3) > 0 && v2 != Use.EMPTY) {
             return Optional.of(ApiVersion.V2);
         }

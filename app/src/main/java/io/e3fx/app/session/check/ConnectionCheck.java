@@ -196,24 +196,26 @@ public final class ConnectionCheck {
         };
     }
 
+    /** Reads the version over gRPC first, so that no HTTP request goes to a port that serves only gRPC. */
     private Optional<String> version(V2Client client) throws InterruptedException {
         begin();
+        Optional<String> version = grpcVersion();
         try {
-            String version = client.version().value().server();
-            passed(CheckStep.VERSION, "etcd " + version);
-            return Optional.of(version);
+            if (version.orElse("").isEmpty()) {
+                version = Optional.of(client.version().value().server());
+            }
         } catch (EtcdException failure) {
-            Optional<String> version = isTimeout(failure) ? Optional.empty() : grpcVersion();
-            version.ifPresentOrElse(
-                    found -> passed(CheckStep.VERSION, ("etcd " + found).strip()),
-                    () -> failed(CheckStep.VERSION, versionFinding(failure)));
-            return version;
+            if (version.isEmpty()) {
+                failed(CheckStep.VERSION, versionFinding(failure));
+            }
         }
+        version.ifPresent(found -> passed(CheckStep.VERSION, ("etcd " + found).strip()));
+        return version;
     }
 
     /**
-     * Reads the version over gRPC, for a port that serves only gRPC. If permission is denied, etcd has still responded,
-     * so the result is present and holds an empty string. Any other failure gives an empty Optional.
+     * Reads the version over gRPC. If permission is denied, etcd has still responded, so the result is present and holds
+     * an empty string. Any other failure gives an empty Optional.
      */
     private Optional<String> grpcVersion() throws InterruptedException {
         try (V3Client client = Clients.v3(List.of(endpoint), access.options().withLimits(limits()))) {

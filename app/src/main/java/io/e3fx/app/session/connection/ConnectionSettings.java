@@ -174,7 +174,17 @@ public record ConnectionSettings(
 
     public ConnectionSettings withEnvironment(Environment other) {
         return new ConnectionSettings(
-                endpoints, credentials, tls, addresses, start, api, cautions, separator, via, metricsUrl, other);
+                endpoints,
+                credentials,
+                tls,
+                addresses,
+                start,
+                api,
+                cautions,
+                separator,
+                via,
+                metricsUrl,
+                other.forConnection());
     }
 
     public ConnectionSettings withMetricsUrl(Optional<URI> url) {

@@ -2,13 +2,16 @@ package io.e3fx.client.http;
 
 import com.google.protobuf.Message;
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.HttpChannel;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
+import io.e3fx.client.transport.PortProtocols;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.ProtocolException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -41,6 +44,7 @@ final class JdkChannel implements HttpChannel {
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
     private final Optional<TunnelProxy> proxy;
+    private final PortProtocols ports;
 
     /**
      * The HTTP clients, keyed by whether they use https. Each is built on first use, because loading TLS and the trust
@@ -50,6 +54,7 @@ final class JdkChannel implements HttpChannel {
 
     JdkChannel(ClientOptions options) {
         this.options = options;
+        this.ports = options.environment().ports().orElseGet(() -> new PortProtocols(options.scheduler()));
         this.proxy = options.tunnel()
                 .map(tunnel -> new TunnelProxy(tunnel, options.limits().connectTimeout()));
     }
@@ -79,7 +84,56 @@ final class JdkChannel implements HttpChannel {
     @Override
     public Head send(Message message, Duration timeout, HttpResponse.BodySubscriber<?> responseBody)
             throws IOException, InterruptedException {
-        HttpRequest request = request(message);
+        Endpoint endpoint = message.endpoint();
+        if (ports.isGrpcOnly(endpoint, () -> isGrpcOnly(endpoint, timeout))) {
+            throw new NotSentException(FailureText.GRPC_ONLY, new ProtocolException(FailureText.GRPC_ONLY));
+        }
+        try {
+            return exchange(request(message).build(), timeout, responseBody);
+        } catch (IOException e) {
+            ports.httpFailed(endpoint);
+            throw e;
+        }
+    }
+
+    /**
+     * Probes a port. ALPN alone cannot tell, because etcd selects HTTP/2 on every TLS port. A gRPC server that rejects a
+     * request over HTTP/2 may still share its port with an HTTP/1.1 server, as in {@code etcd grpc-proxy}.
+     */
+    private boolean isGrpcOnly(Endpoint endpoint, Duration timeout) throws NotSentException, InterruptedException {
+        try {
+            return (!endpoint.isSecure() || isGrpcServer(endpoint, timeout))
+                    && TlsHandshake.of(options, timeout).speaksOnlyHttp2(endpoint);
+        } catch (NotSentException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new NotSentException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /**
+     * Requests the version over HTTP/2, if the server selects it. A gRPC server rejects only that stream: with a gRPC
+     * status, or in older releases of grpc-go with RST_STREAM.
+     */
+    private boolean isGrpcServer(Endpoint endpoint, Duration timeout) throws IOException, InterruptedException {
+        HttpRequest probe = request(new Message(endpoint, "GET", "/version", Map.of(), Optional.empty()))
+                .version(HttpClient.Version.HTTP_2)
+                .build();
+        try {
+            return exchange(probe, timeout, HttpResponse.BodySubscribers.discarding())
+                    .headers()
+                    .firstValue("grpc-status")
+                    .isPresent();
+        } catch (IOException e) {
+            if (String.valueOf(e.getMessage()).contains("RST_STREAM")) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    private Head exchange(HttpRequest request, Duration timeout, HttpResponse.BodySubscriber<?> responseBody)
+            throws IOException, InterruptedException {
         Future<? extends HttpResponse<?>> pending = begin(request, responseBody);
         try {
             HttpResponse<?> response = pending.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -128,7 +182,7 @@ final class JdkChannel implements HttpChannel {
         }
     }
 
-    private HttpRequest request(Message message) throws NotSentException {
+    private HttpRequest.Builder request(Message message) throws NotSentException {
         Endpoint endpoint = message.endpoint();
         HttpRequest.Builder builder = HttpRequest.newBuilder(
                         URI.create(Transport.reachable(endpoint, options) + message.target()))
@@ -145,7 +199,7 @@ final class JdkChannel implements HttpChannel {
             proxy.get().prepare(endpoint);
         }
         message.headers().forEach(builder::header);
-        return builder.build();
+        return builder;
     }
 
     @Override

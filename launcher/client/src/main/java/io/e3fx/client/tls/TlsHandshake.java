@@ -18,7 +18,8 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Reads a server's certificate in a TLS handshake, through the connection's tunnel if it has one. Thread-safe.
+ * Inspects a server's certificate and protocol, through the connection's tunnel if it has one. It does not make a port
+ * that serves only gRPC reset the connection. Thread-safe.
  *
  * @param timeout the connect and read timeout
  */
@@ -30,6 +31,17 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
      */
     private static final int REJECTION_MILLIS = 150;
 
+    private static final String HTTP2 = "h2";
+
+    /** The connection preface of HTTP/2, with an empty SETTINGS frame. */
+    private static final String HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0";
+
+    /** A request that does nothing. It is shorter than the preface, so an HTTP/2 server does not reject it yet. */
+    private static final String SHORT_REQUEST = "OPTIONS * HTTP/1.0\r\n\r\n";
+
+    /** How long to wait for the server to close its side of a connection. */
+    private static final int CLOSE_MILLIS = 1000;
+
     public static TlsHandshake of(ClientOptions options, Duration timeout) {
         return new TlsHandshake(
                 options.tls(),
@@ -39,7 +51,7 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
 
     /** Returns the server's certificate. Fails if the client or the server rejects the other's certificate. */
     public X509Certificate verified(Endpoint endpoint) throws IOException, GeneralSecurityException {
-        return handshake(context.isPresent() ? context.get() : SSLContext.getDefault(), endpoint, true);
+        return handshake(configured(), endpoint, true);
     }
 
     public X509Certificate unverified(Endpoint endpoint) throws IOException {
@@ -53,13 +65,29 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
         try {
 
             try {
-                SSLContext used = context.isPresent() ? context.get() : SSLContext.getDefault();
-                return Optional.of(Validity.of(handshake(used, endpoint, false)));
+                return Optional.of(Validity.of(handshake(configured(), endpoint, false)));
             } catch (SSLException _) {
                 return Optional.of(Validity.of(unverified(endpoint)));
             }
         } catch (IOException | GeneralSecurityException _) {
             return Optional.empty();
+        }
+    }
+
+    /** Whether the server responds to HTTP/1 with a frame of HTTP/2, whose length starts with a zero byte. */
+    public boolean speaksOnlyHttp2(Endpoint endpoint) throws IOException {
+        try (Socket plain = connect(endpoint)) {
+            plain.setSoTimeout(Math.toIntExact(timeout.toMillis()));
+            try {
+                Socket socket = endpoint.isSecure() ? secure(configured(), plain, endpoint, false) : plain;
+                socket.getOutputStream().write(SHORT_REQUEST.getBytes(StandardCharsets.US_ASCII));
+                boolean isFrame = socket.getInputStream().read() == 0;
+                finish(plain);
+                return isFrame;
+            } catch (IOException | GeneralSecurityException _) {
+                // This proves nothing, and the caller's own request reports the failure better.
+                return false;
+            }
         }
     }
 
@@ -84,28 +112,50 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    private X509Certificate handshake(SSLContext used, Endpoint endpoint, boolean checksName) throws IOException {
-        int millis = Math.toIntExact(timeout.toMillis());
-        String host = host(endpoint);
-        int port = endpoint.port();
-        try (Socket plain = connect(endpoint)) {
+    private SSLContext configured() throws GeneralSecurityException {
+        return context.isPresent() ? context.get() : SSLContext.getDefault();
+    }
 
-            plain.setSoTimeout(millis);
-            try (SSLSocket socket = (SSLSocket) used.getSocketFactory().createSocket(plain, host, port, true)) {
-                if (checksName) {
-                    SSLParameters parameters = socket.getSSLParameters();
-                    parameters.setEndpointIdentificationAlgorithm("HTTPS");
-                    socket.setSSLParameters(parameters);
-                }
-                socket.startHandshake();
-                if (socket.getSession().getPeerCertificates()[0] instanceof X509Certificate certificate) {
-                    if (checksName) {
-                        waitForRejection(socket);
-                    }
-                    return certificate;
-                }
+    private X509Certificate handshake(SSLContext used, Endpoint endpoint, boolean checksName) throws IOException {
+        try (Socket plain = connect(endpoint)) {
+            plain.setSoTimeout(Math.toIntExact(timeout.toMillis()));
+            SSLSocket socket = secure(used, plain, endpoint, checksName);
+            if (!(socket.getSession().getPeerCertificates()[0] instanceof X509Certificate certificate)) {
                 throw new SSLException("unsupported certificate type");
             }
+            if (checksName) {
+                waitForRejection(socket);
+            }
+            finish(plain);
+            return certificate;
+        }
+    }
+
+    /** Performs the handshake. It offers HTTP/2, because grpc-go closes the connection at once without it. */
+    private static SSLSocket secure(SSLContext used, Socket plain, Endpoint endpoint, boolean checksName)
+            throws IOException {
+        var socket = (SSLSocket) used.getSocketFactory().createSocket(plain, host(endpoint), endpoint.port(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"http/1.1", HTTP2});
+        if (checksName) {
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        }
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
+    }
+
+    /**
+     * Ends a connection so that neither side closes it with unread data, which is a reset. It sends no TLS alert,
+     * because Java sends two and Go may close after the first.
+     */
+    private static void finish(Socket plain) {
+        try {
+            plain.shutdownOutput();
+            plain.setSoTimeout(CLOSE_MILLIS);
+            var _ = plain.getInputStream().readNBytes(1 << 16);
+        } catch (IOException _) {
+            // The caller closes the socket anyway.
         }
     }
 
@@ -127,11 +177,11 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
 
     private static void sendProbe(SSLSocket socket) throws IOException {
         try {
-            socket.getOutputStream().write("HEAD /version HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            String request = HTTP2.equals(socket.getApplicationProtocol()) ? HTTP2_PREFACE : SHORT_REQUEST;
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             int _ = socket.getInputStream().read();
         } catch (IOException failure) {
-            // Only a TLS alert means that the client certificate was rejected. Other failures are expected, because a
-            // gRPC-only port may ignore this HTTP request or disconnect.
+            // Only a TLS alert means that the client certificate was rejected.
             if (String.valueOf(failure.getMessage()).contains("Received fatal alert")) {
                 throw failure;
             }

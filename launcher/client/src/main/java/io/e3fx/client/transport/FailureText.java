@@ -31,6 +31,8 @@ public final class FailureText {
     public static final String NO_HTTP2 =
             "the server does not speak HTTP/2, which gRPC requires: it may be a proxy that forwards only HTTP/1";
 
+    public static final String GRPC_ONLY = "the port serves only gRPC";
+
     private FailureText() {}
 
     /** Returns a short, human-readable description of a failure. */

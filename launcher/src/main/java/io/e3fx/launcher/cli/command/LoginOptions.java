@@ -5,6 +5,7 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Environment;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,8 +59,9 @@ public final class LoginOptions {
     ClientOptions clientOptions(List<Endpoint> members, Duration timeout, Optional<LocalAccess> local)
             throws IOException {
         ClientLimits limits = ClientLimits.defaults();
-        ClientOptions options =
-                ClientOptions.defaults().withLimits(limits.withTimeouts(limits.connectTimeout(), timeout));
+        ClientOptions options = ClientOptions.defaults()
+                .withEnvironment(Environment.SYSTEM.forConnection())
+                .withLimits(limits.withTimeouts(limits.connectTimeout(), timeout));
         TlsFiles files = local.map(LocalAccess::tlsFiles)
                 .filter(TlsFiles::isConfigured)
                 .map(this::applyTlsOverrides)

@@ -130,7 +130,9 @@ final class JettyChannel implements GrpcChannel {
                     start.metadata().forEach(fields::put);
                 })
                 .body(content);
-        return send(request, content, timeout);
+        Call call = send(request, content, timeout);
+        options.environment().ports().ifPresent(ports -> ports.grpcResponded(start.endpoint()));
+        return call;
     }
 
     private static Call send(Request request, AsyncRequestContent content, Duration timeout)

@@ -19,6 +19,8 @@ import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.TestMember;
 import io.e3fx.testkit.VirtualScheduler;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +40,8 @@ import java.util.stream.Stream;
 final class Cell implements AutoCloseable {
 
     private static final Set<String> MAINTENANCE = Set.of("Compact", "Defragment", "MoveLeader", "Snapshot");
+
+    private static final Duration ROUND_TRIP = Duration.ofMillis(150);
 
     interface Step {
         void run() throws Exception;
@@ -57,10 +62,25 @@ final class Cell implements AutoCloseable {
     private final Optional<V3Store> twinAtStart;
     private final Session session;
     private final Path folder;
+    private final boolean isFar;
+    private Duration longestWait = Duration.ZERO;
 
     Cell(AwkwardCluster kind, Path folder) {
+        this(kind, folder, false);
+    }
+
+    /** Returns a cell whose cluster is healthy, holds a {@link Crowd} and is behind a slow link. */
+    static Cell far(Path folder) {
+        return new Cell(AwkwardCluster.TIDY, folder, true);
+    }
+
+    private Cell(AwkwardCluster kind, Path folder, boolean isFar) {
         this.folder = folder;
+        this.isFar = isFar;
         fixture = kind.start(kit);
+        if (isFar) {
+            Crowd.addTo(cluster());
+        }
         twinAtStart = twinStore();
         ConnectionSettings access = new ConnectionSettings(
                 fixture.endpoints(), fixture.restrictedUser(), Optional.empty(), AddressMap.NONE);
@@ -76,9 +96,14 @@ final class Cell implements AutoCloseable {
         session.start();
         clock().settle();
         cluster().traffic().clearFaults();
+        cluster().traffic().setRoundTrip(isFar ? ROUND_TRIP : Duration.ZERO);
         Stream.concat(Stream.of(cluster()), fixture.twin().stream())
                 .forEach(each ->
                         each.traffic().beforeEach(request -> MAINTENANCE.contains(request.method()), maintenance::add));
+    }
+
+    boolean isFar() {
+        return isFar;
     }
 
     Fixture fixture() {
@@ -116,6 +141,14 @@ final class Cell implements AutoCloseable {
 
     Map<String, Entry> readable(String path) {
         return FlatKeys.filter(keys(path), this::isPermitted);
+    }
+
+    /**
+     * The readable keys for a feature that handles one key at a time. On a far cluster there is only one, so that the
+     * round trips are those of one action of the user.
+     */
+    Map<String, Entry> singleKeys() {
+        return readable(isFar ? "/app/dir/leased" : "/app");
     }
 
     boolean isPermitted(String name) {
@@ -160,7 +193,9 @@ final class Cell implements AutoCloseable {
                 new Expected(keys("/"), new HashSet<>(before.leases().byId().keySet()), new HashSet<>());
         change.accept(expected);
         try {
+            long startNanos = clock().nanoTime();
             run(feature);
+            waitedSince(startNanos);
             checkKeysAndLeases(before, expected);
             assertThat(cluster().entries().stream()
                             .filter(entry -> entry.modRevision() > before.revision())
@@ -182,6 +217,24 @@ final class Cell implements AutoCloseable {
                     .as("members that received maintenance requests")
                     .isSubsetOf(fixture.usableVoters());
         }
+    }
+
+    /** Advances the clock until the condition holds. */
+    void await(BooleanSupplier condition) {
+        for (int step = 0; !condition.getAsBoolean(); step++) {
+            assertThat(step).as("round trips until the condition holds").isLessThan(Crowd.SIZE);
+            clock().advance(ROUND_TRIP);
+        }
+    }
+
+    /** Records that the user has waited for the feature. {@link #check} and {@link #read} do so automatically. */
+    void waitedSince(long startNanos) {
+        longestWait = Collections.max(List.of(longestWait, clock().since(startNanos)));
+    }
+
+    /** The longest time that the user has waited, in round trips and rounded up. Pauses count too. */
+    long roundTrips() {
+        return Math.ceilDiv(longestWait.toNanos(), ROUND_TRIP.toNanos());
     }
 
     void run(Step step) {

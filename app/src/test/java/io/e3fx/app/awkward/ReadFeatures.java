@@ -15,18 +15,24 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.auth.Role;
+import io.e3fx.client.auth.User;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.files.SaveTarget;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.testkit.TestMember;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
@@ -50,18 +57,39 @@ final class ReadFeatures {
 
     private static final long ALL_REVISIONS = 1000;
 
+    /** The length of the lists of the largest and the busiest keys. */
+    private static final int LISTED_KEYS = 100;
+
     private ReadFeatures() {}
 
     static void tree(Cell cell) {
         cell.read(() -> assertKeys(
-                expand(cell.session().keys(), TreePath.ROOT).stream()
+                expand(cell.session().keys(), TreePath.ROOT, path -> !Crowd.contains(FlatKeys.name(path))).stream()
                         .map(KeyNode::path)
                         .toList(),
-                cell.readable("/")));
+                FlatKeys.filter(
+                        cell.readable("/"), name -> !Crowd.contains(name.substring(0, name.lastIndexOf('/'))))));
     }
 
     /** Lists every directory without values, as the tree does. */
     static List<KeyNode> expand(KeyAccess keys, TreePath directory) throws EtcdException, InterruptedException {
+        return expand(keys, directory, _ -> true);
+    }
+
+    private static List<KeyNode> expand(KeyAccess keys, TreePath directory, Predicate<TreePath> isOpened)
+            throws EtcdException, InterruptedException {
+        List<KeyNode> expanded = new ArrayList<>();
+        for (KeyNode child : children(keys, directory)) {
+            if (!(child instanceof DirectoryNode)) {
+                expanded.add(child);
+            } else if (isOpened.test(child.path())) {
+                expanded.addAll(expand(keys, child.path(), isOpened));
+            }
+        }
+        return expanded;
+    }
+
+    static List<KeyNode> children(KeyAccess keys, TreePath directory) throws EtcdException, InterruptedException {
         List<KeyNode> children = new ArrayList<>();
         KeyAccess.Lookup listed = keys.list(directory, new Listing() {
             @Override
@@ -85,11 +113,7 @@ final class ReadFeatures {
         if (listed.node().isEmpty()) {
             throw new ReportedFailure(listed);
         }
-        List<KeyNode> expanded = new ArrayList<>();
-        for (KeyNode child : children) {
-            expanded.addAll(child instanceof DirectoryNode ? expand(keys, child.path()) : List.of(child));
-        }
-        return expanded;
+        return children;
     }
 
     static void search(Cell cell) {
@@ -97,6 +121,12 @@ final class ReadFeatures {
                 cell,
                 SearchDriver.inValues(cell.session().keys(), "d"),
                 entry -> entry.value().contains("d")));
+    }
+
+    static void searchNames(Cell cell) {
+        cell.read(() -> assertKeys(
+                SearchDriver.inNames(cell.session().keys(), "key").keys(),
+                FlatKeys.filter(cell.readable("/"), name -> name.contains("key"))));
     }
 
     static void expiringSoon(Cell cell) {
@@ -114,23 +144,8 @@ final class ReadFeatures {
     }
 
     static void export(Cell cell) {
-        Queue<Runnable> work = new ArrayDeque<>();
-        Background background = new Background(work::add, new FxMailbox(cell.clock(), Runnable::run));
-        Path file = cell.file("export.json");
         cell.read(() -> {
-            try (var model = new ExportViewModel(cell.session().keys(), TreePath.SLASH, background)) {
-                model.formatProperty().set(FileFormat.ETCDCTL);
-                model.read(List.of(TreePath.of("/app")));
-                drain(work);
-                var ready = require(
-                        ExportViewModel.State.Ready.class, model.stateProperty().get());
-                assertThat(ready.keyCount()).isEqualTo(cell.readable("/app").size());
-                assertThat(ready.losses().counts().containsKey(Loss.UNREADABLE)).isEqualTo(cell.hasUnreadable("/app"));
-                model.write(SaveTarget.keeping(file), _ -> {});
-                drain(work);
-            } finally {
-                drain(work);
-            }
+            Path file = export(cell, FileFormat.ETCDCTL, "/app", List.of(TreePath.of("/app")));
             assertThat(Pattern.compile("\"key\"\\s*:\\s*\"(.*?)\"[^}]*\"value\"\\s*:\\s*\"(.*?)\"")
                             .matcher(Files.readString(file))
                             .results()
@@ -139,6 +154,52 @@ final class ReadFeatures {
                             .map(pair -> List.of(pair.getKey(), pair.getValue().value()))
                             .toList());
         });
+    }
+
+    static void exportWithTtls(Cell cell) {
+        cell.read(() -> assertTtls(cell, export(cell, FileFormat.CSV, "/app/dir", List.of(TreePath.of("/app/dir")))));
+    }
+
+    static void exportSelection(Cell cell) {
+        List<TreePath> selection = selection(cell).stream().map(KeyNode::path).toList();
+        cell.read(() -> assertTtls(cell, export(cell, FileFormat.CSV, "/app/dir", selection)));
+    }
+
+    /** All rows of {@code /app/dir}, as the user selects them in the tree. */
+    static List<KeyNode> selection(Cell cell) {
+        return cell.clock().call(() -> children(cell.session().keys(), TreePath.of("/app/dir")));
+    }
+
+    private static void assertTtls(Cell cell, Path csv) throws IOException {
+        assertThat(Files.readAllLines(csv).stream().filter(line -> line.matches(".*,\\d+,\\w*")))
+                .as("the rows with a TTL")
+                .hasSize((int) cell.readable("/app/dir").values().stream()
+                        .filter(entry -> entry.lease() != 0)
+                        .count());
+    }
+
+    /** Exports a selection that consists of all keys at or below the path. */
+    private static Path export(Cell cell, FileFormat format, String path, List<TreePath> selection) {
+        Queue<Runnable> work = new ArrayDeque<>();
+        Background background = new Background(work::add, new FxMailbox(cell.clock(), Runnable::run));
+        Path file = cell.file("export." + format.extension());
+        try (var model = new ExportViewModel(cell.session().keys(), TreePath.SLASH, background)) {
+            model.formatProperty().set(format);
+            model.read(selection);
+            drain(work);
+            var ready = require(
+                    ExportViewModel.State.Ready.class, model.stateProperty().get());
+            if (format == FileFormat.ETCDCTL) {
+                // Only this format can hold every name.
+                assertThat(ready.keyCount()).isEqualTo(cell.readable(path).size());
+            }
+            assertThat(ready.losses().counts().containsKey(Loss.UNREADABLE)).isEqualTo(cell.hasUnreadable(path));
+            model.write(SaveTarget.keeping(file), _ -> {});
+            drain(work);
+        } finally {
+            drain(work);
+        }
+        return file;
     }
 
     private static void drain(Queue<Runnable> work) {
@@ -164,11 +225,11 @@ final class ReadFeatures {
         ClusterScan scan = cell.session().usageScan().orElseThrow();
         cell.read(() -> {
             var usage = scan.run(Bytes.EMPTY, TreePath.SLASH, (_, _) -> {});
-            assertKeys(
-                    usage.largest().stream()
-                            .map(node -> TreePath.of(node.name(), TreePath.SLASH))
-                            .toList(),
-                    cell.readable("/"));
+            assertThat(usage.largest().stream()
+                            .map(node -> FlatKeys.text(node.name().toArray())))
+                    .doesNotHaveDuplicates()
+                    .hasSize(Math.min(LISTED_KEYS, cell.readable("/").size()))
+                    .isSubsetOf(cell.readable("/").keySet());
             assertThat(usage.root().keys()).isEqualTo(cell.readable("/").size());
             assertThat(usage.isRestricted()).isEqualTo(cell.hasUnreadable("/"));
         });
@@ -184,26 +245,29 @@ final class ReadFeatures {
             return;
         }
         Future<?> run = cell.clock().submit(() -> activity.run(Bytes.EMPTY, reports::add));
-        cell.clock().settle();
+        cell.clock().advance(Duration.ofSeconds(2));
+        long startNanos = cell.clock().nanoTime();
         cell.keys("/")
                 .keySet()
                 .forEach(name -> cell.cluster().put(FlatKeys.key(name).bytes(), Bytes.EMPTY, 0));
-        cell.clock().settle();
-        cell.clock().advance(Duration.ofSeconds(7));
+        int listed = Math.min(LISTED_KEYS, cell.readable("/").size());
+        cell.await(() -> !reports.isEmpty() && reports.getLast().keys().size() >= listed);
+        cell.waitedSince(startNanos);
+        cell.clock().advance(Duration.ofSeconds(2));
 
         assertThat(run.cancel(true)).as("still running").isTrue();
-        assertKeys(
-                reports.getLast().keys().stream()
-                        .map(row -> TreePath.of(row.name(), TreePath.SLASH))
-                        .toList(),
-                cell.readable("/"));
+        assertThat(reports.getLast().keys().stream()
+                        .map(row -> FlatKeys.text(row.name().toArray())))
+                .doesNotHaveDuplicates()
+                .hasSizeGreaterThanOrEqualTo(listed)
+                .isSubsetOf(cell.readable("/").keySet());
         assertThat(reports.getLast().isRestricted()).isEqualTo(cell.hasUnreadable("/"));
     }
 
     static void history(Cell cell) {
         PastKeys past = cell.session().past().orElseThrow();
         cell.read(() -> {
-            for (String name : cell.readable("/app").keySet()) {
+            for (String name : cell.singleKeys().keySet()) {
                 var found = past.versions(cell.single(name), ALL_REVISIONS);
                 requireExhaustive(found.coverage());
                 assertThat(found.changes().reversed().stream().map(event -> FlatKeys.entry(event.node())))
@@ -241,8 +305,7 @@ final class ReadFeatures {
 
     /** Compares each key across the members. The comparison must succeed even without a quorum. */
     static void compareMembers(Cell cell) {
-        cell.check(
-                true, () -> cell.readable("/app").forEach((name, entry) -> compareMembers(cell, name, entry)), _ -> {});
+        cell.check(true, () -> cell.singleKeys().forEach((name, entry) -> compareMembers(cell, name, entry)), _ -> {});
     }
 
     private static void compareMembers(Cell cell, String name, Entry committed) {
@@ -259,6 +322,30 @@ final class ReadFeatures {
                 .as("only the committed %s is marked as newest", name)
                 .allMatch(column ->
                         column.isNewest() == column.node().map(FlatKeys::entry).equals(Optional.of(committed)));
+    }
+
+    /** Adds the current TTLs to keys, as a restore from a past revision does. */
+    static void pastTtls(Cell cell) {
+        cell.read(() -> {
+            Subtree past = cell.session()
+                    .keys()
+                    .subtree(TreePath.of("/app/dir"), OperationLimits.defaults().readBounds(), _ -> {});
+            assertThat(cell.session().leases().orElseThrow().withTtls(past).keys())
+                    .hasSize(cell.readable("/app/dir").size())
+                    .allMatch(key -> key.expiration().isPresent() == (key.lease() != 0));
+        });
+    }
+
+    static void accounts(Cell cell) {
+        Set<String> users = cell.fixture()
+                .restrictedUser()
+                .map(user -> Set.of(user.user()))
+                .orElse(cell.cluster().state().v3Auth().users().keySet());
+        cell.read(() -> {
+            Accounts accounts = cell.session().accounts().orElseThrow().read();
+            assertThat(accounts.users()).extracting(User::name).containsExactlyInAnyOrderElementsOf(users);
+            assertThat(accounts.roles()).extracting(Role::name).containsExactlyInAnyOrderElementsOf(users);
+        });
     }
 
     static void leases(Cell cell) {

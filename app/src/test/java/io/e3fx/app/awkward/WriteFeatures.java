@@ -10,6 +10,7 @@ import io.e3fx.app.awkward.FlatKeys.Entry;
 import io.e3fx.app.keys.operations.PlanRows;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.SnapshotSession;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
@@ -22,6 +23,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference;
@@ -40,6 +42,7 @@ import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.undo.JournalDriver;
 import io.e3fx.keyspace.undo.JournaledKeys;
+import io.e3fx.launcher.transfer.FileImport;
 import io.e3fx.testkit.TestCluster;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,13 +54,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Exercises the features that write keys, for {@link AwkwardClustersTest}. A feature with a preview passes two lambdas
@@ -80,7 +83,7 @@ final class WriteFeatures {
     }
 
     void save() {
-        Map<String, Entry> edited = cell.readable("/app");
+        Map<String, Entry> edited = cell.singleKeys();
         check(
                 () -> {
                     List<KeyNode> opened = new ArrayList<>();
@@ -100,7 +103,7 @@ final class WriteFeatures {
 
     void create() {
         List<String> names =
-                cell.readable("/app").keySet().stream().map(name -> name + "2").toList();
+                cell.singleKeys().keySet().stream().map(name -> name + "2").toList();
         cell.check(
                 cell.fixture().keepsQuorum(),
                 () -> names.forEach(name -> require(
@@ -116,10 +119,24 @@ final class WriteFeatures {
                 after -> after.keys().keySet().removeIf(FlatKeys.atOrBelow(path)));
     }
 
+    void deleteSelection() {
+        List<KeyNode> selection = ReadFeatures.selection(cell);
+        check(
+                () -> previewDeletion("/app/dir", selection),
+                after -> after.keys().keySet().removeIf(FlatKeys.atOrBelow("/app/dir")));
+    }
+
+    void onlyPreviewDeletion() {
+        cell.read(() -> previewDeletion("/app/dir"));
+    }
+
     private Step previewDeletion(String path) throws EtcdException, InterruptedException {
-        OptionalLong revision = cell.session().revision();
-        KeyNode node = read(TreePath.of(path));
-        Plan uncounted = PlanRows.deleting(List.of(node), revision);
+        return previewDeletion(path, List.of(read(TreePath.of(path))));
+    }
+
+    /** Previews deleting a selection that consists of all keys at or below the path. */
+    private Step previewDeletion(String path, List<KeyNode> selection) throws EtcdException, InterruptedException {
+        Plan uncounted = PlanRows.deleting(selection, cell.session().revision());
         Plan plan = uncounted.with(DeleteCounter.count(keys, uncounted.deletes()));
         int count = ReportedFailure.require(
                         DeleteCount.Exact.class, plan.deleteCount().orElseThrow())
@@ -127,7 +144,7 @@ final class WriteFeatures {
         assertThat(count)
                 .as("the count in the confirmation")
                 .isEqualTo(cell.keys(path).size());
-        return task(plan.tally(), access -> new PlanRun(TreePlanner.destination(access), plan, LIMITS, cell.clock()));
+        return apply(plan);
     }
 
     void move() {
@@ -142,12 +159,27 @@ final class WriteFeatures {
         check(() -> previewTransfer(Plan.Kind.COPY), after -> after.keys().putAll(copies()));
     }
 
+    void copySelection() {
+        List<TreePath> selection = ReadFeatures.selection(cell).stream()
+                .map(KeyNode::path)
+                .filter(path -> !FlatKeys.name(path).equals("/app/dir"))
+                .toList();
+        Transfer transfer = Transfer.into(Plan.Kind.COPY, selection, TreePath.of("/other/dir"), TreePath.SLASH);
+        check(
+                () -> apply(planner().plan(transfer).with(OnExisting.OVERWRITE)),
+                after -> after.keys().putAll(FlatKeys.filter(copies(), name -> name.startsWith("/other/dir/"))));
+    }
+
+    void onlyPreviewCopy() {
+        cell.read(() -> previewTransfer(Plan.Kind.COPY));
+    }
+
     private Step previewTransfer(Plan.Kind kind) throws EtcdException, InterruptedException {
         Plan plan = planner()
                 .plan(Transfer.to(kind, TreePath.of("/app"), TreePath.of("/other")))
                 .with(OnExisting.OVERWRITE);
         assertNamesUnreadable(plan.unreadable().source());
-        return task(plan.tally(), access -> new PlanRun(TreePlanner.destination(access), plan, LIMITS, cell.clock()));
+        return apply(plan);
     }
 
     /** The readable keys under {@code /app}, renamed to their destination under {@code /other}. */
@@ -174,6 +206,30 @@ final class WriteFeatures {
                             .filter(cell::isPermitted)
                             .forEach(name -> after.keys().put(name, new Entry("imported", 0)));
                 });
+    }
+
+    /** Imports new keys as {@code e3fx import} does. There is one for each existing key, with a TTL of its own. */
+    void importWithTtls() throws Exception {
+        List<String> names = IntStream.range(0, cell.keys("/app").size())
+                .mapToObj("/app/imported%d"::formatted)
+                .toList();
+        Path file = Files.writeString(
+                cell.file("import.csv"),
+                IntStream.range(0, names.size())
+                        .mapToObj(index -> names.get(index) + ",imported," + (3600 + index) + "\n")
+                        .collect(Collectors.joining("", "key,value,ttl\n", "")));
+        ConnectionSettings access = cell.session().access();
+        try (SpooledFile spooled = new SpooledFile(file);
+                V3Client client = new V3Client(access.endpoints(), access.options())) {
+            cell.check(
+                    cell.fixture().keepsQuorum(),
+                    () -> {
+                        FileImport run = new FileImport(spooled, client, () -> false);
+                        run.preview(_ -> {});
+                        assertThat(run.apply(_ -> {}, _ -> {})).isTrue();
+                    },
+                    after -> names.forEach(name -> after.keys().put(name, new Entry("imported", FlatKeys.NEW_LEASE))));
+        }
     }
 
     void restore() throws Exception {
@@ -224,7 +280,7 @@ final class WriteFeatures {
                 .filter(row -> row.kind().isApplicable())
                 .map(KeyDifference::key)
                 .collect(Collectors.toSet()));
-        return task(plan.tally(), access -> new PlanRun(TreePlanner.destination(access), plan, LIMITS, cell.clock()));
+        return apply(plan);
     }
 
     private void assertNamesUnreadable(List<KeyRange> ranges) {
@@ -304,6 +360,10 @@ final class WriteFeatures {
         return keys.findInTree(key).orElseThrow();
     }
 
+    private Step apply(Plan plan) {
+        return task(plan.tally(), access -> new PlanRun(TreePlanner.destination(access), plan, LIMITS, cell.clock()));
+    }
+
     private Step task(KeyTally confirmed, Function<KeyAccess, Job> work) {
         return () -> {
             KeyAccess together = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "task"));
@@ -320,7 +380,7 @@ final class WriteFeatures {
         TaskReport report = job.run(new Job.Monitor() {
             @Override
             public boolean isCancelled() {
-                return cell.clock().instant().isAfter(deadline);
+                return !cell.isFar() && cell.clock().instant().isAfter(deadline);
             }
 
             @Override

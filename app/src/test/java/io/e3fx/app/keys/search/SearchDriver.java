@@ -12,18 +12,22 @@ import java.util.Optional;
 public record SearchDriver(List<TreePath> keys, boolean hasUnreadable) {
 
     public static SearchDriver inValues(KeyAccess store, String words) throws EtcdException, InterruptedException {
-        return run(store, words, SearchInput.Lifetime.ANY);
+        return run(store, words, Query.Place.VALUES, SearchInput.Lifetime.ANY);
+    }
+
+    public static SearchDriver inNames(KeyAccess store, String words) throws EtcdException, InterruptedException {
+        return run(store, words, Query.Place.NAMES, SearchInput.Lifetime.ANY);
     }
 
     public static SearchDriver expiringWithinAnHour(KeyAccess store) throws EtcdException, InterruptedException {
-        return run(store, "", SearchInput.Lifetime.HOUR);
+        return run(store, "", Query.Place.VALUES, SearchInput.Lifetime.HOUR);
     }
 
-    private static SearchDriver run(KeyAccess store, String words, SearchInput.Lifetime lifetime)
+    private static SearchDriver run(KeyAccess store, String words, Query.Place place, SearchInput.Lifetime lifetime)
             throws EtcdException, InterruptedException {
         var choices = new SearchInput.Choices(lifetime, SearchInput.Size.ANY, SearchInput.Change.ANY);
-        var input = new SearchInput(
-                TreePath.ROOT, words, TimedPattern.Case.EXACT, TimedPattern.Kind.WORDS, Query.Place.VALUES, choices);
+        var input =
+                new SearchInput(TreePath.ROOT, words, TimedPattern.Case.EXACT, TimedPattern.Kind.WORDS, place, choices);
         Search search = new Search(input.query(TreePath.SLASH, 0), TreePath.ROOT, Optional.empty(), () -> {});
         var end = ReportedFailure.require(
                 Search.End.Done.class, search.run(store, new NameCache(store, TreePath.ROOT, TreePath.SLASH, 0)));

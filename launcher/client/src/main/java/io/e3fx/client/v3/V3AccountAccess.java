@@ -14,6 +14,7 @@ import io.e3fx.client.auth.Permission.Keys;
 import io.e3fx.client.auth.Role;
 import io.e3fx.client.auth.User;
 import io.e3fx.client.auth.WritableKeys;
+import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.ReadableKeys;
@@ -35,17 +36,10 @@ import io.e3fx.messages.AuthUserGrantRoleRequest;
 import io.e3fx.messages.AuthUserListRequest;
 import io.e3fx.messages.AuthUserRevokeRoleRequest;
 import io.e3fx.messages.AuthenticateRequest;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /** A client of the Auth service. Thread-safe. */
 final class V3AccountAccess implements AccountAccess {
-
-    private static final int MAX_CONCURRENT_READS = 16;
 
     private final V3Calls calls;
 
@@ -105,7 +99,8 @@ final class V3AccountAccess implements AccountAccess {
     private User user(String name) throws EtcdException, InterruptedException {
         return new User(
                 name,
-                calls.call(
+                calls.inBulk()
+                        .call(
                                 V3Method.USER,
                                 AuthUserGetRequest.newBuilder().setName(name).build())
                         .value()
@@ -116,6 +111,7 @@ final class V3AccountAccess implements AccountAccess {
         return new Role(
                 name,
                 calls
+                        .inBulk()
                         .call(
                                 V3Method.ROLE,
                                 AuthRoleGetRequest.newBuilder().setRole(name).build())
@@ -126,30 +122,13 @@ final class V3AccountAccess implements AccountAccess {
                         .toList());
     }
 
-    private interface Lookup<T> {
-        T get(String name) throws EtcdException, InterruptedException;
-    }
-
-    /** Reads several users or roles concurrently, because the API returns one at a time. */
-    private <T> List<T> lookUpAll(List<String> names, Lookup<T> lookup) throws EtcdException, InterruptedException {
-        ExecutorService threads = Executors.newFixedThreadPool(
-                MAX_CONCURRENT_READS, calls.scheduler().threads("account-read"));
-        try {
-            List<T> results = new ArrayList<>();
-            for (Future<T> read : names.stream()
-                    .map(name -> threads.submit(() -> lookup.get(name)))
-                    .toList()) {
-                results.add(read.get());
-            }
-            return results;
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof EtcdException failure) {
-                throw failure;
-            }
-            throw new IllegalStateException(e);
-        } finally {
-            threads.shutdownNow();
-        }
+    /**
+     * Reads several users or roles concurrently, because the API returns one at a time. Each read is a Raft entry, so
+     * the budget must be able to slow them down.
+     */
+    private <T> List<T> lookUpAll(List<String> names, InFlight.Read<String, T, EtcdException> lookup)
+            throws EtcdException, InterruptedException {
+        return InFlight.map(calls.scheduler(), names, lookup);
     }
 
     @Override

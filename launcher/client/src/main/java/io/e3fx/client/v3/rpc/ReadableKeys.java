@@ -6,6 +6,8 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.WritableKeys;
+import io.e3fx.client.transport.InFlight;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.messages.AuthRoleGetRequest;
 import io.e3fx.messages.AuthRoleListRequest;
 import io.e3fx.messages.AuthUserGetRequest;
@@ -138,21 +140,23 @@ public final class ReadableKeys {
         if (roles.contains("root")) {
             return ALL;
         }
-        List<ByteRange> ranges = new ArrayList<>();
-        for (String role : roles) {
-            calls
-                    .call(
-                            V3Method.ROLE,
-                            AuthRoleGetRequest.newBuilder().setRole(role).build())
-                    .value()
-                    .getPermList()
-                    .stream()
-                    .filter(permission ->
-                            permission.getPermType() == type || permission.getPermType() == Permission.Type.READWRITE)
-                    .map(permission -> ByteRange.of(permission.getKey(), permission.getRangeEnd()))
-                    .forEach(ranges::add);
-        }
-        return merged(ranges);
+        // Do not wait for the budget: the caller may hold a permit for the request that needs these ranges.
+        V3Calls immediate = calls.withPriority(Priority.IMMEDIATE);
+        List<List<Permission>> permissions = InFlight.map(
+                calls.scheduler(),
+                roles,
+                role -> immediate
+                        .call(
+                                V3Method.ROLE,
+                                AuthRoleGetRequest.newBuilder().setRole(role).build())
+                        .value()
+                        .getPermList());
+        return merged(permissions.stream()
+                .flatMap(List::stream)
+                .filter(permission ->
+                        permission.getPermType() == type || permission.getPermType() == Permission.Type.READWRITE)
+                .map(permission -> ByteRange.of(permission.getKey(), permission.getRangeEnd()))
+                .toList());
     }
 
     /** Merges overlapping ranges, so that no key is read twice. */

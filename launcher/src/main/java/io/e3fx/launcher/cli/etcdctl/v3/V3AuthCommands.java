@@ -152,9 +152,15 @@ final class V3AuthCommands {
             return;
         }
         output.line("User: " + name);
-        for (String role : roles) {
+        var details = session.sendAll(
+                V3Method.ROLE,
+                roles.stream()
+                        .map(role ->
+                                AuthRoleGetRequest.newBuilder().setRole(role).build())
+                        .toList());
+        for (int i = 0; i < roles.size(); i++) {
             output.line("");
-            printRole(role, session);
+            printRole(roles.get(i), details.get(i).call(), session);
         }
     }
 
@@ -219,13 +225,15 @@ final class V3AuthCommands {
     }
 
     static void getRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        printRole(name(session, "role get command requires role name as its argument"), session);
+        String name = name(session, "role get command requires role name as its argument");
+        printRole(
+                name,
+                session.send(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(name)),
+                session);
     }
 
-    private static void printRole(String name, V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
-        AuthRoleGetResponse response =
-                session.send(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(name));
+    private static void printRole(String name, AuthRoleGetResponse response, V3Session session)
+            throws V3CommandException {
         List<Permission> permissions = response.getPermList();
         V3Output output = session.output();
         switch (output.format()) {

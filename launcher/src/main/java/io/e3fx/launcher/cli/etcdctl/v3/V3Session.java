@@ -8,9 +8,11 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.Retries;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -69,6 +71,28 @@ final class V3Session implements AutoCloseable {
         return embeddedConnection.isPresent()
                 ? embeddedConnection.get().send(Optional.empty(), method, request.build())
                 : calls().call(method, request.build()).value();
+    }
+
+    /** Sends reads concurrently. Each result returns its response or throws its failure, so output can stay in order. */
+    <A extends Message> List<Retries.Call<A>> sendAll(V3Method<A> method, List<? extends Message> requests)
+            throws EtcdException, V3CommandException, InterruptedException {
+        if (embeddedConnection.isPresent()) {
+            V3Connection connection = embeddedConnection.get();
+            return requests.stream()
+                    .<Retries.Call<A>>map(one -> () -> connection.send(Optional.empty(), method, one))
+                    .toList();
+        }
+        V3Calls bulk = calls().inBulk();
+        return InFlight.map(bulk.scheduler(), requests, one -> {
+            try {
+                A response = bulk.call(method, one).value();
+                return () -> response;
+            } catch (EtcdException failure) {
+                return () -> {
+                    throw failure;
+                };
+            }
+        });
     }
 
     <A extends Message> A sendTo(String endpoint, V3Method<A> method, Message.Builder request)

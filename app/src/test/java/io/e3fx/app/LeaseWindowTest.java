@@ -11,8 +11,11 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
@@ -50,7 +53,7 @@ class LeaseWindowTest extends KitWindow {
         driver.open("keys");
         assertThat(timeLeft()).isNotEqualTo("Expired");
         driver.advance(Duration.ofSeconds(1));
-        driver.expect("the renewed TTL", () -> timeLeft().matches("\\d+ s"));
+        driver.expect("the renewed TTL", () -> timeLeft().matches("\\d+ s(, renewed)?"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.open("leases");
         driver.click("#leases-keep");
@@ -136,8 +139,8 @@ class LeaseWindowTest extends KitWindow {
         driver.type("5 min");
         driver.press(KeyCode.ENTER);
         driver.expect("granted", () -> driver.isUsable("#leases-revoke"));
-        String id = FxExtension.onFx(
-                () -> leases().getSelectionModel().getSelectedItem().hexId());
+        String id =
+                FxExtension.onFx(() -> Lease.hexId(leases().getSelectionModel().getSelectedItem()));
         putOn(id, "/session/one");
         driver.advance(LEASE_POLL);
         driver.expect("its key", () -> leaseKeys().equals(List.of("/session/one")));
@@ -172,9 +175,9 @@ class LeaseWindowTest extends KitWindow {
     void filtersLeasesByKeyAndClearsFilterWhenLeaseLinkIsClicked() {
         openTwoLeases();
         driver.enter("#leases-filter", "locks");
-        assertThat(leases().getItems()).hasSize(1);
+        driver.expect("the lease of the key", () -> leases().getItems().size() == 1);
         driver.enter("#leases-filter", "locksx");
-        assertThat(driver.shows("No matching leases")).isTrue();
+        driver.expect("no match", () -> driver.shows("No matching leases"));
         driver.reveal("/a");
         driver.click("#lease");
         assertThat(leases().getItems()).hasSize(2);
@@ -197,6 +200,61 @@ class LeaseWindowTest extends KitWindow {
         List<String> before = driver.texts();
         driver.advance(Duration.ofSeconds(2));
         assertThat(driver.texts()).anyMatch(text -> text.matches("\\d+ s") && !before.contains(text));
+    }
+
+    @Test
+    void renewedLeaseSaysSoAndShowsOnlyValuesThatItHad() throws Exception {
+        long lease = cluster.grantLease(Duration.ofSeconds(10));
+        cluster.put("/leader", "me", lease);
+        connect();
+        driver.reveal("/leader");
+        try (V3Client owner = new V3Client(cluster.endpoints(), kit.options())) {
+            for (String page : List.of("leases")) {
+                driver.open(page);
+                for (int halfSeconds = 0; halfSeconds < 24; halfSeconds++) {
+                    if (halfSeconds % 6 == 0) {
+                        var _ = kit.clock().call(() -> owner.leases().renew(lease));
+                    }
+                    driver.advance(Duration.ofMillis(500));
+                    assertThat(driver.texts()).noneMatch(text -> text.matches("[0-5] s(, renewed)?"));
+                }
+                assertThat(driver.texts())
+                        .filteredOn(text -> text.matches("\\d+ s, renewed"))
+                        .hasSize(1);
+            }
+        }
+        driver.advance(Duration.ofSeconds(4));
+        driver.expect("the owner has stopped", () -> !driver.showsPartly("renewed"));
+    }
+
+    @Test
+    void listsAllLeasesButReadsOnlyVisibleOnesAndFindsAnyByIdOrKey() {
+        long last = 0;
+        for (int i = 0; i < 1200; i++) {
+            last = cluster.grantLease(Duration.ofHours(1));
+            cluster.put("/services/instance" + i, "up", last);
+        }
+        connect();
+        Duration roundTrip = Duration.ofMillis(150);
+        cluster.traffic().setRoundTrip(roundTrip);
+        driver.open("leases");
+        driver.advance(roundTrip);
+        driver.advance(roundTrip);
+        driver.advance(roundTrip);
+        assertThat(leases().getItems()).hasSize(1200);
+        assertThat(driver.showsPartly("/services/instance")).isTrue();
+        assertThat(cluster.traffic().takeRequests())
+                .filteredOn(SentRequest.named("LeaseTimeToLive"))
+                .hasSizeBetween(2, 100);
+
+        cluster.traffic().setRoundTrip(Duration.ZERO);
+        List<Long> wanted = List.of(last);
+        for (String text : List.of(
+                Lease.hexId(last).toUpperCase(Locale.ROOT), "/services/instance1199", Long.toString(last), "nce1199")) {
+            driver.enter("#leases-filter", text);
+            driver.expect(text, () -> leases().getItems().equals(wanted));
+        }
+        driver.expect("its key", () -> driver.shows("/services/instance1199"));
     }
 
     @Test
@@ -241,8 +299,8 @@ class LeaseWindowTest extends KitWindow {
         driver.type("5 min");
         driver.press(KeyCode.ENTER);
         driver.expect("granted", () -> driver.isUsable("#leases-revoke"));
-        String id = FxExtension.onFx(
-                () -> leases().getSelectionModel().getSelectedItem().hexId());
+        String id =
+                FxExtension.onFx(() -> Lease.hexId(leases().getSelectionModel().getSelectedItem()));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
         driver.expect("the dialog", () -> driver.hasFocus("#new-path"));
         driver.type("session/new");
@@ -303,7 +361,7 @@ class LeaseWindowTest extends KitWindow {
                 .orElse(""));
     }
 
-    private TableView<Lease> leases() {
+    private TableView<Long> leases() {
         return driver.robot().lookup("#leases-table").queryTableView();
     }
 

@@ -61,7 +61,7 @@ class ArchitectureTest {
             connect: . cluster transport v2 v3
             http: . tls transport
             kv: .
-            lease: .
+            lease: . kv transport
             maintenance: . transport
             members: . cluster maintenance transport
             tls: . transport

@@ -1,35 +1,41 @@
 package io.e3fx.app.session;
 
 import io.e3fx.app.session.connection.Polling;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.LeaseTime;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
-import io.e3fx.client.transport.FanOut;
+import io.e3fx.client.transport.InFlight;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
-import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The leases of a cluster. Methods block and are cancelled by interruption. Thread-safe. */
 public final class ClusterLeases {
 
-    /** The maximum number of leases to list. There is a limit because each lease requires a separate request. */
-    static final int MAX_LISTED = 1000;
+    /** Beyond this many leases, listing them is costly for a member. */
+    private static final int MANY = 10_000;
 
-    private static final int MAX_CONCURRENT_READS = 16;
+    /** Up to this many leases, reading each one costs less than scanning a keyspace of unknown size. */
+    static final int MAX_READ_TO_SEARCH = 256;
 
     /** The maximum delay before retrying a renewal that got no response. */
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -38,17 +44,11 @@ public final class ClusterLeases {
     private static final int RENEWALS = 3;
 
     /**
-     * The current leases.
+     * The leases that exist, of those that were requested.
      *
-     * @param leases sorted by ID
-     * @param omitted the number of leases omitted because they exceed {@link #MAX_LISTED} or have keys that the user
-     *     may not read
+     * @param denied the IDs of those that have keys which the user may not read
      */
-    public record Listed(List<Lease> leases, int omitted) {
-        public Listed {
-            leases = List.copyOf(leases);
-        }
-    }
+    public record Listed(List<Lease> leases, List<Long> denied) {}
 
     private final LeaseAccess actions;
     private final LeaseAccess polls;
@@ -66,37 +66,121 @@ public final class ClusterLeases {
         this.polls = polls;
     }
 
-    /** Reads up to {@link #MAX_LISTED} leases with their keys. */
-    public Listed list() throws EtcdException, InterruptedException {
-        List<Long> ids = polls.ids();
-        Queue<EtcdException> failures = new ConcurrentLinkedQueue<>();
-        List<Optional<Lease>> leases;
-        try (ExecutorService threads =
-                Executors.newFixedThreadPool(MAX_CONCURRENT_READS, scheduler.threads("lease-read"))) {
-            leases = FanOut.poll(threads, ids.stream().limit(MAX_LISTED).toList(), id -> {
-                try {
-                    return polls.read(id);
-                } catch (EtcdException failure) {
-                    failures.add(failure);
-                    return Optional.empty();
-                }
-            });
-        }
-        for (EtcdException failure : failures) {
-            if (!failure.is(Reason.PERMISSION_DENIED)) {
-                throw failure;
-            }
-        }
-        return new Listed(
-                leases.stream().flatMap(Optional::stream).toList(), ids.size() - leases.size() + failures.size());
+    /**
+     * Returns the sorted IDs of all leases.
+     *
+     * @param expectedCount the length of the previous list, or 0
+     */
+    public List<Long> ids(int expectedCount) throws EtcdException, InterruptedException {
+        return polls.withPriority(expectedCount > MANY ? Priority.BACKGROUND : Priority.IMMEDIATE)
+                .ids();
     }
 
-    /** Returns the key's lease; empty if the key has no lease or the user may not read it. */
-    public Optional<Lease> ofKey(TreePath key) throws InterruptedException {
-        try {
-            return polls.ofKey(key.key());
-        } catch (EtcdException _) {
-            return Optional.empty();
+    /** Reads leases with their keys, concurrently. */
+    public Listed read(List<Long> ids) throws EtcdException, InterruptedException {
+        return read(ids, Priority.VISIBLE);
+    }
+
+    private Listed read(List<Long> ids, Priority priority) throws EtcdException, InterruptedException {
+        LeaseAccess access = polls.withPriority(priority);
+        Queue<Long> denied = new ConcurrentLinkedQueue<>();
+        List<Optional<Lease>> leases = InFlight.<Long, Optional<Lease>, EtcdException>map(scheduler, ids, id -> {
+            try {
+                return access.read(id);
+            } catch (RejectedException rejected) {
+                if (!rejected.is(Reason.PERMISSION_DENIED)) {
+                    throw rejected;
+                }
+                denied.add(id);
+                return Optional.empty();
+            }
+        });
+        return new Listed(leases.stream().flatMap(Optional::stream).toList(), List.copyOf(denied));
+    }
+
+    /** See {@link LeaseAccess#times}. */
+    public Map<Long, LeaseTime> times(List<Long> ids) throws EtcdException, InterruptedException {
+        return polls.times(ids);
+    }
+
+    /**
+     * Finds the leases that have a matching key which the user may read. A few leases are read one by one. Otherwise the
+     * key names are scanned.
+     *
+     * @param ids all leases
+     * @param likelyPrefix the keys to scan first
+     * @param found receives lease IDs on this thread, as they are found
+     */
+    public void findByKey(List<Long> ids, Bytes likelyPrefix, Predicate<Key> matches, Consumer<Set<Long>> found)
+            throws EtcdException, InterruptedException {
+        boolean isFew = ids.size() <= MAX_READ_TO_SEARCH;
+        if (isFew && findAmong(ids, matches, found)) {
+            return;
+        }
+        LeaseAccess scans = polls.withPriority(Priority.TASK);
+        KeyMatches sink = new KeyMatches(matches, found);
+        scans.scanKeys(likelyPrefix, sink);
+        scans.scanKeys(Bytes.EMPTY, sink);
+        if (!isFew && sink.hasMatch && !sink.hasLease) {
+            // Since etcd 3.7, the scan does not show leases.
+            var _ = findAmong(ids, matches, found);
+        }
+    }
+
+    /** Like {@link #findByKey}, but always reads each lease. Returns whether all of their keys could be searched. */
+    public boolean findAmong(List<Long> ids, Predicate<Key> matches, Consumer<Set<Long>> found)
+            throws EtcdException, InterruptedException {
+        boolean isComplete = true;
+        for (int from = 0; from < ids.size(); from += MAX_READ_TO_SEARCH) {
+            Listed read = read(ids.subList(from, Math.min(ids.size(), from + MAX_READ_TO_SEARCH)), Priority.TASK);
+            Set<Long> matching = read.leases().stream()
+                    .filter(lease -> lease.keys().stream().anyMatch(matches))
+                    .map(Lease::id)
+                    .collect(Collectors.toSet());
+            if (!matching.isEmpty()) {
+                found.accept(matching);
+            }
+            isComplete &= read.denied().isEmpty()
+                    && read.leases().stream()
+                            .allMatch(lease -> lease.keyCount() == lease.keys().size());
+        }
+        return isComplete;
+    }
+
+    /** Reports the leases of the matching keys after each page. */
+    private static final class KeyMatches implements Scan.Sink<KeyEntry> {
+        private final Predicate<Key> matches;
+        private final Consumer<Set<Long>> found;
+        private final Set<Long> page = new HashSet<>();
+        private boolean hasMatch;
+        private boolean hasLease;
+
+        KeyMatches(Predicate<Key> matches, Consumer<Set<Long>> found) {
+            this.matches = matches;
+            this.found = found;
+        }
+
+        @Override
+        public void entry(KeyEntry entry) {
+            boolean isMatch = matches.test(entry.key());
+            hasMatch |= isMatch;
+            hasLease |= entry.lease() != 0;
+            if (isMatch && entry.lease() != 0) {
+                page.add(entry.lease());
+            }
+        }
+
+        @Override
+        public boolean wantsTtl(KeyEntry entry) {
+            return false;
+        }
+
+        @Override
+        public void pageEnded(Scan.Page ended) {
+            if (!page.isEmpty()) {
+                found.accept(Set.copyOf(page));
+                page.clear();
+            }
         }
     }
 
@@ -148,19 +232,15 @@ public final class ClusterLeases {
      * whose lease no longer exists keeps the lease ID and has no TTL.
      */
     public Subtree withTtls(Subtree past) throws EtcdException, InterruptedException {
-        Map<Long, Duration> ttls = new HashMap<>();
-        for (long id : past.keys().stream()
-                .map(KeyRow::lease)
-                .filter(lease -> lease != 0)
-                .distinct()
-                .toList()) {
-            Instant now = scheduler.instant();
-            polls.read(id)
-                    .ifPresent(lease -> ttls.put(
-                            id, Duration.ofSeconds(now.until(lease.expiration()).toSeconds())));
-        }
+        Map<Long, LeaseTime> times = polls.withPriority(Priority.TASK)
+                .times(past.keys().stream()
+                        .map(KeyRow::lease)
+                        .filter(lease -> lease != 0)
+                        .distinct()
+                        .toList());
         List<KeyRow> keys = past.keys().stream()
-                .map(key -> withTtl(key, Optional.ofNullable(ttls.get(key.lease()))))
+                .map(key ->
+                        withTtl(key, Optional.ofNullable(times.get(key.lease())).map(LeaseTime::remaining)))
                 .toList();
         return new Subtree.Flat(keys, past.unreadable());
     }

@@ -16,11 +16,13 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
+import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 
 /** A read-only table that keeps its selection when its rows are replaced. Created by {@link Controls#table}. */
@@ -157,6 +159,20 @@ public final class Table<T> extends TableView<T> {
      */
     public void redraw() {
         redraws.set(redraws.get() + 1);
+    }
+
+    /** The rows that are on screen, as of the last layout. */
+    public List<T> visibleRows() {
+        if (!(lookup(".virtual-flow") instanceof VirtualFlow<?> flow)) {
+            return List.of();
+        }
+        IndexedCell<?> first = flow.getFirstVisibleCell();
+        IndexedCell<?> last = flow.getLastVisibleCell();
+        if (first == null || last == null) {
+            return List.of();
+        }
+        int to = Math.clamp(last.getIndex() + 1, 0, getItems().size());
+        return List.copyOf(getItems().subList(Math.clamp(first.getIndex(), 0, to), to));
     }
 
     /** Selects the row with this identity, if there is one, and scrolls to it. */

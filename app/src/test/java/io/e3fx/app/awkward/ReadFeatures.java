@@ -366,7 +366,8 @@ final class ReadFeatures {
 
     private static void assertLeases(Cell cell) throws EtcdException, InterruptedException {
         Map<String, Entry> keys = cell.keys("/");
-        var listed = cell.session().leases().orElseThrow().list();
+        var leases = cell.session().leases().orElseThrow();
+        var listed = leases.read(leases.ids(0));
         assertThat(listed.leases())
                 .extracting(Lease::id)
                 .containsExactlyInAnyOrderElementsOf(

@@ -329,7 +329,7 @@ final class WriteFeatures {
         ClusterLeases leases = cell.session().leases().orElseThrow();
         check(
                 () -> {
-                    Lease shown = leases.list().leases().stream()
+                    Lease shown = leases.read(leases.ids(0)).leases().stream()
                             .filter(lease -> lease.id() == id)
                             .findFirst()
                             .orElseThrow();

@@ -3,29 +3,54 @@ package io.e3fx.app.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.e3fx.client.Bytes;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.testkit.EtcdRelease;
+import io.e3fx.testkit.MemberFlags;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterLeasesTest {
 
     private final FakeLeases cluster = new FakeLeases();
+
+    @ParameterizedTest
+    @CsvSource({"V3_5, 3", "V3_5, 300", "V3_7, 3", "V3_7, 300"})
+    void findsLeaseByPartOfItsKey(EtcdRelease release, int count) throws Exception {
+        try (TestKit kit = new TestKit()) {
+            TestCluster etcd = kit.cluster(1, release == EtcdRelease.V3_7 ? MemberFlags.ETCD_3_7 : MemberFlags.DEFAULT);
+            long last = 0;
+            for (int i = 1; i <= count; i++) {
+                last = etcd.grantLease(Duration.ofHours(1));
+                etcd.put(i == count ? "/jobs/wanted" : "/jobs/" + i, "", last);
+            }
+            try (V3Client client = new V3Client(etcd.endpoints(), kit.options())) {
+                ClusterLeases leases = new ClusterLeases(client.leases(), client.leases(), kit.clock());
+                Set<Long> found = kit.clock().call(() -> {
+                    Set<Long> ids = new HashSet<>();
+                    leases.findByKey(
+                            leases.ids(0),
+                            Bytes.of("want"),
+                            key -> key.toString().contains("want"),
+                            ids::addAll);
+                    return ids;
+                });
+                assertThat(found).containsExactly(last);
+            }
+        }
+    }
 
     @Test
     @Timeout(20)
     void keepAliveSurvivesOutageAndStopsWhenLeaseIsGone() throws Exception {
         cluster.loseResponses(1);
         assertThatCode(() -> cluster.leases().keepAlive(7)).doesNotThrowAnyException();
-    }
-
-    @Test
-    void omitsAndCountsLeasesBeyondLimit() throws Exception {
-        for (long id = 1; id <= ClusterLeases.MAX_LISTED + 5; id++) {
-            cluster.put(id, Instant.EPOCH.plus(Duration.ofDays(1)));
-        }
-        ClusterLeases.Listed listed = cluster.leases().list();
-        assertThat(listed.leases()).hasSize(ClusterLeases.MAX_LISTED);
-        assertThat(listed.omitted()).isEqualTo(5);
     }
 }

@@ -1,18 +1,23 @@
 package io.e3fx.app.session;
 
 import io.e3fx.client.Attempt;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.LeaseTime;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.transport.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -35,17 +40,12 @@ public final class FakeLeases implements LeaseAccess {
         return new ClusterLeases(this, this, clock);
     }
 
-    /** Adds a lease with the given expiration. */
-    public synchronized void put(long id, Instant expiration, String... keys) {
+    /** Adds a lease. */
+    public synchronized void put(long id, String... keys) {
         Duration granted = Duration.ofSeconds(60);
         leases.put(
                 id,
-                new Lease(
-                        id,
-                        granted,
-                        expiration,
-                        keys.length,
-                        Stream.of(keys).map(Key::of).toList()));
+                new Lease(id, granted, keys.length, Stream.of(keys).map(Key::of).toList()));
     }
 
     public synchronized void remove(long id) {
@@ -78,6 +78,21 @@ public final class FakeLeases implements LeaseAccess {
     }
 
     @Override
+    public LeaseAccess withPriority(Priority priority) {
+        return this;
+    }
+
+    @Override
+    public Map<Long, LeaseTime> times(List<Long> ids) {
+        return Map.of();
+    }
+
+    @Override
+    public void scanKeys(Bytes prefix, Scan.Sink<KeyEntry> sink) {
+        throw new UnsupportedOperationException("use the test kit");
+    }
+
+    @Override
     public synchronized Optional<Lease> ofKey(Key key) throws EtcdException {
         respond();
         return leases.values().stream()
@@ -89,7 +104,7 @@ public final class FakeLeases implements LeaseAccess {
     public synchronized long grant(Duration time) throws EtcdException {
         respond();
         long id = leases.isEmpty() ? 1 : leases.lastKey() + 1;
-        put(id, Instant.EPOCH.plus(time));
+        put(id);
         return id;
     }
 

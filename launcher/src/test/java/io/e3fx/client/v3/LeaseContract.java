@@ -14,6 +14,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.WatchStream;
 import io.e3fx.testkit.Writes;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 interface LeaseContract extends ContractPart {
@@ -30,7 +31,9 @@ interface LeaseContract extends ContractPart {
             assertThat(timed.keys()).containsExactly(Key.of("/s/a"));
             assertThat(timed.keyCount()).isEqualTo(1);
             assertThat(timed.grantedTtl()).isEqualTo(Duration.ofSeconds(100));
-            assertThat(Duration.between(options().scheduler().instant(), timed.expiration()))
+            assertThat(Duration.between(
+                            options().scheduler().instant(),
+                            leases.times(List.of(timed.id())).get(timed.id()).expiration()))
                     .isBetween(Duration.ofSeconds(50), Duration.ofSeconds(100));
             assertThat(leases.ids()).containsExactlyInAnyOrder(empty, timed.id());
             assertThat(leases.read(empty).orElseThrow().keys()).isEmpty();
@@ -45,6 +48,7 @@ interface LeaseContract extends ContractPart {
                 assertThat(gone.node().path()).isEqualTo(TreePath.of("/s/a"));
             }
             assertThat(leases.read(timed.id())).isEmpty();
+            assertThat(leases.times(List.of(timed.id(), empty))).containsOnlyKeys(empty);
             assertThat(leases.renew(timed.id())).isZero();
             leases.revoke(timed.id());
             assertThat(leases.ids()).containsExactly(empty);

@@ -8,6 +8,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
@@ -53,7 +54,9 @@ public final class LeasesTool implements Tool {
     }
 
     private void add(ClusterLeases leases, CommandTable commands, ToolPanes panes) {
-        LeasesViewModel model = new LeasesViewModel(leases, page.context().background(), this::keepAliveStopped);
+        ConnectionSettings access = page.session().access();
+        LeasesViewModel model = new LeasesViewModel(
+                leases, page.context().background(), key -> access.path(key).toString(), this::keepAliveStopped);
         LeasesView view = new LeasesView(page, model, lease -> confirmRevoke(model, lease, "revoke.keys"), key -> {
             commands.run(AppCommand.FOCUS_TREE);
             page.cluster().keys().reveal(key);

@@ -3,7 +3,6 @@ package io.e3fx.app.cluster.leases;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
@@ -13,6 +12,7 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
+import io.e3fx.app.ui.TimeLeft;
 import io.e3fx.app.ui.TtlText;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnexpectedReplyException;
@@ -24,11 +24,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
@@ -49,39 +51,47 @@ final class LeasesView extends BorderPane {
     private final Page page;
     private final Controls ui;
     private final LeasesViewModel model;
-    private final Poll<ClusterLeases.Listed> poll;
+    private final LeaseList list;
+    private final Poll<List<Long>> poll;
     private final boolean isLive;
-    private final Table<Lease> table;
+    private final Table<Long> table;
     private final TextField filter;
     private final Label summary;
     private final Label note;
     private final BooleanProperty isGranting = new SimpleBooleanProperty();
+    private final ObservableValue<Boolean> onScreen = Nodes.onScreen(this);
+    private boolean isLoadScheduled;
 
     LeasesView(Page page, LeasesViewModel model, Consumer<Lease> revoke, Consumer<TreePath> reveal) {
         this.page = page;
         this.model = model;
         ui = page.controls("leases");
-        poll = model.poll();
+        list = model.list();
+        poll = list.poll();
         isLive = !page.session().isSnapshot();
         filter = ui.filter("filter");
         summary = Nodes.label("", "remark");
         note = ui.label("note", "remark", "page-note");
-        table = ui.<Lease>table("table", "title").identifiedBy(Lease::id).column("id", 170, Lease::hexId);
+        table = ui.<Long>table("table", "title").column("id", 170, Lease::hexId, (_, _) -> scheduleLoad());
         if (isLive) {
             table.column("left", 200, this::timeLeft, this::drawTimeLeft);
         }
-        table.column("granted", 130, lease -> Durations.text(lease.grantedTtl()))
-                .column("keys", 70, lease -> Texts.number(lease.keyCount()))
-                .column("attached", 220, this::preview);
+        table.column("granted", 130, id -> text(id, lease -> Durations.text(lease.grantedTtl())))
+                .column("keys", 70, id -> text(id, lease -> Texts.number(lease.keyCount())))
+                .column("attached", 220, id -> list.isDenied(id) ? ui.text("denied") : text(id, this::preview));
+        list.setShown(this::shown);
         setTop(header());
         setCenter(Nodes.masterDetail(table, details(revoke, reveal), 0.68));
         setBottom(note);
         setMinHeight(0);
 
-        Ticker countdown = new Ticker(page.context().clock(), TICK, table::redraw);
+        Ticker countdown = new Ticker(page.context().clock(), TICK, () -> {
+            list.load();
+            table.redraw();
+        });
         Subscriptions scope = page.scope();
         scope.add(countdown::stop);
-        scope.watch(Nodes.onScreen(this), isShown -> {
+        scope.watch(onScreen, isShown -> {
             if (isLive) {
                 poll.activeProperty().set(isShown);
                 countdown.setPlaying(isShown);
@@ -89,12 +99,31 @@ final class LeasesView extends BorderPane {
                 poll.refresh();
             }
         });
-        scope.onChange(
-                this::show,
-                poll.valueProperty(),
-                poll.failureProperty(),
-                model.keptAliveProperty(),
-                filter.textProperty());
+        scope.watch(filter.textProperty(), list::setFilter);
+        scope.watch(list.rowsProperty(), table::setRows);
+        scope.onChange(list::load, table.selectedProperty());
+        scope.onChange(this::show, list.updates(), poll.failureProperty(), model.keptAliveProperty());
+    }
+
+    /** Returns the visible leases, and the selected one, whose keys are shown beside them. */
+    private List<Long> shown() {
+        if (!onScreen.getValue()) {
+            return List.of();
+        }
+        return Stream.concat(table.selected().stream(), table.visibleRows().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Loads the visible rows once the layout that is drawing them has ended. */
+    private void scheduleLoad() {
+        if (!isLoadScheduled) {
+            isLoadScheduled = true;
+            page.context().background().mailbox().post(() -> {
+                isLoadScheduled = false;
+                list.load();
+            });
+        }
     }
 
     /** Selects a lease. Clears the filter, and refreshes the list if the lease is not in it yet. */
@@ -142,51 +171,64 @@ final class LeasesView extends BorderPane {
                 .column("attached", 200, TreePath::toString)
                 .onOpen(reveal);
         ToggleButton keep = ui.named("keep", new ToggleButton(), Styles.SMALL);
-        keep.setOnAction(
-                _ -> table.selected().map(Lease::id).ifPresent(keep.isSelected() ? model::keepAlive : model::release));
+        keep.setOnAction(_ -> table.selected().ifPresent(keep.isSelected() ? model::keepAlive : model::release));
         Button copy = ui.button("copy", Icon.COPY, () -> table.selected().ifPresent(this::copy));
-        Button revoke = ui.button("revoke", Icon.DELETE, () -> table.selected().ifPresent(confirmRevoke));
+        Button revoke = ui.button(
+                "revoke",
+                Icon.DELETE,
+                () -> table.selected().flatMap(list::lease).ifPresent(confirmRevoke));
         copy.disableProperty().bind(table.selectedProperty().map(Optional::isEmpty));
-        revoke.disableProperty()
-                .bind(copy.disableProperty()
-                        .or(BooleanExpression.booleanExpression(
-                                page.availability().denied(Need.DELETE))));
+        BooleanExpression isDenied = copy.disableProperty()
+                .or(BooleanExpression.booleanExpression(page.availability().denied(Need.DELETE)));
+        // A lease is revoked only after its keys were shown.
+        BooleanProperty lacksKeys = new SimpleBooleanProperty();
+        revoke.disableProperty().bind(isDenied.or(lacksKeys));
         // Leave the toggle enabled while a keep-alive is running, so that the user can always stop it.
-        keep.disableProperty()
-                .bind(revoke.disableProperty().and(keep.selectedProperty().not()));
+        keep.disableProperty().bind(isDenied.and(keep.selectedProperty().not()));
         List.of(keep, revoke).forEach(control -> Nodes.show(control, isLive));
         Runnable show = () -> {
-            Optional<Lease> lease = table.selected();
-            title.setText(lease.map(one -> ui.text("selected", one.hexId())).orElse(ui.text("column.id")));
-            keep.setSelected(lease.filter(this::isKeptAlive).isPresent());
+            Optional<Long> id = table.selected();
+            Optional<Lease> lease = id.flatMap(list::lease);
+            lacksKeys.set(lease.isEmpty());
+            title.setText(id.map(one -> ui.text("selected", Lease.hexId(one))).orElse(ui.text("column.id")));
+            keep.setSelected(id.filter(this::isKeptAlive).isPresent());
             keys.setRows(lease.map(one -> paths(one).toList()).orElse(List.of()));
-            keys.empty().display(Icon.KEY, "", ui.text(lease.isPresent() ? "keys.none" : "select"));
+            keys.empty().display(Icon.KEY, "", id.map(this::whyNoKeys).orElse(ui.text("select")));
         };
-        page.scope().onChange(show, table.selectedProperty(), model.keptAliveProperty());
+        page.scope().onChange(show, table.selectedProperty(), model.keptAliveProperty(), list.updates());
         return new VBox(Nodes.column("panel-head", title, Nodes.flow(keep, copy, revoke)), Nodes.grow(keys));
     }
 
-    private void copy(Lease lease) {
-        page.host().copy(lease.hexId(), ui.text("column.id"));
+    private String whyNoKeys(long id) {
+        if (list.isDenied(id)) {
+            return ui.text("denied");
+        }
+        return list.lease(id).isPresent() ? ui.text("keys.none") : page.text("tree.loading");
+    }
+
+    private void copy(long id) {
+        page.host().copy(Lease.hexId(id), ui.text("column.id"));
     }
 
     private void show() {
-        Optional<ClusterLeases.Listed> listed = poll.valueProperty().get();
-        Optional<String> problem = poll.failureProperty().get().map(failure -> describe(failure, ui.texts()));
-        table.setRows(model.leases().stream().filter(this::matchesFilter).toList());
+        Optional<List<Long>> listed = poll.valueProperty().get();
+        Optional<String> problem = list.failure().map(failure -> describe(failure, ui.texts()));
+        table.redraw();
         int keptAlive = model.keptAliveProperty().get().size();
         summary.setText(listed.isPresent() ? ui.text("summary", table.getItems().size(), keptAlive) : "");
         if (listed.isEmpty()) {
             table.empty().display(Icon.CLOCK, ui.text("title"), problem.orElse(page.text("tree.loading")));
             return;
         }
-        if (model.leases().isEmpty()) {
+        String status = problem.orElse(list.isSearching() ? ui.text("searching") : "");
+        if (filter.getText().isBlank() || listed.get().isEmpty()) {
             table.empty().display(Icon.CLOCK, ui.text("none.title"), ui.text("none.sentence"));
-        } else {
+        } else if (status.isEmpty()) {
             table.empty().display(Icon.FILTER, ui.text("noMatch"), ui.text("noMatch.sentence"));
+        } else {
+            table.empty().display(Icon.FILTER, "", status);
         }
-        int omitted = listed.get().omitted();
-        note.setText(problem.orElse(omitted > 0 ? ui.text("leftOut", omitted) : ""));
+        note.setText(status);
     }
 
     static String describe(EtcdException failure, Texts texts) {
@@ -195,31 +237,29 @@ final class LeasesView extends BorderPane {
                 : new FailureMessages(texts).apply(failure);
     }
 
-    private boolean matchesFilter(Lease lease) {
-        String text = filter.getText().strip();
-        return lease.hexId().contains(text)
-                || paths(lease).anyMatch(key -> key.toString().contains(text));
+    private boolean isKeptAlive(long id) {
+        return model.keptAliveProperty().get().contains(id);
     }
 
-    private boolean isKeptAlive(Lease lease) {
-        return model.keptAliveProperty().get().contains(lease.id());
+    private String text(long id, Function<Lease, String> text) {
+        return list.lease(id).map(text).orElse("");
     }
 
-    private Duration remaining(Lease lease) {
-        return Duration.between(page.context().clock().instant(), lease.expiration());
+    private String timeLeft(long id) {
+        return isKeptAlive(id)
+                ? ui.text("kept")
+                : list.timeLeft(id).map(left -> left.text(ui.texts())).orElse("");
     }
 
-    private String timeLeft(Lease lease) {
-        return isKeptAlive(lease) ? ui.text("kept") : Durations.text(remaining(lease));
-    }
-
-    private void drawTimeLeft(Labeled cell, Lease lease) {
+    private void drawTimeLeft(Labeled cell, long id) {
+        // A lease that its owner renews is not running out, and its text needs the room.
+        Optional<Double> share = isKeptAlive(id)
+                ? Optional.of(1.0)
+                : list.timeLeft(id).filter(left -> !left.isRenewed()).map(TimeLeft::share);
         ProgressBar bar = (ProgressBar) cell.getProperties().computeIfAbsent("bar", _ -> new ProgressBar(0));
-        double share = (double) remaining(lease).toSeconds()
-                / Math.max(1, lease.grantedTtl().toSeconds());
-        bar.setProgress(isKeptAlive(lease) ? 1 : Math.clamp(share, 0, 1));
+        share.ifPresent(bar::setProgress);
         Nodes.toggleStyleClass(cell, "lease-left", true);
-        cell.setGraphic(bar);
+        cell.setGraphic(share.isPresent() ? bar : null);
     }
 
     private String preview(Lease lease) {

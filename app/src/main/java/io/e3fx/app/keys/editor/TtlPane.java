@@ -10,6 +10,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
+import io.e3fx.app.ui.TimeLeft;
 import io.e3fx.app.ui.TtlText;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.WriteOutcome;
@@ -117,7 +118,10 @@ public final class TtlPane extends VBox implements AutoCloseable {
                         remove,
                         quiet,
                         problem);
-        Ticker ticking = new Ticker(scheduler, TICK, this::tick);
+        Ticker ticking = new Ticker(scheduler, TICK, () -> {
+            leaseRow.ifPresent(LeaseRow::tick);
+            showTimeLeft();
+        });
         ticking.play();
         subscriptions.add(ticking::stop);
         subscriptions.add(model.stateProperty().subscribe(this::showState));
@@ -132,7 +136,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
      * @param open shows the lease with the given ID
      */
     public void showLeases(ClusterLeases leases, Background background, LongConsumer open) {
-        LeaseRow row = new LeaseRow(leases, background, texts, clock, open, this::renewed);
+        LeaseRow row = new LeaseRow(leases, background, texts, open, this::leaseRead);
         leaseRow = Optional.of(row);
         getChildren().add(getChildren().indexOf(expiresRow) + 1, row);
         quiet.setSelected(true);
@@ -178,8 +182,8 @@ public final class TtlPane extends VBox implements AutoCloseable {
                     .orElse(Duration.ZERO);
             showExpiration(node.expiration());
         }
-        leaseRow.ifPresent(row -> row.show(shown.filter(KeyNode::expires)));
-        tick();
+        leaseRow.ifPresent(row -> row.show(node));
+        leaseRead();
     }
 
     private void showExpiration(Optional<Instant> newExpiration) {
@@ -193,17 +197,18 @@ public final class TtlPane extends VBox implements AutoCloseable {
         });
     }
 
-    private void renewed(Lease lease) {
-        totalTtl = lease.grantedTtl();
-        model.renewed(lease.expiration());
-        showExpiration(Optional.of(lease.expiration()));
+    private void leaseRead() {
+        leaseRow.flatMap(LeaseRow::expiration).ifPresent(end -> {
+            model.renewed(end);
+            showExpiration(Optional.of(end));
+        });
+        showTimeLeft();
     }
 
-    private void tick() {
+    private void showTimeLeft() {
         if (shown.isEmpty()) {
             return;
         }
-        leaseRow.ifPresent(LeaseRow::tick);
         if (isStored && shown.get().expires()) {
             timeLeft.setText(shown.get()
                     .ttl()
@@ -211,11 +216,15 @@ public final class TtlPane extends VBox implements AutoCloseable {
                     .orElseGet(() -> texts.get("details.unknownTtl")));
             return;
         }
-        // If a lease appears to have expired, show its TTL as unknown. The lease may have been renewed unnoticed,
-        // because it is not polled while this pane is hidden.
-        Optional<Duration> left = expiration
-                .map(time -> Duration.between(clock.instant(), time))
-                .filter(time -> leaseRow.isEmpty() || !time.isNegative());
+        if (leaseRow.isPresent() && shown.get().lease() != 0) {
+            Optional<TimeLeft> lease = leaseRow.get().timeLeft();
+            timeLeft.setText(lease.map(time -> time.text(texts)).orElseGet(() -> texts.get("details.unknownTtl")));
+            timeBar.setProgress(lease.map(TimeLeft::share).orElse(0.0));
+            // The expiry of a lease that is being renewed keeps moving.
+            Nodes.show(expiresRow, lease.filter(time -> !time.isRenewed()).isPresent());
+            return;
+        }
+        Optional<Duration> left = expiration.map(time -> Duration.between(clock.instant(), time));
         timeLeft.setText(left.map(time -> time.isNegative() ? texts.get("details.expired") : Durations.text(time))
                 .orElse(texts.get(shown.get().expires() ? "details.unknownTtl" : "details.permanent")));
         left.ifPresent(time -> timeBar.setProgress(

@@ -2,7 +2,6 @@ package io.e3fx.app.cluster.leases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.FakeLeases;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
@@ -32,18 +31,19 @@ class LeasesViewModelTest {
     private final LeasesViewModel model = new LeasesViewModel(
             cluster.leases(clock),
             new Background(clock.executor("test"), new FxMailbox(clock, pulses::add)),
+            Key::toString,
             (id, reason) -> ended.add(id + " " + reason.isPresent()));
 
     @Test
     void failedRevokeDoesNotResumeKeepAliveOnceViewModelIsClosed() {
-        cluster.put(7, start.plusSeconds(60));
+        cluster.put(7);
         model.keepAlive(7);
         tickAt(0);
-        model.poll().activeProperty().set(false);
+        model.list().poll().activeProperty().set(false);
         cluster.loseResponses(100);
         List<Exception> failures = new ArrayList<>();
 
-        model.revoke(model.leases().getFirst(), _ -> {}, failures::add);
+        model.revoke(model.list().lease(7).orElseThrow(), _ -> {}, failures::add);
         model.close();
         work();
 
@@ -55,15 +55,16 @@ class LeasesViewModelTest {
     void explainsWhenMemberCannotListLeases() {
         cluster.simulateOldVersion();
         tickAt(0);
-        assertThat(LeasesView.describe(model.poll().failureProperty().get().orElseThrow(), Texts.load()))
+        assertThat(LeasesView.describe(
+                        model.list().poll().failureProperty().get().orElseThrow(), Texts.load()))
                 .contains("3.3");
     }
 
     @Test
     void pollsOnlyWhileActiveAndUntilClosed() {
         tickAt(0);
-        model.poll().activeProperty().set(false);
-        cluster.put(7, start.plusSeconds(600));
+        model.list().poll().activeProperty().set(false);
+        cluster.put(7);
         clock.advance(Duration.ofSeconds(60));
         work();
         assertThat(listed()).isEmpty();
@@ -71,44 +72,39 @@ class LeasesViewModelTest {
         assertThat(listed()).containsExactly(7L);
         model.close();
         cluster.remove(7);
-        model.poll().refresh();
+        model.list().poll().refresh();
         tickAt(120);
         assertThat(listed()).containsExactly(7L);
     }
 
     @Test
-    void pollsPeriodicallyAndBeforeLeaseExpires() {
-        cluster.put(7, start.plusSeconds(60), "/a");
+    void pollsPeriodically() {
+        cluster.put(7, "/a");
         tickAt(0);
         assertThat(listed()).containsExactly(7L);
-        cluster.put(8, start.plusSeconds(9));
+        cluster.put(8);
         tickAt(4);
         assertThat(listed()).containsExactly(7L);
         tickAt(5);
         assertThat(listed()).containsExactly(7L, 8L);
-        cluster.put(9, start.plusSeconds(60));
-        tickAt(6);
-        assertThat(listed()).containsExactly(7L, 8L);
-        tickAt(7);
-        assertThat(listed()).containsExactly(7L, 8L, 9L);
     }
 
     @Test
     void keepsLastListWhenClusterIsUnreachable() {
-        cluster.put(7, start.plusSeconds(60));
+        cluster.put(7);
         tickAt(0);
         cluster.loseResponses(1);
         tickAt(5);
-        assertThat(model.poll().failureProperty().get()).isPresent();
+        assertThat(model.list().poll().failureProperty().get()).isPresent();
         assertThat(listed()).containsExactly(7L);
         tickAt(10);
-        assertThat(model.poll().failureProperty().get()).isEmpty();
+        assertThat(model.list().poll().failureProperty().get()).isEmpty();
     }
 
     @Test
     void reportsStoppedKeepAliveOnlyIfUserDidNotStopIt() {
-        cluster.put(7, start.plusSeconds(60));
-        cluster.put(8, start.plusSeconds(60));
+        cluster.put(7);
+        cluster.put(8);
         model.keepAlive(7);
         model.keepAlive(8);
         assertThat(model.keptAliveProperty().get()).containsExactlyInAnyOrder(7L, 8L);
@@ -123,10 +119,10 @@ class LeasesViewModelTest {
 
     @Test
     void doesNotRevokeLeaseWhoseKeysChanged() {
-        cluster.put(7, start.plusSeconds(60), "/a");
+        cluster.put(7, "/a");
         tickAt(0);
-        Lease shown = model.poll().valueProperty().get().orElseThrow().leases().getFirst();
-        cluster.put(7, start.plusSeconds(60), "/a", "/b");
+        Lease shown = model.list().lease(7).orElseThrow();
+        cluster.put(7, "/a", "/b");
         List<Optional<Lease>> results = new ArrayList<>();
         model.revoke(shown, results::add, failure -> {
             throw new AssertionError(failure);
@@ -143,13 +139,12 @@ class LeasesViewModelTest {
     }
 
     private List<Long> listed() {
-        return model.poll().valueProperty().get().map(ClusterLeases.Listed::leases).orElse(List.of()).stream()
-                .map(Lease::id)
-                .toList();
+        return model.list().rowsProperty().get();
     }
 
     private void tickAt(int second) {
-        model.poll().activeProperty().set(true);
+        model.list().setShown(this::listed);
+        model.list().poll().activeProperty().set(true);
         clock.advance(Duration.between(clock.instant(), start.plusSeconds(second)));
         work();
     }

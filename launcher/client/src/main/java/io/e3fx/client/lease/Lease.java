@@ -2,7 +2,7 @@ package io.e3fx.client.lease;
 
 import io.e3fx.client.Key;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,11 +11,10 @@ import java.util.Optional;
  *
  * @param id never 0
  * @param grantedTtl the full TTL, which restarts with each renewal
- * @param expiration the expected expiry by the local clock; only the cluster expires a lease
  * @param keyCount the number of attached keys
  * @param keys the first {@link #MAX_KEYS} attached keys, in order
  */
-public record Lease(long id, Duration grantedTtl, Instant expiration, int keyCount, List<Key> keys) {
+public record Lease(long id, Duration grantedTtl, int keyCount, List<Key> keys) {
 
     /** The maximum number of attached keys that are listed. */
     public static final int MAX_KEYS = 1000;
@@ -26,7 +25,7 @@ public record Lease(long id, Duration grantedTtl, Instant expiration, int keyCou
 
     /** Formats an ID as etcdctl does, with 16 hexadecimal digits. */
     public static String hexId(long id) {
-        return String.format("%016x", id);
+        return HexFormat.of().toHexDigits(id);
     }
 
     /** Parses an ID of 16 hexadecimal digits; absent if the text is not a valid ID. */

@@ -1,12 +1,18 @@
 package io.e3fx.client.lease;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.LeaseTime;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,6 +20,15 @@ import java.util.Optional;
  * {@code ClusterClient}.
  */
 public interface LeaseAccess {
+
+    /** Returns a view whose requests have this priority in the connection's budget. */
+    LeaseAccess withPriority(Priority priority);
+
+    /** Reads the TTLs of leases concurrently, without their keys. Omits leases that do not exist or may not be read. */
+    Map<Long, LeaseTime> times(List<Long> ids) throws EtcdException, InterruptedException;
+
+    /** Reads the readable keys with a prefix, without their values. Since etcd 3.7, their leases are omitted too. */
+    void scanKeys(Bytes prefix, Scan.Sink<KeyEntry> sink) throws EtcdException, InterruptedException;
 
     /**
      * Returns the sorted IDs of all leases.

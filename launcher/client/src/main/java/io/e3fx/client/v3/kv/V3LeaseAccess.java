@@ -1,12 +1,21 @@
 package io.e3fx.client.v3.kv;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.Retries;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.LeaseTime;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
+import io.e3fx.client.transport.InFlight;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.range.KeyExpirations;
+import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -19,7 +28,10 @@ import io.e3fx.messages.LeaseTimeToLiveRequest;
 import io.e3fx.messages.LeaseTimeToLiveResponse;
 import io.e3fx.messages.RangeRequest;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A client of the Lease service. Thread-safe. */
@@ -31,6 +43,53 @@ public final class V3LeaseAccess implements LeaseAccess {
 
     public V3LeaseAccess(V3Calls calls) {
         this.calls = calls;
+    }
+
+    @Override
+    public LeaseAccess withPriority(Priority priority) {
+        return new V3LeaseAccess(calls.withPriority(priority));
+    }
+
+    @Override
+    public Map<Long, LeaseTime> times(List<Long> ids) throws EtcdException, InterruptedException {
+        V3Calls bulk = calls.inBulk();
+        List<Optional<LeaseTime>> read = InFlight.map(calls.scheduler(), ids, id -> time(bulk, id));
+        Map<Long, LeaseTime> times = new HashMap<>();
+        for (int i = 0; i < ids.size(); i++) {
+            long id = ids.get(i);
+            read.get(i).ifPresent(time -> times.put(id, time));
+        }
+        return times;
+    }
+
+    private static Optional<LeaseTime> time(V3Calls calls, long id) throws EtcdException, InterruptedException {
+        Instant sentAt = calls.scheduler().instant();
+        LeaseTimeToLiveResponse response;
+        try {
+            response = calls.call(
+                            V3Method.TIME_TO_LIVE,
+                            LeaseTimeToLiveRequest.newBuilder().setID(id).build())
+                    .value();
+        } catch (RejectedException rejected) {
+            if (rejected.is(Reason.PERMISSION_DENIED)) {
+                return Optional.empty();
+            }
+            throw rejected;
+        }
+        if (response.getGrantedTTL() == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(new LeaseTime(
+                Duration.ofSeconds(response.getGrantedTTL()),
+                Duration.ofSeconds(Math.max(0, response.getTTL())),
+                sentAt,
+                calls.scheduler().instant(),
+                response.getHeader().getRaftTerm()));
+    }
+
+    @Override
+    public void scanKeys(Bytes prefix, Scan.Sink<KeyEntry> sink) throws EtcdException, InterruptedException {
+        var _ = new RangeScan(calls, Retries.brief(calls.scheduler())).read(Scan.keysOnly(prefix, Bytes.EMPTY), sink);
     }
 
     @Override
@@ -56,7 +115,6 @@ public final class V3LeaseAccess implements LeaseAccess {
         return Optional.of(new Lease(
                 id,
                 Duration.ofSeconds(response.getGrantedTTL()),
-                calls.scheduler().instant().plusSeconds(Math.max(0, response.getTTL())),
                 response.getKeysCount(),
                 response.getKeysList().stream()
                         .sorted(ByteString.unsignedLexicographicalComparator())

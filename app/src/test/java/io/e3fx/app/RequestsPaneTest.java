@@ -5,10 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.session.requests.CommandCalls;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.range.RangeReader;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.TxnRequest;
+import io.e3fx.messages.TxnResponse;
 import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
 import java.util.List;
@@ -225,13 +233,34 @@ class RequestsPaneTest extends KitWindow {
     }
 
     @Test
-    void suggestsARemedyForAnOversizedRead() {
-        IntStream.range(0, 17).forEach(i -> put("/d/" + i, "v".repeat(1 << 20)));
+    void readsFewerKeysWhereValuesAreLarge() {
+        IntStream.range(0, 70).forEach(i -> put("/d/" + i, "v".repeat(1 << 19)));
         openDialog(access(ApiVersion.V3));
 
-        run("get --prefix /d");
-
+        run("get --prefix /d --keys-only");
+        expect("Only the first 31 keys");
+        run("get --prefix /d --sort-by modify --limit 1");
+        assertThat(text("#run-response")).contains("would load all 70 keys");
+        run("get --prefix /d --limit 64");
         expect("add --limit or --keys-only");
+    }
+
+    @Test
+    void rangesOfATransactionShareOneSizeLimit() throws Exception {
+        IntStream.range(0, 40).forEach(i -> put("/d/" + i, "v".repeat(1 << 19)));
+        RequestOp all = RequestOp.newBuilder()
+                .setRequestRange(RangeReader.request(ByteRange.ALL))
+                .build();
+        TxnRequest twice =
+                TxnRequest.newBuilder().addSuccess(all).addSuccess(all).build();
+        CommandCalls calls = new CommandCalls(((V3Client) cluster.otherClient(ApiVersion.V3)).calls());
+
+        TxnResponse response = calls.send(V3Method.TXN, twice).value();
+
+        assertThat(response.getResponsesList())
+                .extracting(op -> op.getResponseRange().getKvsCount())
+                .containsExactly(31, 1);
+        assertThat(CommandCalls.truncatedAt(twice, response)).hasValue(31);
     }
 
     @Test

@@ -167,12 +167,16 @@ record EtcdctlRun(
             }
             try {
                 A response = (need().isEmpty() ? calls.send(method.asRead(), request) : write(method, request)).value();
-                if (CommandCalls.isTruncated(response)) {
-                    remarks.add(text("limited", CommandCalls.MAX_KEYS));
-                }
+                CommandCalls.truncatedAt(request, response).ifPresent(keys -> remarks.add(text("limited", keys)));
                 return response;
             } catch (TooLargeException large) {
-                throw new ClientException(large.reason(), text("tooMany", large.count(), CommandCalls.MAX_LOADED_KEYS));
+                throw new ClientException(
+                        large.reason(),
+                        text(
+                                "tooMany",
+                                large.count(),
+                                CommandCalls.MAX_LOADED_KEYS,
+                                CommandCalls.MAX_LOADED_BYTES >> 20));
             } catch (EtcdException failure) {
                 if (failure.is(EtcdException.Reason.OUTCOME_UNKNOWN)) {
                     remarks.add(text("unknown"));

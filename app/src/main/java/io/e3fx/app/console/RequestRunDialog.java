@@ -334,7 +334,11 @@ final class RequestRunDialog extends RequestDialog {
     private void showFailure(EtcdException failure) {
         finish(
                 failure instanceof TooLargeException large
-                        ? texts.get("run.tooMany", large.count(), CommandCalls.MAX_LOADED_KEYS)
+                        ? texts.get(
+                                "run.tooMany",
+                                large.count(),
+                                CommandCalls.MAX_LOADED_KEYS,
+                                CommandCalls.MAX_LOADED_BYTES >> 20)
                         : page.describe(failure));
         Nodes.show(responseBody, false);
     }

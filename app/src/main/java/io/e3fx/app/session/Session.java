@@ -313,9 +313,7 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public Optional<ClusterScan> usageScan() {
-        return client instanceof V3Client v3
-                ? Optional.of(new ClusterScan(v3, facts::quota, access.scheduler()::sleep))
-                : Optional.empty();
+        return client instanceof V3Client v3 ? Optional.of(new ClusterScan(v3, facts::quota)) : Optional.empty();
     }
 
     @Override

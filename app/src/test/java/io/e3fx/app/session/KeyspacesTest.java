@@ -106,11 +106,8 @@ class KeyspacesTest {
     void recountsKeysOnlyAfterChangeAndDelay() throws Exception {
         ConnectionSettings access = access(MemberFlags.DEFAULT.withoutV2());
         ClusterClient writer = client(access);
-        RequestLog eachTakesASecond = new RequestLog(LoggedRequest.Origin.POLL, kit.clock(), request -> {
-            now = now.plusSeconds(1);
-            sent.add(request);
-        });
-        ClusterClient client = closeLater(Clients.open(access, access.options().withListener(eachTakesASecond)));
+        RequestLog log = new RequestLog(LoggedRequest.Origin.POLL, kit.clock(), sent::add);
+        ClusterClient client = closeLater(Clients.open(access, access.options().withListener(log)));
         KeyCounter counter = new KeyCounter(client, access.start(), () -> now);
         assertThat(counter.update()).isEqualTo(count(0, Precision.EXACT));
 

@@ -9,31 +9,18 @@ import io.e3fx.client.kv.Scan;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Measures a live cluster's storage usage by reading every key and value once. Thread-safe. */
 public final class ClusterScan {
-    /**
-     * After each page, the scan pauses for this multiple of the page's latency. It therefore takes at most a quarter of
-     * the member's time, and slows down when the member is busy.
-     */
-    private static final int PAUSE_FACTOR = 3;
-
     private final V3Client client;
     private final Quotas quotas;
-    private final Pause pause;
 
     /** Reads a member's quota from its metrics, because Status reports it only since etcd 3.6. */
     public interface Quotas {
         /** Returns the quota in bytes, or empty if it cannot be read. */
         OptionalLong read(Endpoint member) throws InterruptedException;
-    }
-
-    /** Waits between two pages. */
-    public interface Pause {
-        void sleep(Duration time) throws InterruptedException;
     }
 
     /** Is notified after each page, on the scanning thread. */
@@ -48,10 +35,9 @@ public final class ClusterScan {
         void scanned(long keys, long knownKeys);
     }
 
-    public ClusterScan(V3Client client, Quotas quotas, Pause pause) {
+    public ClusterScan(V3Client client, Quotas quotas) {
         this.client = client;
         this.quotas = quotas;
-        this.pause = pause;
     }
 
     /**
@@ -64,23 +50,24 @@ public final class ClusterScan {
         long revision = start.etcdIndex().orElseThrow();
         Optional<Maintenance.Status> status = status(start.endpoint());
         UsageTally tally = new UsageTally(prefix, separator);
-        Scan.Coverage coverage = client.at(revision).keys().scan(Scan.inSmallPages(prefix), new Scan.Sink<>() {
-            private long keys;
+        Scan.Coverage coverage = client.at(revision)
+                .inBackground()
+                .keys()
+                .scan(Scan.inSmallPages(prefix), new Scan.Sink<>() {
+                    private long keys;
 
-            @Override
-            public void entry(KeyEntry entry) {
-                tally.add(entry.key().bytes(), entry.value().orElseThrow().size(), entry.version(), 0);
-                keys++;
-            }
+                    @Override
+                    public void entry(KeyEntry entry) {
+                        tally.add(
+                                entry.key().bytes(), entry.value().orElseThrow().size(), entry.version(), 0);
+                        keys++;
+                    }
 
-            @Override
-            public void pageEnded(Scan.Page page) throws InterruptedException {
-                progress.scanned(keys, page.knownKeys());
-                if (!page.isLast()) {
-                    pause.sleep(page.latency().multipliedBy(PAUSE_FACTOR));
-                }
-            }
-        });
+                    @Override
+                    public void pageEnded(Scan.Page page) {
+                        progress.scanned(keys, page.knownKeys());
+                    }
+                });
         boolean isRestricted = !coverage.unreadable().isEmpty();
         UsageNode root = tally.finish();
         Optional<Space> space = Optional.empty();

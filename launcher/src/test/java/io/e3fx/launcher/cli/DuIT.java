@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -126,38 +125,37 @@ class DuIT {
 
     @Test
     @Order(2)
-    void scanPausesBetweenPagesAndIgnoresLaterWrites() throws Exception {
-        List<Duration> pauses = new ArrayList<>();
+    void scanReportsItsTotalAndIgnoresLaterWrites() throws Exception {
         List<Long> known = new ArrayList<>();
 
-        Usage usage = scan(pause -> {
-                    pauses.add(pause);
-                    if (pauses.size() == 1) {
-                        etcdctl("put", "zzz", "written during the scan");
-                    }
-                })
-                .run(Bytes.EMPTY, '/', (_, total) -> known.add(total));
+        Usage usage = scan().run(Bytes.EMPTY, '/', (_, total) -> {
+            known.add(total);
+            if (known.size() == 1) {
+                etcdctl("put", "zzz", "written during the scan");
+            }
+        });
 
         assertThat(usage.root().keys()).isEqualTo(KEYS);
-        assertThat(known).containsOnly((long) KEYS);
-        assertThat(pauses).hasSize(known.size() - 1).hasSizeBetween(6, 60).allMatch(Duration::isPositive);
+        assertThat(known).hasSizeGreaterThan(1).containsOnly((long) KEYS);
     }
 
     @Test
     @Order(3)
     void scanAbortsOnInterruptOrCompaction() {
-        assertThatThrownBy(() -> scan(Thread::sleep)
-                        .run(Bytes.EMPTY, '/', (_, _) -> Thread.currentThread().interrupt()))
+        assertThatThrownBy(() -> scan().run(
+                                Bytes.EMPTY,
+                                '/',
+                                (_, _) -> Thread.currentThread().interrupt()))
                 .isInstanceOf(InterruptedException.class);
-        ClusterScan compacting = scan(_ -> {
+        ClusterScan.Progress compacting = (_, _) -> {
             try {
                 put("zzz", 1);
                 client.maintenance().compact(client.confirm().etcdIndex().orElseThrow());
-            } catch (EtcdException e) {
+            } catch (EtcdException | InterruptedException e) {
                 throw new AssertionError(e);
             }
-        });
-        assertThatThrownBy(() -> compacting.run(Bytes.EMPTY, '/', (_, _) -> {}))
+        };
+        assertThatThrownBy(() -> scan().run(Bytes.EMPTY, '/', compacting))
                 .isInstanceOfSatisfying(
                         RejectedException.class,
                         rejected -> assertThat(rejected.is(EtcdException.Reason.COMPACTED))
@@ -196,8 +194,8 @@ class DuIT {
         assertThat(CommandRun.of(folder, "du", "--top", "101").status()).isEqualTo(2);
     }
 
-    private static ClusterScan scan(ClusterScan.Pause pause) {
-        return new ClusterScan(client, _ -> OptionalLong.empty(), pause);
+    private static ClusterScan scan() {
+        return new ClusterScan(client, _ -> OptionalLong.empty());
     }
 
     private static List<String> rows(JsonObject report, String list, String... numbers) {

@@ -133,7 +133,11 @@ final class ExportDialog extends RequestDialog {
         action().setDisable(true);
         format.setDisable(state instanceof State.Writing);
         switch (state) {
-            case State.Reading(int count) -> summary.setText(texts.get("export.reading", count));
+            case State.Reading(int count, long total) ->
+                summary.setText(
+                        total >= count && total > 0
+                                ? texts.get("export.readingOf", count, total)
+                                : texts.get("export.reading", count));
             case State.Preparing _ -> summary.setText(texts.get("export.preparing"));
             case State.Writing(int written, int count) -> summary.setText(texts.get("export.writing", written, count));
             case State.Ready ready -> {

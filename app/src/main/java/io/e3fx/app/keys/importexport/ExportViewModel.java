@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.function.IntFunction;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -34,7 +33,8 @@ import javafx.beans.property.SimpleObjectProperty;
 public final class ExportViewModel implements AutoCloseable {
 
     public sealed interface State {
-        record Reading(int keyCount) implements State {}
+        /** The keys are being read. The total is 0 while it is unknown. */
+        record Reading(int keyCount, long total) implements State {}
 
         /** The keys are being checked for data that the selected file format cannot represent. */
         record Preparing() implements State {}
@@ -71,10 +71,11 @@ public final class ExportViewModel implements AutoCloseable {
     private final Latest work;
     private final Background background;
     private final ObjectProperty<FileFormat> format = new SimpleObjectProperty<>(FileFormat.NESTED_JSON);
-    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Reading(0));
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Reading(0, 0));
     private Optional<ExportSource> source = Optional.empty();
     private Optional<Export> export = Optional.empty();
     private OptionalLong revision = OptionalLong.empty();
+    private List<TreePath> selected = List.of();
     private boolean isRead;
     private boolean isFormatSelected;
 
@@ -102,14 +103,18 @@ public final class ExportViewModel implements AutoCloseable {
 
     /** Reads the given keys and directories recursively. They must not overlap. */
     public void read(List<TreePath> selection) {
+        selected = selection.stream().sorted().toList();
+        read(format.get().supportsTtl());
+    }
+
+    private void read(boolean withTtls) {
         close();
-        state.set(new State.Reading(0));
-        List<TreePath> sorted = selection.stream().sorted().toList();
+        state.set(new State.Reading(0, 0));
         ExportSource into =
-                new ExportSource(sorted, separator, keys.revisions().isPresent(), progress(State.Reading::new));
+                new ExportSource(selected, separator, keys.revisions().isPresent());
         source = Optional.of(into);
         run(() -> {
-            OptionalLong at = into.read(keys);
+            OptionalLong at = into.read(keys, withTtls, (count, total) -> post(new State.Reading(count, total)));
             return () -> {
                 revision = at;
                 isRead = true;
@@ -123,17 +128,22 @@ public final class ExportViewModel implements AutoCloseable {
             return;
         }
         ExportSource all = source.orElseThrow();
-        Optional<FileFormat> selected = isFormatSelected ? Optional.of(format.get()) : Optional.empty();
+        Optional<FileFormat> wanted = isFormatSelected ? Optional.of(format.get()) : Optional.empty();
         dropExport();
         state.set(new State.Preparing());
         run(() -> {
-            Export prepared = selected.map(one -> ExportAdapter.adapt(all, one, separator))
+            Export prepared = wanted.map(one -> ExportAdapter.adapt(all, one, separator))
                     .orElseGet(() -> ExportAdapter.adaptKeepingAllKeys(all, separator));
             String preview = prepared.preview();
             return () -> {
                 export = Optional.of(prepared);
                 format.set(prepared.format());
-                state.set(new State.Ready(prepared.keyCount(), revision, prepared.losses(), preview));
+                if (prepared.format().supportsTtl() && all.hasSkippedTtls()) {
+                    // Read the keys again, so that they and their TTLs are from the same time.
+                    read(true);
+                } else {
+                    state.set(new State.Ready(prepared.keyCount(), revision, prepared.losses(), preview));
+                }
             };
         });
     }
@@ -170,7 +180,11 @@ public final class ExportViewModel implements AutoCloseable {
         if (state.get() instanceof State.Ready ready) {
             Export prepared = export.orElseThrow();
             state.set(new State.Writing(0, ready.keyCount()));
-            IntConsumer progress = progress(count -> new State.Writing(count, ready.keyCount()));
+            IntConsumer progress = count -> {
+                if (count % KEYS_PER_PROGRESS_UPDATE == 0) {
+                    post(new State.Writing(count, ready.keyCount()));
+                }
+            };
             Consumer<Written> finish = result -> {
                 state.set(ready);
                 done.accept(result);
@@ -195,18 +209,13 @@ public final class ExportViewModel implements AutoCloseable {
         return String.valueOf(Objects.requireNonNullElse(cause, failure).getMessage());
     }
 
-    /** Returns a progress callback whose updates are ignored once the export has moved to another phase. */
-    private IntConsumer progress(IntFunction<State> at) {
-        return count -> {
-            if (count % KEYS_PER_PROGRESS_UPDATE == 0) {
-                State next = at.apply(count);
-                background.mailbox().post(() -> {
-                    if (next.getClass().isInstance(state.get())) {
-                        state.set(next);
-                    }
-                });
+    /** Reports progress from any thread. The update is ignored once the export has moved to another phase. */
+    private void post(State next) {
+        background.mailbox().post(() -> {
+            if (next.getClass().isInstance(state.get())) {
+                state.set(next);
             }
-        };
+        });
     }
 
     private void dropExport() {

@@ -17,6 +17,7 @@ import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
 import io.e3fx.client.tree.Walk;
+import io.e3fx.client.v3.range.PageSize;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +37,7 @@ final class Search implements TreeSink {
     /** The search stops at this many hits, which is more than a user would go through. */
     static final int MAX_HITS = 10_000;
     /** The number of keys that path completion reads in its first page. */
-    static final int FIRST_KEYS = 500;
+    static final int FIRST_KEYS = PageSize.FIRST_KEYS;
     /**
      * The maximum number of extra range requests during path completion. Each one starts after a large directory, to
      * find that directory's siblings.

@@ -1,11 +1,12 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.app.session.KeyCounter;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyCount.Precision;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.KeyValues;
+import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
@@ -14,7 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -25,24 +26,14 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
- * Counts the keys below the top directory and each visible directory. Counting makes etcd walk its index, so counts run
- * one at a time, each followed by a pause proportional to its duration. Only a create or delete causes a recount.
- * Confined to the FX thread.
+ * Counts the keys below the top directory and each visible directory. In v3, one request counts all directories that
+ * are due. Only a create or delete causes a recount. Confined to the FX thread.
  */
 public final class DirectoryCounts {
 
     private static final int MAX_CACHED = 5_000;
 
-    /**
-     * If the first count of a v3 directory finds fewer keys than this, the pause after it is shorter. Such a count
-     * spends most of its time on the network rather than in the server.
-     */
-    private static final int FEW_KEYS = 1_000;
-
-    private static final int FIRST_PAUSE_FACTOR = 4;
-    private static final int RECOUNT_PAUSE_FACTOR = 10;
     private static final Duration SCROLL_PAUSE = Duration.ofMillis(80);
-    private static final Duration MIN_RECOUNT_INTERVAL = Duration.ofSeconds(1);
     private static final Duration MIN_RETRY_INTERVAL = Duration.ofSeconds(5);
 
     private static final class State {
@@ -154,18 +145,23 @@ public final class DirectoryCounts {
         states.clear();
     }
 
-    /** Updates the total count, and starts counting the directory that is most overdue. */
+    /** Updates the total count, and starts counting the directories that are due. */
     void update() {
         total.set(knownCount(top));
         if (isActive && !isBusy && !mustWait.getAsBoolean()) {
-            Stream.concat(
+            List<TreePath> due = Stream.concat(
                             Stream.of(top),
                             rows.visible().stream()
                                     .filter(TreeEntry::isDirectory)
                                     .map(TreeEntry::key))
                     .filter(this::isDue)
-                    .min(Comparator.comparing(directory -> state(directory).due))
-                    .ifPresent(this::count);
+                    .distinct()
+                    .sorted(Comparator.comparing(directory -> state(directory).due))
+                    .limit(isV2() ? 1 : Long.MAX_VALUE)
+                    .toList();
+            if (!due.isEmpty()) {
+                count(due);
+            }
         }
     }
 
@@ -206,39 +202,39 @@ public final class DirectoryCounts {
         return states.computeIfAbsent(directory, _ -> new State());
     }
 
-    private void count(TreePath directory) {
+    private void count(List<TreePath> directories) {
         isBusy = true;
-        State state = state(directory);
+        List<State> counting = directories.stream().map(this::state).toList();
         // A lagging v2 member may not yet have applied the last change that the watch reported. So treat the new count
         // as outdated unless it includes that change.
-        state.changedRevision = watchedRevision;
+        counting.forEach(state -> state.changedRevision = watchedRevision);
         KeyAccess keys = source.get();
-        Instant start = now();
+        List<List<KeyRange>> sets = directories.stream().map(TreePath::ranges).toList();
+        Optional<Revisions> v3 = keys.revisions();
         var _ = background.request(
-                () -> Map.entry(keys.count(directory.ranges()), Duration.between(start, now())),
-                result -> counted(state, result.getKey(), result.getValue()),
-                failure -> failed(state, failure, Duration.between(start, now())));
+                () -> v3.isPresent() ? v3.get().countEach(sets) : List.of(keys.count(sets.getFirst())),
+                results -> counted(counting, results),
+                failure -> failed(counting, failure));
     }
 
-    private void counted(State state, KeyValues.Counted result, Duration took) {
-        int firstFactor = result.count().keys() < FEW_KEYS && !isV2() ? 1 : FIRST_PAUSE_FACTOR;
-        Duration wait = took.multipliedBy(state.due.equals(Instant.MIN) ? firstFactor : RECOUNT_PAUSE_FACTOR);
-        state.count = Optional.of(result.count());
-        state.countedRevision = result.revision();
-        state.due = now().plus(MIN_RECOUNT_INTERVAL).plus(took.multipliedBy(KeyCounter.pauseFactor(result.count())));
-        total.set(knownCount(top));
+    private void counted(List<State> counting, List<KeyValues.Counted> results) {
+        for (int i = 0; i < counting.size(); i++) {
+            State state = counting.get(i);
+            KeyCount count = results.get(i).count();
+            state.count = Optional.of(count);
+            state.countedRevision = results.get(i).revision();
+            state.due = now().plus(count.recountInterval(isV2()));
+        }
+        isBusy = false;
+        update();
         rows.refreshViewports();
-        pause(wait);
     }
 
-    /**
-     * Delays the next count after a failure, because even a count that timed out may have put load on the member. A
-     * count that was denied is retried only after a refresh.
-     */
-    private void failed(State state, EtcdException failure, Duration took) {
+    /** A count that was denied is retried only after a refresh. */
+    private void failed(List<State> counting, EtcdException failure) {
         boolean isDenied = failure.is(EtcdException.Reason.PERMISSION_DENIED);
-        state.due = isDenied ? Instant.MAX : now().plus(took.multipliedBy(RECOUNT_PAUSE_FACTOR));
-        pause(took.multipliedBy(FIRST_PAUSE_FACTOR).plus(isDenied ? Duration.ZERO : MIN_RETRY_INTERVAL));
+        counting.forEach(state -> state.due = isDenied ? Instant.MAX : now());
+        pause(isDenied ? Duration.ZERO : MIN_RETRY_INTERVAL);
     }
 
     private void pause(Duration wait) {

@@ -8,6 +8,7 @@ import io.e3fx.client.Reply;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.v3.range.PageSize;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GatewayCall;
@@ -28,7 +29,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +49,11 @@ public record CommandCalls(V3Calls calls) {
     public static final int MAX_LOADED_KEYS = 10_000;
 
     public static final int MAX_COMPLETIONS = 16;
-    private static final long MAX_RANGE_BYTES = 16 << 20;
+
+    /** The estimated size of the values that one request may make etcd load. */
+    public static final long MAX_LOADED_BYTES = PageSize.SAFE_BYTES;
+
+    private static final long MAX_RANGE_BYTES = 2 * MAX_LOADED_BYTES;
 
     /**
      * Parses a gRPC gateway request for Range, DeleteRange, Txn or LeaseRevoke, the methods that can affect many keys.
@@ -102,26 +109,28 @@ public record CommandCalls(V3Calls calls) {
     }
 
     /**
-     * Sends a request, limiting each of its ranges to {@link #MAX_KEYS} keys.
+     * Sends a request, limiting each of its ranges to {@link #MAX_KEYS} keys, and to fewer where the values are large.
      *
-     * @throws TooLargeException if etcd would have to load more than {@link #MAX_LOADED_KEYS} keys; the request is then
-     *     not sent
+     * @throws TooLargeException if etcd would have to load more than {@link #MAX_LOADED_KEYS} keys or {@link
+     *     #MAX_LOADED_BYTES}; the request is then not sent
      */
     public <A extends Message> Reply<A> send(V3Method<A> method, Message request)
             throws EtcdException, InterruptedException {
+        Allowance allowance = new Allowance(calls);
         for (Message operation : operations(request)) {
             if (operation instanceof DeleteRangeRequest delete && delete.getPrevKv()) {
-                requireLoadable(countDeleted(delete));
+                requireLoadable(
+                        RangeRequest.newBuilder().setKey(delete.getKey()).setRangeEnd(delete.getRangeEnd()), allowance);
             }
         }
         Message.Builder bounded = request.toBuilder();
         if (bounded instanceof RangeRequest.Builder range) {
-            limit(range);
+            limit(range, allowance);
             return calls.withMaxReplyBytes(MAX_RANGE_BYTES).call(method, range.build());
         }
         if (bounded instanceof TxnRequest.Builder txn) {
-            limit(txn.getSuccessBuilderList());
-            limit(txn.getFailureBuilderList());
+            limit(txn.getSuccessBuilderList(), allowance);
+            limit(txn.getFailureBuilderList(), allowance);
         }
         return calls.call(method, bounded.build());
     }
@@ -139,18 +148,18 @@ public record CommandCalls(V3Calls calls) {
         };
     }
 
-    private void limit(List<RequestOp.Builder> branch) throws EtcdException, InterruptedException {
+    private void limit(List<RequestOp.Builder> branch, Allowance allowance) throws EtcdException, InterruptedException {
         for (RequestOp.Builder operation : branch) {
             if (operation.hasRequestRange()) {
-                limit(operation.getRequestRangeBuilder());
+                limit(operation.getRequestRangeBuilder(), allowance);
             } else if (operation.hasRequestTxn()) {
-                limit(operation.getRequestTxnBuilder().getSuccessBuilderList());
-                limit(operation.getRequestTxnBuilder().getFailureBuilderList());
+                limit(operation.getRequestTxnBuilder().getSuccessBuilderList(), allowance);
+                limit(operation.getRequestTxnBuilder().getFailureBuilderList(), allowance);
             }
         }
     }
 
-    private void limit(RangeRequest.Builder range) throws EtcdException, InterruptedException {
+    private void limit(RangeRequest.Builder range, Allowance allowance) throws EtcdException, InterruptedException {
         if (range.getSortTarget() != RangeRequest.SortTarget.KEY
                 && range.getSortOrder() == RangeRequest.SortOrder.NONE) {
             // Set an explicit order, because without one etcd applies the limit before it sorts.
@@ -160,28 +169,43 @@ public record CommandCalls(V3Calls calls) {
                 || range.getMaxModRevision() != 0
                 || range.getMinCreateRevision() != 0
                 || range.getMaxCreateRevision() != 0;
-        if (isFiltered || range.getSortOrder() != RangeRequest.SortOrder.NONE) {
-            requireLoadable(count(range.clone()));
+        boolean loadsAll = isFiltered || range.getSortOrder() != RangeRequest.SortOrder.NONE;
+        if (loadsAll) {
+            requireLoadable(range.clone(), allowance);
         }
         if (needsLimit(range.build())) {
-            range.setLimit(MAX_KEYS);
+            long wanted = range.getLimit() > 0 ? Math.min(range.getLimit(), MAX_KEYS) : MAX_KEYS;
+            range.setLimit(loadsAll ? wanted : allowance.take(range, wanted));
         }
     }
 
-    /** Whether the request contains a range that could return more than {@link #MAX_KEYS} keys. */
+    /** Whether the request contains a range that may return fewer keys than it asks for. */
     public static boolean needsLimit(Message request) {
         return operations(request).stream()
                 .anyMatch(one -> one instanceof RangeRequest range
                         && !range.getRangeEnd().isEmpty()
                         && !range.getCountOnly()
-                        && (range.getLimit() <= 0 || range.getLimit() > MAX_KEYS));
+                        && (range.getLimit() <= 0 || range.getLimit() > PageSize.FIRST_KEYS));
     }
 
-    /** Whether a range in this response was truncated at {@link #MAX_KEYS}. */
-    public static boolean isTruncated(Message response) {
-        return response instanceof TxnResponse txn
-                ? txn.getResponsesList().stream().anyMatch(one -> isTruncated(one.getResponseRange()))
-                : response instanceof RangeResponse range && range.getMore() && range.getKvsCount() == MAX_KEYS;
+    /** If {@link #send} has truncated a range of the request, returns the number of keys that it has returned. */
+    public static OptionalInt truncatedAt(Message request, Message response) {
+        if (request instanceof TxnRequest txn && response instanceof TxnResponse result) {
+            List<RequestOp> branch = result.getSucceeded() ? txn.getSuccessList() : txn.getFailureList();
+            return IntStream.range(0, Math.min(branch.size(), result.getResponsesCount()))
+                    .flatMap(i ->
+                            truncatedAt(
+                                    branch.get(i).getRequestRange(),
+                                    result.getResponses(i).getResponseRange())
+                                    .stream())
+                    .findFirst();
+        }
+        return request instanceof RangeRequest range
+                        && response instanceof RangeResponse page
+                        && page.getMore()
+                        && page.getKvsCount() != range.getLimit()
+                ? OptionalInt.of(page.getKvsCount())
+                : OptionalInt.empty();
     }
 
     private long count(RangeRequest.Builder range) throws EtcdException, InterruptedException {
@@ -190,8 +214,10 @@ public record CommandCalls(V3Calls calls) {
                 .getCount();
     }
 
-    private static void requireLoadable(long count) throws TooLargeException {
-        if (count > MAX_LOADED_KEYS) {
+    private void requireLoadable(RangeRequest.Builder range, Allowance allowance)
+            throws EtcdException, InterruptedException {
+        long count = count(range);
+        if (count > MAX_LOADED_KEYS || (count > PageSize.FIRST_KEYS && allowance.take(range, count) < count)) {
             throw new TooLargeException(Math.toIntExact(count));
         }
     }

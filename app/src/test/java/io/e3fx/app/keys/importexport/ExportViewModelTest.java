@@ -11,7 +11,9 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
@@ -23,10 +25,12 @@ import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +118,20 @@ class ExportViewModelTest {
     }
 
     @Test
+    void readsTtlsOnlyForAFormatThatStoresThem() {
+        var _ = keys.create(Key.of("/app/leader"), Bytes.of("a"), Ttl.of(Duration.ofSeconds(600)));
+        var _ = keys.cluster().traffic().takeRequests();
+
+        model.read(List.of(TreePath.of("/app")));
+        assertThat(ready().losses().count(Loss.TTL)).isEqualTo(1);
+        assertThat(keys.cluster().traffic().takeRequests()).noneMatch(SentRequest.named("LeaseTimeToLive"));
+
+        model.formatProperty().set(FileFormat.CSV);
+        assertThat(ready().losses().count(Loss.TTL)).isZero();
+        assertThat(ready().preview()).contains("600");
+    }
+
+    @Test
     void doesNotOverwriteFolder() throws Exception {
         keys.put("/app/in/a", "1");
         model.formatProperty().set(FileFormat.FOLDER);
@@ -137,7 +155,7 @@ class ExportViewModelTest {
         Path file = home.resolve("app.env");
         assertThat(write(file)).isEqualTo(new Written.Done(file));
         assertThat(Files.readAllLines(file)).hasSize(count).doesNotHaveDuplicates();
-        assertThat(states).contains(new State.Reading(1000), new State.Writing(1000, count));
+        assertThat(states).contains(new State.Reading(1000, count), new State.Writing(1000, count));
     }
 
     @Test

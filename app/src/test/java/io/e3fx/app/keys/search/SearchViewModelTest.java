@@ -141,7 +141,7 @@ class SearchViewModelTest {
     @Test
     void findsSiblingDirectoriesEvenIfOneDirectoryFillsFirstPage() {
         keys.putMany(Search.FIRST_KEYS + 50, number -> "/tenants/t430/" + number, "");
-        keys.putMany(9 * 20, number -> "/tenants/t43" + (1 + number % 9) + "/" + number, "");
+        keys.putMany(9 * 70, number -> "/tenants/t43" + (1 + number % 9) + "/" + number, "");
         AtomicInteger reads = countReads();
         AtomicInteger pages = new AtomicInteger();
         Hold skip = keys.traffic().holdNextResponse(request -> request.isRead() && pages.incrementAndGet() == 2);
@@ -159,7 +159,7 @@ class SearchViewModelTest {
     @Test
     void offersNoCompletionIfSomeSiblingDirectoriesWereNotRead() {
         keys.putMany(Search.FIRST_KEYS, number -> "/aa/" + number, "");
-        keys.putMany(20 * Search.MAX_SKIPS, number -> "/aa" + number / 20 + "/" + number, "");
+        keys.putMany(70 * Search.MAX_SKIPS, number -> "/aa" + number / 70 + "/" + number, "");
         keys.put("/ab", "");
         AtomicInteger reads = countReads();
         assertThat(type("/a")).doesNotContain("/ab");
@@ -214,26 +214,26 @@ class SearchViewModelTest {
         keys.putMany(600, number -> "/k" + (1_000 + number), "");
         AtomicInteger pages = new AtomicInteger();
         Hold second = keys.traffic().holdNextResponse(request -> request.isRead() && pages.incrementAndGet() == 2);
-        assertThat(type("k1")).hasSize(500);
-        watch(keys.delete("/k1099"));
+        assertThat(type("k1")).hasSize(Search.FIRST_KEYS);
+        watch(keys.delete("/k1009"));
         model.stop();
-        assertThat(found()).hasSize(499);
+        assertThat(found()).hasSize(Search.FIRST_KEYS - 1);
         kit.clock().settle();
         second.release();
         AtomicInteger reads = countReads();
         assertThat(type("k")).hasSize(599);
-        assertThat(reads).hasValue(1);
+        assertThat(reads).hasValue(2);
     }
 
     @Test
     void rereadsOnlyNamesThatDoNotFitInCache() throws Exception {
-        keys.putMany(600, number -> "/k" + (1_000 + number), "");
-        NameCache cache = new NameCache(keys, TreePath.ROOT, '/', 10_000);
+        keys.putMany(100, number -> "/k" + (1_000 + number), "");
+        NameCache cache = new NameCache(keys, TreePath.ROOT, '/', 1_500);
         var _ = cache.scan(_ -> {});
         AtomicInteger reads = countReads();
         List<TreePath> names = new ArrayList<>();
         var _ = cache.scan(entry -> names.add(entry.path()));
-        assertThat(names).hasSize(600).doesNotHaveDuplicates();
+        assertThat(names).hasSize(100).doesNotHaveDuplicates();
         assertThat(reads).hasValue(1);
     }
 

@@ -17,6 +17,7 @@ import io.e3fx.client.kv.KeyCount.Precision;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.range.PageSize;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
@@ -56,7 +57,7 @@ class PagesAndCountsTest {
     void showsFirstPageWhileDirectoryIsStillIncomplete() {
         Hold rest = openFirstPage();
 
-        assertThat(rows().size()).isEqualTo(99);
+        assertThat(rows().size()).isEqualTo(PageSize.FIRST_KEYS - 1);
         assertThat(model.treeProperty().get().directory(BIG)).isEmpty();
         TreeLines lines = model.linesProperty().get();
         assertThat(lines.get(lines.size() - 1).row()).isInstanceOf(TreeRow.Loading.class);
@@ -120,7 +121,7 @@ class PagesAndCountsTest {
         model.loader().cancel(BIG);
         rest.release();
         settle();
-        assertThat(rows().size()).isEqualTo(99);
+        assertThat(rows().size()).isEqualTo(PageSize.FIRST_KEYS - 1);
 
         model.loader().retry(model.loader().status(BIG).orElseThrow());
         settle();
@@ -157,14 +158,13 @@ class PagesAndCountsTest {
         startCounting();
         watch(keys.put("/new", "v"));
         slow.release();
-        pass(1);
+        pass(5);
 
-        assertThat(count(TreePath.ROOT)).contains(new KeyCount(3, Precision.OUTDATED));
-        assertThat(count(BIG)).isEmpty();
-        pass(15);
-        assertThat(count(BIG)).isPresent();
-        assertThat(count(TreePath.ROOT)).contains(new KeyCount(3, Precision.OUTDATED));
-        pass(10);
+        assertThat(count(TreePath.ROOT))
+                .as("the budget rests after a slow count")
+                .contains(new KeyCount(3, Precision.OUTDATED));
+        assertThat(count(BIG)).contains(new KeyCount(2, Precision.EXACT));
+        pass(2);
         assertThat(count(TreePath.ROOT)).contains(new KeyCount(4, Precision.EXACT));
     }
 

@@ -14,6 +14,8 @@ import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NotSentException;
+import io.e3fx.client.transport.RequestBudget.Permit;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.transport.Scheduler;
 import java.io.IOException;
 import java.util.List;
@@ -46,11 +48,22 @@ public final class Failover {
     private final Transport transport;
     private final EndpointRotation rotation;
     private final ErrorDecoder errors;
+    private final Priority priority;
 
     public Failover(List<Endpoint> endpoints, Transport transport, ErrorDecoder errors) {
+        this(new EndpointRotation(endpoints, transport.writeRule()), transport, errors, Priority.IMMEDIATE);
+    }
+
+    private Failover(EndpointRotation rotation, Transport transport, ErrorDecoder errors, Priority priority) {
         this.errors = errors;
         this.transport = transport;
-        this.rotation = new EndpointRotation(endpoints, transport.writeRule());
+        this.rotation = rotation;
+        this.priority = priority;
+    }
+
+    /** Returns a view whose requests wait for the connection's budget with this priority. */
+    public Failover withPriority(Priority other) {
+        return new Failover(rotation, transport, errors, other);
     }
 
     /** Sets the endpoints for later requests. */
@@ -103,14 +116,18 @@ public final class Failover {
             throws EtcdException, InterruptedException {
         checkSendable(request);
         return rotation.execute(request.isRead(), endpoint -> {
-            if (!request.isRead()) {
-                confirm(endpoint);
+            try (Permit permit = transport.budget().acquire(endpoint, priority, 0)) {
+                if (!request.isRead()) {
+                    confirm(endpoint);
+                }
+                permit.sending();
+                Response response = send(endpoint, request);
+                permit.responded();
+                if (!response.isSuccess() && !alsoAccepted.test(response.status())) {
+                    throw failure(request, response);
+                }
+                return use.decode(response);
             }
-            Response response = send(endpoint, request);
-            if (!response.isSuccess() && !alsoAccepted.test(response.status())) {
-                throw failure(request, response);
-            }
-            return use.decode(response);
         });
     }
 

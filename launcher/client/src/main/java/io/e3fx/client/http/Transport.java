@@ -11,6 +11,7 @@ import io.e3fx.client.transport.Exchange;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.HttpChannel;
 import io.e3fx.client.transport.NotSentException;
+import io.e3fx.client.transport.RequestBudget;
 import io.e3fx.client.transport.Scheduler;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -48,6 +49,10 @@ public final class Transport implements AutoCloseable {
 
     Scheduler scheduler() {
         return options.scheduler();
+    }
+
+    RequestBudget budget() {
+        return options.budget();
     }
 
     ClientLimits limits() {

@@ -1,5 +1,7 @@
 package io.e3fx.client.kv;
 
+import java.time.Duration;
+
 /**
  * The number of keys in a range, such as a directory with its subdirectories.
  *
@@ -14,6 +16,15 @@ public record KeyCount(long keys, Precision precision) {
         AT_LEAST,
         /** The count was exact, but the keyspace has changed since. */
         OUTDATED
+    }
+
+    /**
+     * Returns how long to wait before counting again after a change. The time grows with the member's work, whatever
+     * the distance to the member: a v3 count walks the index, and an incomplete v2 count may have listed a huge
+     * directory.
+     */
+    public Duration recountInterval(boolean isV2) {
+        return isV2 && precision == Precision.AT_LEAST ? Duration.ofSeconds(30) : Duration.ofMillis(1_000 + keys / 10);
     }
 
     /** Returns this count marked as outdated, if it was exact. Use this after the keyspace has changed. */

@@ -38,4 +38,7 @@ public interface Revisions {
      * thread is interrupted.
      */
     Changes changedBy(String path, String json, long revision, ReadBounds bounds);
+
+    /** Like {@link KeyValues#count}, for several sets of ranges in one round trip. */
+    List<KeyValues.Counted> countEach(List<List<KeyRange>> sets) throws EtcdException, InterruptedException;
 }

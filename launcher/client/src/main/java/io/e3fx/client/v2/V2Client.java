@@ -26,6 +26,7 @@ import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.Listing;
@@ -76,9 +77,18 @@ public final class V2Client implements ClusterClient {
     }
 
     private V2Client(List<Endpoint> endpoints, Transport transport, boolean ownsTransport) {
+        this(new Failover(endpoints, transport, ErrorCode::decode), transport, ownsTransport);
+    }
+
+    private V2Client(Failover failover, Transport transport, boolean ownsTransport) {
         this.transport = transport;
-        this.failover = new Failover(endpoints, transport, ErrorCode::decode);
+        this.failover = failover;
         this.ownsTransport = ownsTransport;
+    }
+
+    /** Returns a view whose requests wait for the connection's budget with this priority. */
+    V2Client withPriority(Priority priority) {
+        return new V2Client(failover.withPriority(priority), transport, false);
     }
 
     @Override
@@ -154,14 +164,18 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public long newestIndex(KeyRange readable) throws EtcdException, InterruptedException {
-        return probe(V2Names.directory(readable)).etcdIndex().orElse(0);
+        // With authentication, even this request is costly, because the server hashes the password.
+        return withPriority(Priority.BACKGROUND)
+                .probe(V2Names.directory(readable))
+                .etcdIndex()
+                .orElse(0);
     }
 
     @Override
     public Reply<KeyCount> count(KeyRange range) throws EtcdException, InterruptedException {
         TreePath directory = V2Names.directory(range);
         Reply<Boolean> before = probe(directory);
-        KeyCount count = new BoundedCount(via(before.endpoint())).count(directory);
+        KeyCount count = new BoundedCount(via(before.endpoint()).withPriority(Priority.BACKGROUND)).count(directory);
         return before.map(_ -> count);
     }
 

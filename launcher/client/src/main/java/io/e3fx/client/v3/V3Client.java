@@ -23,6 +23,7 @@ import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.kv.V3Keys;
 import io.e3fx.client.v3.kv.V3LeaseAccess;
 import io.e3fx.client.v3.range.PastChanges;
@@ -111,6 +112,11 @@ public final class V3Client implements ClusterClient, KeyHistory {
      */
     public V3Client serializableAt(long revision) {
         return new V3Client(calls.serializableAt(revision), false);
+    }
+
+    /** Returns a client whose requests take at most a quarter of the member's time. It is closed with this client. */
+    public V3Client inBackground() {
+        return new V3Client(calls.withPriority(Priority.BACKGROUND), false);
     }
 
     /** Returns access to leases, valid until this client is closed. */
@@ -368,7 +374,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     @Override
     public Reply<KeyCount> count(KeyRange counted) throws EtcdException, InterruptedException {
-        return V3Keys.countAtMember(calls, counted);
+        return V3Keys.countAtMember(calls.withPriority(Priority.BACKGROUND), counted);
     }
 
     @Override

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 
 /**
  * The keys of an export, which are read from the cluster once and can then be written in any format.
@@ -33,15 +32,26 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     /** The offset that makes a key such as {@code /a} sort after the keys in the directory {@code /a}. */
     private static final long OWN_RANK = 1L << Integer.SIZE;
 
+    private static final int KEYS_PER_PROGRESS_UPDATE = 1_000;
+
+    /** Is notified on the reading thread. */
+    public interface Progress {
+        /** Reports the number of keys so far, and the total as far as it is known. The total is 0 for v2. */
+        void read(int keys, long knownKeys);
+    }
+
     private final List<TreePath> selection;
     private final char separator;
     private final boolean arrivesInKeyOrder;
-    private final IntConsumer progress;
     private final Spool spool = new Spool();
     private final BitSet discarded = new BitSet(0);
     private Losses.Collector losses = new Losses.Collector();
     private Losses markedLosses = Losses.NONE;
     private Optional<Bytes> exactPrefix = Optional.empty();
+    private Progress progress = (_, _) -> {};
+    private boolean wantsTtls;
+    private boolean hasSkippedTtls;
+    private long knownKeys;
     private int markedCount;
     private int count;
     private int selected;
@@ -54,21 +64,19 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      * @param selection non-overlapping keys and directories, in the order in which they are read
      * @param arrivesInKeyOrder true if the keys arrive sorted by key and must be reordered for the export; false if
      *     they already arrive in export order
-     * @param progress receives the number of keys so far
      */
-    public ExportSource(List<TreePath> selection, char separator, boolean arrivesInKeyOrder, IntConsumer progress) {
+    public ExportSource(List<TreePath> selection, char separator, boolean arrivesInKeyOrder) {
         this.selection = selection;
         this.separator = separator;
         this.arrivesInKeyOrder = arrivesInKeyOrder;
-        this.progress = progress;
     }
 
     /**
      * Creates a source for the v3 keys with the given prefix, which may be empty. An export with relative names strips
      * exactly this prefix from each key.
      */
-    public static ExportSource below(Bytes prefix, char separator, IntConsumer progress) {
-        ExportSource source = new ExportSource(List.of(TreePath.ofPrefix(prefix)), separator, true, progress);
+    public static ExportSource below(Bytes prefix, char separator) {
+        ExportSource source = new ExportSource(List.of(TreePath.ofPrefix(prefix)), separator, true);
         source.exactPrefix = Optional.of(prefix);
         return source;
     }
@@ -76,14 +84,30 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     /**
      * Reads the selected keys into this source, and returns the revision at which they were read; empty if the keyspace
      * has no revisions. Blocks.
+     *
+     * @param withTtls whether to read the TTLs of v3 keys, which takes a request for each lease
      */
-    public OptionalLong read(KeyAccess keys) throws EtcdException, InterruptedException {
+    public OptionalLong read(KeyAccess keys, boolean withTtls, Progress listener)
+            throws EtcdException, InterruptedException {
+        wantsTtls = withTtls;
+        progress = listener;
         Scan.Coverage coverage = keys.walk(Walk.atOneRevision(selection), this);
         Bytes prefix = exactPrefix.orElse(Bytes.EMPTY);
         coverage.unreadable().stream()
                 .filter(range -> range.from().startsWith(prefix) || range.contains(new Key(prefix)))
                 .forEach(range -> losses.add(Loss.UNREADABLE, range.toString()));
         return coverage.revision();
+    }
+
+    /** Whether some keys have TTLs that were not read. */
+    public boolean hasSkippedTtls() {
+        return hasSkippedTtls;
+    }
+
+    @Override
+    public boolean wantsTtl(KeyRow node) {
+        hasSkippedTtls |= !wantsTtls;
+        return wantsTtls;
     }
 
     @Override
@@ -110,7 +134,9 @@ public final class ExportSource implements TreeSink, AutoCloseable {
                 arrivesInKeyOrder ? sortKey(key) : Bytes.EMPTY,
                 count + (key.isOwnKey() ? OWN_RANK : 0),
                 new FileEntry(key.bytes(), value, node.remainingTtl()));
-        progress.accept(++count);
+        if (++count % KEYS_PER_PROGRESS_UPDATE == 0) {
+            progress.read(count, knownKeys);
+        }
     }
 
     /**
@@ -141,6 +167,8 @@ public final class ExportSource implements TreeSink, AutoCloseable {
 
     @Override
     public void pageEnded(Scan.Page page) {
+        knownKeys = page.knownKeys();
+        progress.read(count, knownKeys);
         markedCount = count;
         markedLosses = losses.losses();
     }

@@ -40,7 +40,7 @@ public enum FileFormat {
                 .or(() -> name.startsWith(".env") ? Optional.of(ENV) : Optional.empty());
     }
 
-    boolean supportsTtl() {
+    public boolean supportsTtl() {
         return this == CSV;
     }
 

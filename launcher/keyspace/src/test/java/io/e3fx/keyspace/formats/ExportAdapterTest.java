@@ -57,7 +57,7 @@ class ExportAdapterTest {
 
     @Test
     void exportsKeysInSameOrderAsEarlierReleases() throws Exception {
-        try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true, _ -> {})) {
+        try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true)) {
             for (String name : List.of("!a", "/a-b/y", "/a", "/a/s/z", "/a/x", "/k10", "/k1", "foo", "zz/y")) {
                 TreePath key = name.equals("/a") ? TreePath.of(name).asOwnKey() : TreePath.of(name);
                 source.entry(new KeyRow(key, Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1));

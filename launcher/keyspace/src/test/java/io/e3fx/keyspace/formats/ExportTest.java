@@ -39,7 +39,7 @@ class ExportTest {
 
     @Test
     void warnsOfLeaseWithUnknownTtl() {
-        try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true, _ -> {})) {
+        try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true)) {
             source.entry(new KeyRow(
                     TreePath.of("/a"),
                     new KeyEntry(

@@ -19,7 +19,7 @@ final class Exports {
 
     static Export of(List<FileEntry> entries, FileFormat format, char separator) {
         TreePath directory = TreePath.of(Bytes.of(separator + "d"), separator);
-        try (ExportSource source = new ExportSource(List.of(directory), separator, true, _ -> {})) {
+        try (ExportSource source = new ExportSource(List.of(directory), separator, true)) {
             for (FileEntry entry : entries) {
                 TreePath key = TreePath.of(directory.prefix().concat(entry.name()), separator);
                 source.entry(new KeyRow(key, Optional.of(entry.value()), Optional.empty(), entry.ttl(), 1, 1));

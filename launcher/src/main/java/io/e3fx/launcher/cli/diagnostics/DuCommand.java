@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
         name = "du",
         description = {
             "Show what fills the database of a cluster or a snapshot file.",
-            "A scan of a cluster reads every v3 key and value once, at one revision, with pauses between pages."
+            "A scan of a cluster reads every v3 key and value once, at one revision, in a quarter of the member's time."
         },
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
@@ -146,7 +146,7 @@ public final class DuCommand implements Callable<Integer> {
 
     private Usage scan(TargetOptions.Target scanned) throws CommandFailure, InterruptedException {
         try (V3Client client = scanned.connect()) {
-            return new ClusterScan(client, new FactsReader(scanned.options(), Optional.empty())::quota, Thread::sleep)
+            return new ClusterScan(client, new FactsReader(scanned.options(), Optional.empty())::quota)
                     .run(
                             Bytes.of(prefix),
                             target.separator(),

@@ -101,8 +101,9 @@ public final class ExportCommand implements Callable<Integer> {
         char separator = options.separator();
         Bytes start = new KeyNaming(false, separator).prefix(prefix);
         try (V3Client client = target.connect();
-                ExportSource source = ExportSource.below(start, separator, this::progress)) {
-            long revision = source.read(client.keys()).orElse(0);
+                ExportSource source = ExportSource.below(start, separator)) {
+            long revision = source.read(client.keys(), wanted.supportsTtl(), this::progress)
+                    .orElse(0);
             context.progress("");
             try (Export export = format.isEmpty() && wanted == FileFormat.NESTED_JSON
                     ? ExportAdapter.adaptKeepingAllKeys(source, separator, FileFormat.FLAT_JSON)
@@ -168,10 +169,8 @@ public final class ExportCommand implements Callable<Integer> {
         }
     }
 
-    private void progress(int count) {
-        if (count % 1_000 == 0) {
-            context.progress(String.format(Locale.ROOT, "Read %,d keys", count));
-        }
+    private void progress(int keys, long knownKeys) {
+        context.progress(String.format(Locale.ROOT, "Read %,d of %,d keys", keys, Math.max(keys, knownKeys)));
     }
 
     private static CommandFailure failed(String reason) {

@@ -20,6 +20,7 @@ import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.range.RangeScan;
@@ -77,21 +78,36 @@ public class V3Keys implements KeyValues, Revisions {
 
     @Override
     public Counted count(List<KeyRange> ranges) throws EtcdException, InterruptedException {
-        List<ByteRange> readable = new ArrayList<>();
-        KeyCount.Precision precision = KeyCount.Precision.EXACT;
-        for (KeyRange range : ranges) {
-            List<ByteRange> parts = calls.readableOf(ByteRange.of(range));
-            readable.addAll(parts);
-            if (!range.isSingleKey() && !ByteRange.of(range).without(parts).isEmpty()) {
-                precision = KeyCount.Precision.AT_LEAST;
+        return countEach(List.of(ranges)).getFirst();
+    }
+
+    @Override
+    public List<Counted> countEach(List<List<KeyRange>> sets) throws EtcdException, InterruptedException {
+        List<RangeRequest.Builder> requests = new ArrayList<>();
+        List<Integer> ends = new ArrayList<>();
+        List<KeyCount.Precision> precisions = new ArrayList<>();
+        for (List<KeyRange> ranges : sets) {
+            KeyCount.Precision precision = KeyCount.Precision.EXACT;
+            for (KeyRange range : ranges) {
+                List<ByteRange> parts = calls.readableOf(ByteRange.of(range));
+                parts.forEach(part -> requests.add(RangeReader.request(part).setCountOnly(true)));
+                if (!range.isSingleKey() && !ByteRange.of(range).without(parts).isEmpty()) {
+                    precision = KeyCount.Precision.AT_LEAST;
+                }
             }
+            ends.add(requests.size());
+            precisions.add(precision);
         }
-        RangeReader reader = new RangeReader(calls, 0);
-        List<RangeResponse> counts = reader.readAll(readable.stream()
-                .map(range -> RangeReader.request(range).setCountOnly(true))
-                .toList());
-        long keys = counts.stream().mapToLong(RangeResponse::getCount).sum();
-        return new Counted(new KeyCount(keys, precision), reader.revision());
+        RangeReader reader = new RangeReader(calls.withPriority(Priority.BACKGROUND), 0);
+        List<RangeResponse> responses = reader.readAll(requests);
+        List<Counted> counts = new ArrayList<>();
+        for (int i = 0; i < sets.size(); i++) {
+            long keys = responses.subList(i == 0 ? 0 : ends.get(i - 1), ends.get(i)).stream()
+                    .mapToLong(RangeResponse::getCount)
+                    .sum();
+            counts.add(new Counted(new KeyCount(keys, precisions.get(i)), reader.revision()));
+        }
+        return counts;
     }
 
     /** Counts the readable keys of a range at one member, without a quorum. */

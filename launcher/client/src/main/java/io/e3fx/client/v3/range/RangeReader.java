@@ -1,19 +1,27 @@
 package io.e3fx.client.v3.range;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.transport.InFlight;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcResponse;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.RequestOp;
-import io.e3fx.messages.ResponseOp;
+import io.e3fx.messages.StatusRequest;
+import io.e3fx.messages.StatusResponse;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.TxnResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /**
  * Reads ranges at one revision. If that revision is compacted, the reader normally switches to the current revision. It
@@ -29,11 +37,23 @@ public final class RangeReader {
     private static final int DEFAULT_MAX_TXN_OPS = 128;
 
     /** The size limit of a page. A larger page is dropped unread and requested again with fewer keys. */
-    private static final long MAX_PAGE_BYTES = 16 << 20;
+    private static final long MAX_PAGE_BYTES = 32 << 20;
 
     private static final int PAGE_DIVISOR = 16;
 
+    /** The number of values that are read to estimate the size of a keys-only page. */
+    private static final int SAMPLES = 4;
+
+    /** A response, and the range that it was requested for. */
+    public record Page(ByteRange range, RangeResponse response) {}
+
     private final V3Calls calls;
+    private final PageSize size;
+    private boolean hasMeasuredDatabase;
+
+    /** The keys of the last page, if it was keys-only and its values have not been sampled. */
+    private List<ByteString> unsampled = List.of();
+
     private boolean isPinned;
     private long revision;
     private int maxTxnOps = DEFAULT_MAX_TXN_OPS;
@@ -41,6 +61,7 @@ public final class RangeReader {
     /** Creates a reader. If {@code revision} is 0, it uses the revision of the first response. */
     public RangeReader(V3Calls calls, long revision) {
         this.calls = calls;
+        this.size = new PageSize(calls.separator());
         this.isPinned = calls.pinnedRevision() > 0;
         this.revision = isPinned ? calls.pinnedRevision() : revision;
     }
@@ -63,10 +84,91 @@ public final class RangeReader {
         return RangeRequest.newBuilder().setKey(range.key()).setRangeEnd(range.rangeEnd());
     }
 
+    /**
+     * Reads the first keys of a range, as many as {@link PageSize} allows. If that is more than {@link
+     * PageSize#FIRST_KEYS}, the page may cover only a first part of the range.
+     */
+    public Page readPage(ByteRange range, long maxKeys, boolean wantsValues)
+            throws EtcdException, InterruptedException {
+        if (maxKeys > PageSize.FIRST_KEYS) {
+            measureDatabase();
+            sample();
+        }
+        long limit = Math.min(maxKeys, size.limit(range.from(), wantsValues));
+        ByteRange covered = limit > PageSize.FIRST_KEYS
+                ? range.intersection(ByteRange.withPrefix(size.prefix())).orElseThrow()
+                : range;
+        RangeResponse response = read(request(covered).setLimit(limit).setKeysOnly(!wantsValues));
+        List<ByteString> keys =
+                response.getKvsList().stream().map(KeyValue::getKey).toList();
+        if (!keys.isEmpty()) {
+            size.passed(keys);
+            unsampled = wantsValues ? List.of() : keys;
+            if (wantsValues) {
+                size.measured(keys.size(), response.getKvsList());
+            }
+        }
+        return new Page(covered, response);
+    }
+
+    /** Estimates the size of a key with its value in the last page. For a keys-only page, this reads a few values. */
+    public long bytesPerKey() throws EtcdException, InterruptedException {
+        sample();
+        return size.bytesPerKey();
+    }
+
+    /** Whether the whole database is so small that no request can make etcd load too much. */
+    public boolean isDatabaseSmall() throws EtcdException, InterruptedException {
+        measureDatabase();
+        return size.isDatabaseSmall();
+    }
+
+    private void sample() throws EtcdException, InterruptedException {
+        List<ByteString> keys = unsampled;
+        if (keys.isEmpty() || size.isDatabaseSmall()) {
+            return;
+        }
+        List<RangeRequest.Builder> samples = IntStream.rangeClosed(1, SAMPLES)
+                .map(i -> (keys.size() - 1) * i / SAMPLES)
+                .distinct()
+                .mapToObj(index -> RangeRequest.newBuilder().setKey(keys.get(index)))
+                .toList();
+        size.measured(keys.size(), pairs(transactions(samples)));
+        unsampled = List.of();
+    }
+
+    /** Reads the size of the database once. It stays unknown if the user may not read it. */
+    private void measureDatabase() throws EtcdException, InterruptedException {
+        if (hasMeasuredDatabase) {
+            return;
+        }
+        try {
+            StatusResponse status = calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance())
+                    .value();
+            long bytes = status.getDbSizeInUse() > 0 ? status.getDbSizeInUse() : status.getDbSize();
+            if (bytes > 0 && bytes <= PageSize.SAFE_BYTES) {
+                size.setDatabase(new PageSize.Database(bytes, 0));
+            } else if (bytes > 0 && calls.readableOf(ByteRange.ALL).equals(List.of(ByteRange.ALL))) {
+                long keys = read(request(ByteRange.ALL).setCountOnly(true)).getCount();
+                size.setDatabase(new PageSize.Database(bytes, keys));
+            }
+        } catch (RejectedException | UnexpectedReplyException _) {
+            // Some releases allow Status only for root. A failure that also affects pages is reported by the next one.
+        }
+        hasMeasuredDatabase = true;
+    }
+
+    private static List<KeyValue> pairs(List<RangeResponse> responses) {
+        return responses.stream()
+                .flatMap(response -> response.getKvsList().stream())
+                .toList();
+    }
+
     public RangeResponse read(RangeRequest.Builder request) throws EtcdException, InterruptedException {
         while (true) {
             try {
                 RangeResponse response = (request.getLimit() > 1 ? calls.withMaxReplyBytes(MAX_PAGE_BYTES) : calls)
+                        .expecting(request.getKeysOnly() ? 0 : request.getLimit() * size.bytesPerKey())
                         .call(V3Method.RANGE, request.setRevision(revision).build())
                         .value();
                 revision = revision == 0 ? response.getHeader().getRevision() : revision;
@@ -81,20 +183,70 @@ public final class RangeReader {
         }
     }
 
-    /** Reads in as few transactions as the cluster accepts. The responses are in the order of the requests. */
+    /**
+     * Reads single keys, or counts ranges, in transactions. As many keys as would make a page are read concurrently.
+     * The responses are in the order of the requests.
+     */
     public List<RangeResponse> readAll(List<RangeRequest.Builder> requests) throws EtcdException, InterruptedException {
         List<RangeResponse> responses = new ArrayList<>();
-        int done = 0;
-        while (done < requests.size()) {
-            int size = Math.min(maxTxnOps, requests.size() - done);
+        while (responses.size() < requests.size()) {
+            List<RangeRequest.Builder> rest = requests.subList(responses.size(), requests.size());
+            if (rest.getFirst().getCountOnly()) {
+                responses.addAll(transactions(rest.subList(0, Math.min(maxTxnOps, rest.size()))));
+                continue;
+            }
+            if (!responses.isEmpty() && rest.size() > DEFAULT_MAX_TXN_OPS) {
+                measureDatabase();
+            }
+            List<RangeRequest.Builder> page = firstPage(rest, responses.isEmpty() ? PageSize.FIRST_KEYS : rest.size());
+            List<RangeResponse> found = transactions(page);
+            List<KeyValue> pairs = pairs(found);
+            size.passed(page.stream().map(RangeRequest.Builder::getKey).toList());
+            size.measured(pairs.size(), pairs);
+            responses.addAll(found);
+        }
+        return responses;
+    }
+
+    private List<RangeRequest.Builder> firstPage(List<RangeRequest.Builder> requests, int maxKeys) {
+        long limit = Math.min(
+                Math.min(maxKeys, requests.size()),
+                size.limit(requests.getFirst().getKey(), true));
+        ByteString prefix = size.prefix();
+        int keys = (int) Math.min(limit, PageSize.FIRST_KEYS);
+        while (keys < limit && requests.get(keys).getKey().startsWith(prefix)) {
+            keys++;
+        }
+        return requests.subList(0, keys);
+    }
+
+    /** Sends the requests concurrently, in as few transactions as the cluster accepts. */
+    private List<RangeResponse> transactions(List<RangeRequest.Builder> requests)
+            throws EtcdException, InterruptedException {
+        List<RangeResponse> responses = new ArrayList<>();
+        while (responses.size() < requests.size()) {
+            // The first response fixes the revision for the others.
+            List<TxnRequest> txns = requests.subList(responses.size(), requests.size()).stream()
+                    .gather(Gatherers.windowFixed(maxTxnOps))
+                    .limit(revision == 0 ? 1 : Long.MAX_VALUE)
+                    .map(this::transaction)
+                    .toList();
+            int ops = txns.getFirst().getSuccessCount();
+            V3Calls sender =
+                    (txns.size() > 1 ? calls.orPriority(Priority.TASK) : calls).expecting(ops * size.bytesPerKey());
             try {
-                responses.addAll(transaction(requests.subList(done, done + size)));
-                done += size;
+                for (TxnResponse response : InFlight.map(
+                        calls.scheduler(),
+                        txns,
+                        txn -> sender.call(V3Method.READING_TXN, txn).value())) {
+                    revision = revision == 0 ? response.getHeader().getRevision() : revision;
+                    response.getResponsesList().forEach(op -> responses.add(op.getResponseRange()));
+                }
             } catch (RejectedException rejected) {
                 String message = rejected.error().message();
-                if (size > 1
+                if (ops > 1
                         && (message.contains("too many operations") || message.startsWith(GrpcResponse.TOO_LARGE))) {
-                    maxTxnOps = size / 2;
+                    maxTxnOps = ops / 2;
                 } else {
                     skipCompaction(rejected);
                 }
@@ -103,17 +255,12 @@ public final class RangeReader {
         return responses;
     }
 
-    private List<RangeResponse> transaction(List<RangeRequest.Builder> requests)
-            throws EtcdException, InterruptedException {
+    private TxnRequest transaction(List<RangeRequest.Builder> requests) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (RangeRequest.Builder request : requests) {
             txn.addSuccess(RequestOp.newBuilder().setRequestRange(request.setRevision(revision)));
         }
-        TxnResponse response = calls.call(V3Method.READING_TXN, txn.build()).value();
-        revision = revision == 0 ? response.getHeader().getRevision() : revision;
-        return response.getResponsesList().stream()
-                .map(ResponseOp::getResponseRange)
-                .toList();
+        return txn.build();
     }
 
     /**

@@ -6,6 +6,7 @@ import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.range.PageCursor.Paging;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -35,10 +36,10 @@ public final class RangeScan {
     private final List<KeyRange> unreadable = new ArrayList<>();
 
     public RangeScan(V3Calls calls, Retries retries) {
-        this.calls = calls;
+        this.calls = calls.orPriority(Priority.TASK);
         this.retries = retries;
-        this.reader = new RangeReader(calls, 0);
-        this.leases = new KeyExpirations(calls);
+        this.reader = new RangeReader(this.calls, 0);
+        this.leases = new KeyExpirations(this.calls);
     }
 
     /** Streams the readable entries of a range. */
@@ -49,7 +50,7 @@ public final class RangeScan {
         List<ByteRange> ranges = readable(ByteRange.of(scan.range())).stream()
                 .flatMap(range -> range.intersection(rest).stream())
                 .toList();
-        readPages(ranges, scan.hasSmallPages() ? Paging.SMALL : Paging.NAMES, scan.wantsValues(), (response, page) -> {
+        readPages(ranges, scan.wantsValues(), (response, page) -> {
             List<KeyEntry> entries = new ArrayList<>();
             for (KeyValue pair : response.getKvsList()) {
                 Key key = Pairs.key(pair.getKey());
@@ -87,18 +88,22 @@ public final class RangeScan {
     }
 
     /** Reads the ranges page by page without filtering by permission. Fails unless the user may read all of them. */
+    public void readPages(List<ByteRange> ranges, boolean wantsValues, PageSink sink)
+            throws EtcdException, InterruptedException {
+        PageCursor cursor = new PageCursor(ranges);
+        while (cursor.hasNext()) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            RangeReader.Page page = retries.read(() -> reader.readPage(cursor.range(), cursor.maxKeys(), wantsValues));
+            cursor.advance(page, reader.revision());
+            sink.accept(page.response(), new Scan.Page(cursor.knownKeys(), 0, Duration.ZERO, !cursor.hasNext()));
+        }
+    }
+
     public void readPages(List<ByteRange> ranges, Paging paging, boolean wantsValues, PageSink sink)
             throws EtcdException, InterruptedException {
-        PageCursor cursor = new PageCursor(ranges, paging);
-        while (cursor.hasNext()) {
-            long startNanos = calls.scheduler().nanoTime();
-            RangeResponse response = send(cursor.request().setKeysOnly(!wantsValues));
-            Duration latency = Duration.ofNanos(calls.scheduler().nanoTime() - startNanos);
-            cursor.advance(response);
-            sink.accept(
-                    response,
-                    new Scan.Page(cursor.knownKeys(), response.getSerializedSize(), latency, !cursor.hasNext()));
-        }
+        readPages(ranges, wantsValues, sink);
     }
 
     public RangeResponse send(RangeRequest.Builder request) throws EtcdException, InterruptedException {

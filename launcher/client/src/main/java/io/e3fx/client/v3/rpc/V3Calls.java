@@ -123,6 +123,11 @@ public final class V3Calls {
                 this, transport, pinnedRevision, isSerializable, new Demand(demand.priority(), responseBytes));
     }
 
+    /** Like {@link #withPriority}, unless this view already has a priority that the budget limits. */
+    public V3Calls orPriority(Priority priority) {
+        return demand.priority() == Priority.IMMEDIATE ? withPriority(priority) : this;
+    }
+
     /** Returns a view for many concurrent calls. It has a priority that the budget limits, but does not serialize. */
     public V3Calls inBulk() {
         return withPriority(

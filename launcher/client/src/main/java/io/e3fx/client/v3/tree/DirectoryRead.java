@@ -11,6 +11,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.range.KeyExpirations;
+import io.e3fx.client.v3.range.PageSize;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
@@ -44,9 +45,9 @@ final class DirectoryRead {
      * The first page is small, because all of its keys may belong to one subdirectory, and the listing needs only one
      * of those.
      */
-    private static final int FIRST_PAGE = 100;
+    private static final int FIRST_PAGE = PageSize.FIRST_KEYS;
 
-    private static final int MAX_PAGE = 10_000;
+    private static final int MAX_PAGE = PageSize.MAX_KEYS;
 
     /** Pages that include values are kept small, because values may be large. */
     private static final int MAX_PAGE_WITH_VALUES = 200;
@@ -74,6 +75,9 @@ final class DirectoryRead {
 
     /** Keys whose values are yet to be read. */
     private final List<ByteString> heldBack = new ArrayList<>();
+
+    /** Keys with values, which are emitted together so that their TTLs can be read concurrently. */
+    private final List<KeyValue> ready = new ArrayList<>();
 
     private ByteString lastDirectory = ByteString.EMPTY;
     private boolean hasValuesInPages;
@@ -174,9 +178,12 @@ final class DirectoryRead {
         long unread = 0;
         while (range.contains(next)) {
             ByteString from = next;
-            RangeResponse page = reader.read(RangeReader.request(window.startingAt(from))
-                    .setKeysOnly(!hasValuesInPages)
-                    .setLimit(hasValuesInPages ? Math.min(limit, MAX_PAGE_WITH_VALUES) : limit));
+            RangeReader.Page read = reader.readPage(
+                    window.startingAt(from),
+                    hasValuesInPages ? Math.min(limit, MAX_PAGE_WITH_VALUES) : limit,
+                    hasValuesInPages);
+            RangeResponse page = read.response();
+            window = read.range();
             boolean endsInSubdirectory = false;
             for (KeyValue pair : page.getKvsList()) {
                 if (ByteRange.ORDER.compare(pair.getKey(), next) >= 0) {
@@ -185,6 +192,7 @@ final class DirectoryRead {
                     next = take(pair, end);
                 }
             }
+            emitReady();
             bytes += page.getSerializedSize();
             listing.received(bytes);
             if (listing.equals(Listing.NONE)) {
@@ -224,11 +232,8 @@ final class DirectoryRead {
                 .map(key -> RangeRequest.newBuilder().setKey(key))
                 .toList();
         heldBack.clear();
-        for (RangeResponse response : reader.readAll(requests)) {
-            for (KeyValue pair : response.getKvsList()) {
-                emit(pair);
-            }
-        }
+        reader.readAll(requests).forEach(response -> ready.addAll(response.getKvsList()));
+        emitReady();
     }
 
     /**
@@ -285,18 +290,22 @@ final class DirectoryRead {
     private void key(KeyValue pair) throws EtcdException, InterruptedException {
         count++;
         if (hasValuesInPages) {
-            emit(pair);
+            ready.add(pair);
         } else if (!listing.wantsValues()) {
             listing.child(TreeNodes.withoutValue(TreeNodes.path(calls, pair.getKey()), pair));
         } else {
             heldBack.add(pair.getKey());
-            if (heldBack.size() >= FIRST_PAGE) {
+            if (heldBack.size() >= MAX_PAGE_WITH_VALUES) {
                 readHeldBack();
             }
         }
     }
 
-    private void emit(KeyValue pair) throws EtcdException, InterruptedException {
-        listing.child(TreeNodes.withTtl(TreeNodes.path(calls, pair.getKey()), pair, leases));
+    private void emitReady() throws EtcdException, InterruptedException {
+        leases.prefetch(ready.stream().map(KeyValue::getLease).toList());
+        for (KeyValue pair : ready) {
+            listing.child(TreeNodes.withTtl(TreeNodes.path(calls, pair.getKey()), pair, leases));
+        }
+        ready.clear();
     }
 }

@@ -7,7 +7,6 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Walk;
-import io.e3fx.client.v3.range.PageCursor.Paging;
 import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
@@ -76,7 +75,7 @@ final class PathRead {
 
     /** Reads only the keys below the path, as specified by {@link Walk.Mode#BELOW}. */
     void below() throws EtcdException, InterruptedException {
-        ranges.readPages(ranges.readable(ByteRange.of(path.range())), Paging.LARGE, wantsValues, (response, page) -> {
+        ranges.readPages(ranges.readable(ByteRange.of(path.range())), wantsValues, (response, page) -> {
             for (KeyValue pair : response.getKvsList()) {
                 hasKeysBelow = true;
                 resolveUndecided(pair.getKey());

@@ -1,0 +1,142 @@
+package io.e3fx.client.v3.range;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.v3.rpc.V3Transport;
+import io.e3fx.client.v3.tree.V3Tree;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import io.e3fx.messages.ResponseHeader;
+import io.e3fx.messages.ResponseOp;
+import io.e3fx.messages.StatusRequest;
+import io.e3fx.messages.StatusResponse;
+import io.e3fx.messages.TxnRequest;
+import io.e3fx.messages.TxnResponse;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/** Serves reads as etcd 3.5 does, and records what they cost it. Equal values share their memory. */
+final class SimulatedStore implements V3Transport {
+
+    private static final Comparator<KeyValue> ORDER = Comparator.comparing(KeyValue::getKey, ByteRange.ORDER);
+    private static final ResponseHeader HEADER =
+            ResponseHeader.newBuilder().setRevision(2).build();
+
+    private final List<KeyValue> pairs = new ArrayList<>();
+    private long databaseBytes;
+    private long loadedBytes;
+
+    int requests;
+    long maxLoadedBytes;
+    long walkedKeys;
+
+    SimulatedStore add(int count, IntFunction<String> name, int valueBytes) {
+        ByteString value = ByteString.copyFrom(new byte[valueBytes]);
+        for (int i = 0; i < count; i++) {
+            KeyValue pair = KeyValue.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(name.apply(i)))
+                    .setValue(value)
+                    .build();
+            pairs.add(pair);
+            databaseBytes += pair.getSerializedSize() * 5L / 4 + 33;
+        }
+        pairs.sort(ORDER);
+        return this;
+    }
+
+    /** Adds old revisions, so that the database's size rules nothing out. */
+    SimulatedStore withHistory() {
+        databaseBytes *= 3;
+        return this;
+    }
+
+    /** Makes the database's size unknown, as it is for a user who may not read it. */
+    SimulatedStore withUnknownSize() {
+        databaseBytes = 0;
+        return this;
+    }
+
+    List<ByteString> names() {
+        return pairs.stream().map(KeyValue::getKey).toList();
+    }
+
+    V3Tree keys() {
+        return new V3Tree(new V3Calls(List.of(Endpoint.parse("http://store.invalid")), ClientOptions.defaults(), this));
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // The request type determines the response type.
+    public synchronized <A extends Message> A call(
+            Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token, Runnable onHeaders) {
+        requests++;
+        loadedBytes = 0;
+        Message response = switch (request) {
+            case RangeRequest range -> range(range);
+            case TxnRequest txn ->
+                TxnResponse.newBuilder()
+                        .setHeader(HEADER)
+                        .addAllResponses(txn.getSuccessList().stream()
+                                .map(op -> ResponseOp.newBuilder()
+                                        .setResponseRange(range(op.getRequestRange()))
+                                        .build())
+                                .toList())
+                        .build();
+            case StatusRequest _ ->
+                StatusResponse.newBuilder().setDbSizeInUse(databaseBytes).build();
+            default -> throw new UnsupportedOperationException(rpc.path());
+        };
+        maxLoadedBytes = Math.max(maxLoadedBytes, loadedBytes);
+        return (A) response;
+    }
+
+    private RangeResponse range(RangeRequest request) {
+        ByteRange range = ByteRange.of(request.getKey(), request.getRangeEnd());
+        List<KeyValue> found =
+                pairs.subList(index(range.from()), range.end().isEmpty() ? pairs.size() : index(range.end()));
+        walkedKeys += found.size();
+        long limit = request.getCountOnly() ? 0 : request.getLimit() > 0 ? request.getLimit() : found.size();
+        RangeResponse.Builder response =
+                RangeResponse.newBuilder().setHeader(HEADER).setCount(found.size());
+        found.stream().limit(limit).forEach(pair -> {
+            loadedBytes += pair.getSerializedSize();
+            response.addKvs(
+                    request.getKeysOnly() ? pair.toBuilder().clearValue().build() : pair);
+        });
+        return response.setMore(limit < found.size()).build();
+    }
+
+    private int index(ByteString key) {
+        int found = Collections.binarySearch(
+                pairs, KeyValue.newBuilder().setKey(key).build(), ORDER);
+        return found < 0 ? -found - 1 : found;
+    }
+
+    @Override
+    public <A extends Message> Responses<A> open(
+            Endpoint endpoint, V3Method<A> rpc, List<? extends Message> messages, Optional<String> token) {
+        throw new UnsupportedOperationException(rpc.path());
+    }
+
+    @Override
+    public V3Transport withLongTimeouts() {
+        return this;
+    }
+
+    @Override
+    public V3Transport withMaxReplyBytes(long maxBytes) {
+        return this;
+    }
+
+    @Override
+    public void close() {}
+}

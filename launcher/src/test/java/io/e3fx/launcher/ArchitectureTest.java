@@ -37,7 +37,7 @@ class ArchitectureTest {
             cli.etcdctl.v3: cli.etcdctl cli.terminal
             cli.members: cli.command cli.terminal cluster..
             cli.terminal:
-            cli.transfer: cli.command cluster.. transfer
+            cli.transfer: cli.command cli.terminal cluster.. transfer
             cluster: transfer cluster.files cluster.logs cluster.owner cluster.ports cluster.process cluster.spec
             cluster.doctor: cluster cluster.ports cluster.process cluster.spec
             cluster.files: cluster.ports cluster.process cluster.spec
@@ -60,7 +60,7 @@ class ArchitectureTest {
             cluster: . auth kv maintenance transport tree
             connect: . cluster transport v2 v3
             http: . tls transport
-            kv: .
+            kv: . transport
             lease: . kv transport
             maintenance: . transport
             members: . cluster maintenance transport

@@ -6,21 +6,27 @@ import io.e3fx.client.Retries;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.LeaseRevokeRequest;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the leases that one mutation has granted, and the leases that it has found to be missing. Confined to one
- * thread.
+ * Tracks the leases that one mutation has granted, and the leases that it has found to be missing. Only {@link #markUsed}
+ * may be called concurrently.
  */
 final class MutationLeases {
 
@@ -32,9 +38,9 @@ final class MutationLeases {
      * The granted lease IDs. The map key is the write that needs the lease, or the {@link Ttl.Shared#sourceLease} if
      * several writes share it.
      */
-    private final Map<Object, Long> granted = new HashMap<>();
+    private final Map<Object, Long> granted = new ConcurrentHashMap<>();
 
-    private final Set<Long> unused = new HashSet<>();
+    private final Set<Long> unused = ConcurrentHashMap.newKeySet();
     private final Map<Long, RejectedException> gone = new HashMap<>();
 
     MutationLeases(V3Calls calls, Retries retries, List<Write> writes) {
@@ -58,25 +64,46 @@ final class MutationLeases {
         return write.ttl() instanceof Ttl.OnLease(long lease) ? lease : 0;
     }
 
-    /** Returns the lease ID for a put, granting a new lease if necessary; 0 if the put has no lease. */
-    long of(Write write) throws EtcdException, InterruptedException {
-        long seconds = grantedSeconds(write);
-        if (seconds == 0) {
-            return referencedLease(write);
+    /** Grants, concurrently, the leases that the writes still need. */
+    void grant(List<Write> among) throws EtcdException, InterruptedException {
+        Map<Object, Long> seconds = new LinkedHashMap<>();
+        among.stream()
+                .filter(this::needsGrant)
+                .forEach(write -> seconds.putIfAbsent(leaseOwner(write), grantedSeconds(write)));
+        // A failure does not cancel the grants in flight, so every granted lease is known when this method returns.
+        AtomicReference<@Nullable EtcdException> failure = new AtomicReference<>();
+        var _ = InFlight.map(calls.scheduler(), List.copyOf(seconds.entrySet()), wanted -> {
+            try {
+                return failure.get() == null ? grant(wanted.getKey(), wanted.getValue()) : 0L;
+            } catch (EtcdException e) {
+                failure.compareAndSet(null, e);
+                return 0L;
+            }
+        });
+        EtcdException first = failure.get();
+        if (first != null) {
+            throw first;
         }
-        Long lease = granted.get(leaseOwner(write));
-        if (lease == null) {
-            // Retrying the grant is safe. If a response was lost, the extra lease gets no keys and simply expires.
-            lease = retries.write(() -> KeyExpirations.grant(calls, seconds), _ -> true, Optional::empty, true);
-            granted.put(leaseOwner(write), lease);
-            unused.add(lease);
-        }
+    }
+
+    private long grant(Object owner, long seconds) throws EtcdException, InterruptedException {
+        // Retrying the grant is safe. If a response was lost, the extra lease gets no keys and simply expires.
+        long lease = retries.write(() -> KeyExpirations.grant(calls, seconds), _ -> true, Optional::empty, true);
+        granted.put(owner, lease);
+        unused.add(lease);
         return lease;
     }
 
-    /** Whether calling {@link #of} for this write would grant a new lease that no other write shares. */
-    boolean needsOwnGrant(Write write) {
-        return write.ttl() instanceof Ttl.Seconds && !granted.containsKey(write);
+    /** Returns the lease ID for a put that {@link #grant} has seen; 0 if the put has no lease. */
+    long of(Write write) {
+        return grantedSeconds(write) == 0
+                ? referencedLease(write)
+                : Objects.requireNonNull(granted.get(leaseOwner(write)));
+    }
+
+    /** Whether the write needs a lease that has not been granted yet. */
+    boolean needsGrant(Write write) {
+        return grantedSeconds(write) > 0 && !granted.containsKey(leaseOwner(write));
     }
 
     /**
@@ -90,11 +117,12 @@ final class MutationLeases {
     /** Revokes the granted leases that certainly have no keys. */
     void revokeUnused() throws InterruptedException {
         try {
-            for (long lease : unused) {
-                var _ = calls.call(
-                        V3Method.REVOKE,
-                        LeaseRevokeRequest.newBuilder().setID(lease).build());
-            }
+            var _ = InFlight.map(
+                    calls.scheduler(),
+                    List.copyOf(unused),
+                    lease -> calls.call(
+                            V3Method.REVOKE,
+                            LeaseRevokeRequest.newBuilder().setID(lease).build()));
         } catch (EtcdException _) {
             // The remaining leases will expire anyway.
         }
@@ -107,22 +135,17 @@ final class MutationLeases {
 
     /** Determines which leases caused a "lease not found" error, and returns whether any were identified. */
     boolean findGone(List<Write> rejected, RejectedException error) throws EtcdException, InterruptedException {
+        if (rejected.stream().anyMatch(write -> failure(write).isPresent())) {
+            // Another transaction of the same round has found a cause. The other leases may well exist.
+            return true;
+        }
         Set<Long> suspects = candidates(rejected);
         Set<Long> missing = new HashSet<>();
         try {
             if (suspects.size() == 1 && rejected.stream().allMatch(write -> grantedSeconds(write) == 0)) {
                 missing.addAll(suspects);
-            } else if (suspects.size() > LeaseLookup.MAX_SINGLE_CHECKS) {
-                Set<Long> alive = Set.copyOf(retries.repeat(new V3LeaseAccess(calls)::ids));
-                candidates(writes).stream()
-                        .filter(lease -> !alive.contains(lease))
-                        .forEach(missing::add);
             } else {
-                for (long lease : suspects) {
-                    if (!retries.repeat(() -> KeyExpirations.exists(calls, lease))) {
-                        missing.add(lease);
-                    }
-                }
+                missing.addAll(new LeaseLookup(calls, retries.awaitingCluster()).missing(suspects, candidates(writes)));
             }
         } catch (RejectedException | UnexpectedReplyException _) {
             // The leases cannot be checked, because the user lacks permission or the server lacks support. The caller

@@ -8,8 +8,11 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Step;
+import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.InFlight;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -17,14 +20,16 @@ import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Deque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -32,6 +37,10 @@ import java.util.stream.IntStream;
  * Applies a mutation in as few transactions as the server accepts, and never splits a group. The server does not report
  * its transaction size limits, so the first attempt sends the whole mutation. If that is too large, the next attempt
  * uses etcd's default limits, and each further attempt halves the size. Used once, by one thread.
+ *
+ * <p>Transactions are sent in rounds. Those of one round are in flight together and write different keys, so their order
+ * does not matter, and each resolves its own lost response. The next round starts when all have been reported. The
+ * first round, and each round after a lost response or an error that forces a retry, is a single transaction.
  */
 final class MutationRun {
 
@@ -53,6 +62,22 @@ final class MutationRun {
     /** An upper bound on the protobuf overhead of a compare, a put and a range. */
     private static final int OVERHEAD_BYTES = 64;
 
+    /** The most transactions in one round. It bounds what is still written after a stop has been requested. */
+    static final int MAX_ROUND_TXNS = 16;
+
+    private static final int ROUND_GROWTH = 4;
+
+    /** The groups of one transaction, and their writes. */
+    private record Batch(List<Integer> groups, List<TxnPart> parts) {}
+
+    /** What became of a transaction. */
+    private sealed interface Sent {
+        /** The transaction has a result, although a response may have been lost on the way. */
+        record Resolved(Transaction.Result result, boolean wasLost) implements Sent {}
+
+        record Failed(EtcdException failure) implements Sent {}
+    }
+
     private final V3Calls calls;
     private final Mutation mutation;
     private final Retries retries;
@@ -61,7 +86,7 @@ final class MutationRun {
     private final MutationLeases leases;
 
     /** The indexes of the groups that have no outcome yet, in order. */
-    private final Deque<Integer> pending = new ArrayDeque<>();
+    private final NavigableSet<Integer> pending = new TreeSet<>();
 
     private final BitSet reportedGroups = new BitSet();
 
@@ -80,11 +105,12 @@ final class MutationRun {
      */
     private long seenRevision;
 
+    private int roundTxns = 1;
     private boolean isAborted;
 
     MutationRun(
             V3Calls calls, Mutation mutation, Retries retries, BooleanSupplier isStopped, Mutation.Listener listener) {
-        this.calls = calls;
+        this.calls = mutation.groups().size() > 1 ? calls.withPriority(Priority.TASK) : calls;
         this.mutation = mutation;
         this.retries = retries;
         this.isStopped = isStopped;
@@ -92,7 +118,7 @@ final class MutationRun {
         List<Write> writes = mutation.groups().stream()
                 .flatMap(group -> group.writes().stream())
                 .toList();
-        this.leases = new MutationLeases(calls, retries, writes);
+        this.leases = new MutationLeases(this.calls, retries, writes);
         if (ops(writes) > maxOps || bytes(writes) > maxBytes) {
             useDefaultLimits();
         }
@@ -122,9 +148,9 @@ final class MutationRun {
         }
         try {
             while (!pending.isEmpty() && !isAborted && !isStopped.getAsBoolean()) {
-                List<Integer> batch = nextBatch();
-                if (!batch.isEmpty()) {
-                    apply(batch);
+                List<List<Integer>> round = nextRound();
+                if (!round.isEmpty()) {
+                    apply(round);
                 }
             }
             leases.revokeUnused();
@@ -135,6 +161,38 @@ final class MutationRun {
                     .mapToObj(index -> new Step(index, writes(index).getFirst(), unknown))
                     .toList());
         }
+    }
+
+    /**
+     * Takes the groups for the transactions of a round, without skipping any. Together they are no larger than one
+     * transaction may be, so a slow link does not make them time out. Only the first may need other requests before it.
+     */
+    private List<List<Integer>> nextRound() {
+        List<List<Integer>> round = new ArrayList<>();
+        Set<Key> keys = new HashSet<>();
+        long bytes = 0;
+        while (!pending.isEmpty() && round.size() < roundTxns) {
+            List<Integer> batch = nextBatch();
+            List<Write> writes = writes(batch);
+            bytes += bytes(writes);
+            // A prefix delete may overlap the keys of another transaction.
+            boolean hasPrefix = writes.stream().anyMatch(Write.DeletePrefix.class::isInstance);
+            List<Key> written = writes.stream().map(Write::key).toList();
+            boolean joins = !hasPrefix
+                    && bytes <= DEFAULT_MAX_REQUEST_BYTES
+                    && written.stream().noneMatch(keys::contains)
+                    && writes.stream().noneMatch(leases::needsGrant);
+            if (batch.isEmpty() || !(joins || round.isEmpty())) {
+                pending.addAll(batch);
+                break;
+            }
+            round.add(batch);
+            keys.addAll(written);
+            if (hasPrefix) {
+                break;
+            }
+        }
+        return round;
     }
 
     /** Takes as many pending groups as fit into one transaction, which must not write any key twice. */
@@ -158,7 +216,9 @@ final class MutationRun {
             bytes += bytes(writes);
             // Limit the leases that are granted for one transaction. They are granted before it is sent, so with too
             // many, the first ones could expire before they are used.
-            grants += writes.stream().filter(leases::needsOwnGrant).count();
+            grants += writes.stream()
+                    .filter(write -> write.ttl() instanceof Ttl.Seconds && leases.needsGrant(write))
+                    .count();
             boolean fits = ops <= maxOps
                     && bytes <= maxBytes
                     && grants <= DEFAULT_MAX_TXN_OPS
@@ -172,36 +232,89 @@ final class MutationRun {
         return batch;
     }
 
-    private void apply(List<Integer> batch) throws InterruptedException {
-        List<Write> writes =
-                batch.stream().flatMap(index -> writes(index).stream()).toList();
+    private void apply(List<List<Integer>> round) throws InterruptedException {
+        List<Batch> batches = new ArrayList<>();
+        List<Sent> sent;
         try {
-            try {
-                List<TxnPart> parts = new ArrayList<>();
-                for (Write write : writes) {
-                    parts.add(TxnPart.of(write, leases.of(write), withOwnKey(write)));
-                }
-                evaluate(batch, parts, commit(parts));
-            } catch (RejectedException rejected) {
-                rejected(batch, writes, rejected);
+            if (seenRevision == 0) {
+                seenRevision = retries.read(calls::currentRevision);
             }
-        } catch (OutcomeUnknownException unknown) {
-            report(batch.stream().map(index -> failed(index, unknown)).toList());
-        } catch (EtcdException unavailable) {
-            isAborted = true;
-            report(List.of(failed(batch.getFirst(), unavailable)));
+            for (List<Integer> groups : round) {
+                batches.add(new Batch(groups, parts(writes(groups))));
+            }
+            long sinceRevision = seenRevision;
+            sent = InFlight.map(calls.scheduler(), batches, batch -> commit(batch.parts(), sinceRevision));
+        } catch (EtcdException unprepared) {
+            round.stream().skip(1).forEach(pending::addAll);
+            handleFailure(round.getFirst(), unprepared);
+            return;
+        }
+        roundTxns = Math.min(ROUND_GROWTH * roundTxns, MAX_ROUND_TXNS);
+        long foundBytes = 0;
+        for (int i = 0; i < batches.size(); i++) {
+            if (sent.get(i) instanceof Sent.Resolved(Transaction.Result result, boolean wasLost)) {
+                seenRevision = Math.max(seenRevision, result.revision());
+                foundBytes += result.foundBytes();
+                // The responses hold the previous values, so large ones also keep the rounds short.
+                if (wasLost || foundBytes > DEFAULT_MAX_REQUEST_BYTES / ROUND_GROWTH) {
+                    roundTxns = 1;
+                }
+                evaluate(batches.get(i).groups(), batches.get(i).parts(), result);
+            }
+        }
+        // Report all results first, because finding the cause of a failure may take long.
+        for (int i = 0; i < batches.size(); i++) {
+            if (sent.get(i) instanceof Sent.Failed(EtcdException failure)) {
+                handleFailure(batches.get(i).groups(), failure);
+            }
         }
     }
 
-    private Transaction.Result commit(List<TxnPart> parts) throws EtcdException, InterruptedException {
-        Transaction transaction = new Transaction(calls, parts);
-        if (seenRevision == 0) {
-            seenRevision = retries.read(calls::currentRevision);
+    /** Builds the parts of a transaction, after granting its leases and looking for the own keys of its directories. */
+    private List<TxnPart> parts(List<Write> writes) throws EtcdException, InterruptedException {
+        List<Write> prefixes =
+                writes.stream().filter(Write.DeletePrefix.class::isInstance).toList();
+        Iterator<Boolean> hasOwnKey =
+                InFlight.map(calls.scheduler(), prefixes, this::withOwnKey).iterator();
+        leases.grant(writes);
+        List<TxnPart> parts = new ArrayList<>();
+        for (Write write : writes) {
+            parts.add(TxnPart.of(write, leases.of(write), write instanceof Write.DeletePrefix && hasOwnKey.next()));
         }
+        return parts;
+    }
+
+    private void handleFailure(List<Integer> batch, EtcdException failure) throws InterruptedException {
+        if (failure instanceof RejectedException rejected) {
+            try {
+                rejected(batch, writes(batch), rejected);
+            } catch (EtcdException unchecked) {
+                giveUp(batch, unchecked);
+            }
+        } else {
+            giveUp(batch, failure);
+        }
+    }
+
+    private void giveUp(List<Integer> batch, EtcdException failure) {
+        roundTxns = 1;
+        if (failure instanceof OutcomeUnknownException) {
+            report(batch.stream().map(index -> failed(index, failure)).toList());
+        } else if (!isAborted) {
+            isAborted = true;
+            report(List.of(failed(batch.getFirst(), failure)));
+        }
+    }
+
+    /** Sends a transaction and resolves a lost response. Runs concurrently with the others of its round. */
+    private Sent commit(List<TxnPart> parts, long sinceRevision) throws InterruptedException {
+        Transaction transaction = new Transaction(calls, parts);
+        AtomicBoolean wasLost = new AtomicBoolean();
         Retries.Call<Transaction.Result> send = () -> {
             try {
                 return transaction.send();
             } catch (OutcomeUnknownException unknown) {
+                wasLost.set(true);
                 leases.markUsed(parts);
                 throw unknown;
             } catch (RejectedException rejected) {
@@ -211,13 +324,16 @@ final class MutationRun {
                 throw rejected;
             }
         };
-        Transaction.Result result = retries.write(
-                send,
-                transaction::hasChanged,
-                () -> transaction.find(seenRevision),
-                parts.stream().allMatch(part -> part.write().isGuarded()));
-        seenRevision = result.revision();
-        return result;
+        try {
+            Transaction.Result result = retries.write(
+                    send,
+                    transaction::hasChanged,
+                    () -> transaction.find(sinceRevision),
+                    parts.stream().allMatch(part -> part.write().isGuarded()));
+            return new Sent.Resolved(result, wasLost.get());
+        } catch (EtcdException failure) {
+            return new Sent.Failed(failure);
+        }
     }
 
     /** Reports the outcomes of a transaction. A group that failed only because of another group is queued again. */
@@ -241,7 +357,7 @@ final class MutationRun {
             maxGroups = Math.min(2 * maxGroups, Integer.MAX_VALUE);
         }
         if (!outcomes.isEmpty()) {
-            putBack(again);
+            pending.addAll(again);
             report(outcomes);
         } else if (batch.size() > 1) {
             // One of the prefix deletes failed its guard, but the response does not say which. Split the batch to find
@@ -278,9 +394,9 @@ final class MutationRun {
             if (ops(writes) > DEFAULT_MAX_TXN_OPS || bytes(writes) > DEFAULT_MAX_REQUEST_BYTES) {
                 useDefaultLimits();
             } else if (hasTooManyOps(rejected)) {
-                maxOps = ops(writes) / 2;
+                maxOps = Math.min(maxOps, ops(writes) / 2);
             } else {
-                maxBytes = bytes(writes) / 2;
+                maxBytes = Math.min(maxBytes, bytes(writes) / 2);
             }
             putBack(batch);
         } else {
@@ -298,8 +414,10 @@ final class MutationRun {
         putBack(batch);
     }
 
+    /** Queues the groups of a transaction that must be built differently. */
     private void putBack(List<Integer> groups) {
-        groups.reversed().forEach(pending::addFirst);
+        roundTxns = 1;
+        pending.addAll(groups);
     }
 
     private void report(List<Step> outcomes) {
@@ -317,13 +435,17 @@ final class MutationRun {
         return mutation.groups().get(index).writes();
     }
 
+    private List<Write> writes(List<Integer> groups) {
+        return groups.stream().flatMap(index -> writes(index).stream()).toList();
+    }
+
     /**
      * Whether deleting the directory "/a/" should also delete the key "/a". True only if that key exists and the user
      * may read it. If the key were always included, the delete would fail for a user who may access only the prefix
      * "/a/".
      */
     private boolean withOwnKey(Write write) throws EtcdException, InterruptedException {
-        if (!(write instanceof Write.DeletePrefix) || write.key().equals(Key.EMPTY)) {
+        if (write.key().equals(Key.EMPTY)) {
             return false;
         }
         ByteRange own = ByteRange.singleKey(Pairs.bytes(write.key().bytes()));

@@ -32,7 +32,14 @@ final class Transaction {
      * @param revision the revision in the response header or, if the response was lost, the revision at which the
      *     transaction was applied
      */
-    record Result(boolean isApplied, List<Optional<KeyValue>> found, long revision) {}
+    record Result(boolean isApplied, List<Optional<KeyValue>> found, long revision) {
+        long foundBytes() {
+            return found.stream()
+                    .flatMap(Optional::stream)
+                    .mapToLong(KeyValue::getSerializedSize)
+                    .sum();
+        }
+    }
 
     private static final Optional<KeyValue> SOME_KEYS = Optional.of(KeyValue.getDefaultInstance());
 

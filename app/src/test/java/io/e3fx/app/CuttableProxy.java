@@ -4,19 +4,20 @@ import io.e3fx.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -52,6 +53,8 @@ public final class CuttableProxy implements AutoCloseable {
     private volatile UnaryOperator<String> responseEdit = UnaryOperator.identity();
     private volatile boolean isHttp2Only;
     private volatile BooleanSupplier dropsResponse = () -> false;
+    private volatile Duration oneWay = Duration.ZERO;
+    private final AtomicLong responseBytes = new AtomicLong();
 
     /** Creates a proxy that has no target yet. */
     public CuttableProxy() throws IOException {
@@ -70,6 +73,16 @@ public final class CuttableProxy implements AutoCloseable {
 
     public String url() {
         return "http://127.0.0.1:" + port();
+    }
+
+    /** Delays the bytes of new connections by half of this time in each direction. The bandwidth is unlimited. */
+    void setRoundTrip(Duration roundTrip) {
+        oneWay = roundTrip.dividedBy(2);
+    }
+
+    /** Returns how many bytes the proxy has read from the member. */
+    long responseBytes() {
+        return responseBytes.get();
     }
 
     /** Drops all connections and rejects new ones. */
@@ -172,9 +185,8 @@ public final class CuttableProxy implements AutoCloseable {
 
     private void copy(Socket from, Socket to, boolean isResponse) {
         boolean isDelayed = false;
-        try {
+        try (DelayedOutput out = new DelayedOutput(to.getOutputStream(), oneWay)) {
             InputStream in = from.getInputStream();
-            OutputStream out = to.getOutputStream();
             byte[] buffer = new byte[BUFFER_BYTES];
             if (isHttp2Only && !isResponse) {
                 byte[] method = in.readNBytes(HTTP2_METHOD.length);
@@ -199,6 +211,7 @@ public final class CuttableProxy implements AutoCloseable {
                     return;
                 }
                 countAndHold(isResponse);
+                responseBytes.addAndGet(isResponse ? count : 0);
                 if (!blackholed.contains(from)) {
                     String bytes = new String(buffer, 0, count, StandardCharsets.ISO_8859_1);
                     out.write((isResponse ? responseEdit.apply(bytes) : bytes).getBytes(StandardCharsets.ISO_8859_1));

@@ -78,9 +78,14 @@ public final class OneMember implements AutoCloseable {
 
     /** Starts real etcd with only the v3 API, like current releases. */
     public static OneMember ofEtcdWithoutV2(Path folder, String... flags) throws IOException {
+        return ofEtcdWithoutV2(folder, 0, flags);
+    }
+
+    /** Starts v3-only etcd that advertises {@code advertisedPort}, unless that is 0. */
+    static OneMember ofEtcdWithoutV2(Path folder, int advertisedPort, String... flags) throws IOException {
         List<String> program = new ArrayList<>(List.of("etcd", "--enable-v2=false"));
         program.addAll(List.of(flags));
-        return new OneMember(program, folder, 0);
+        return new OneMember(program, folder, advertisedPort);
     }
 
     /** Starts v3-only etcd that requires client certificates, as in a Kubernetes cluster. */
@@ -125,6 +130,18 @@ public final class OneMember implements AutoCloseable {
         return clientPort;
     }
 
+    Path logFile() {
+        return folder.resolve("log");
+    }
+
+    /** The member's resident memory without the mapped database file. Works only on Linux. */
+    long anonymousBytes() throws IOException {
+        return Files.readAllLines(Path.of("/proc", String.valueOf(process.pid()), "status")).stream()
+                .filter(line -> line.startsWith("RssAnon:"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
+                .sum();
+    }
+
     /** Waits until the member is ready. */
     public OneMember awaitReady() throws InterruptedException {
         long deadline = System.nanoTime() + START.toNanos();
@@ -155,6 +172,13 @@ public final class OneMember implements AutoCloseable {
     /** Kills the member and restarts it with the same data. */
     public void restart() throws IOException {
         close();
+        process = start();
+    }
+
+    /** Stops the member with SIGTERM, so that it commits its database, and restarts it. */
+    void restartGracefully() throws IOException, InterruptedException {
+        process.destroy();
+        process.waitFor();
         process = start();
     }
 
@@ -199,7 +223,7 @@ public final class OneMember implements AutoCloseable {
 
     private String log() {
         try {
-            String text = Files.readString(folder.resolve("log"));
+            String text = Files.readString(logFile());
             return text.substring(Math.max(0, text.length() - 2000));
         } catch (IOException e) {
             return e.toString();
@@ -229,8 +253,7 @@ public final class OneMember implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
         return builder.redirectErrorStream(true)
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
                 .start();
     }
 }

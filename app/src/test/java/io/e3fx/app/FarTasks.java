@@ -1,0 +1,133 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.keys.browser.LinesPane;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.ToolPanes;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.plan.OperationLimits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import javafx.scene.Node;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TableRow;
+
+/**
+ * What a user waits for in the window on a distant cluster. The cluster has many directories of equal size in
+ * {@code /fleet}, and many keys in {@code /services}, each with its own lease. Each task checks its result, and returns
+ * its duration in round trips.
+ */
+final class FarTasks {
+
+    static final Duration ROUND_TRIP = Duration.ofMillis(150);
+
+    interface Stopwatch {
+        /** Runs the action on the FX thread, and returns the time until the condition holds there. */
+        Duration time(String what, Runnable action, Callable<Boolean> condition);
+    }
+
+    private final Driver driver;
+    private final Stopwatch stopwatch;
+
+    FarTasks(Driver driver, Stopwatch stopwatch) {
+        this.driver = driver;
+        this.stopwatch = stopwatch;
+    }
+
+    static String fleetKey(int directory, int number) {
+        return "/fleet/kind%02d/team%02d/item%04d".formatted(directory, number % 20, number);
+    }
+
+    static String serviceKey(int number) {
+        return "/services/instance%04d".formatted(number);
+    }
+
+    /** Expands {@code /fleet}, until its directories fill the tree and show their counts. */
+    double countVisibleDirectories(int keysPerDirectory) {
+        await("the directory", () -> driver.isInTree("/fleet"));
+        LinesPane tree = driver.robot().lookup("#key-tree").query();
+        String count = String.format(Locale.ROOT, " %,d keys", keysPerDirectory);
+        return roundTrips("the counts", () -> driver.workspace().keys().open(TreePath.of("/fleet")), () -> {
+            List<? extends Node> cells = tree.cells();
+            List<String> rows = cells.stream().map(Node::getAccessibleText).toList();
+            return rows.getLast().contains("kind")
+                    && rows.stream().filter(row -> row.contains("kind")).allMatch(row -> row.contains(count));
+        });
+    }
+
+    /** Opens Leases, until every visible row shows its key. */
+    double showLeases() {
+        double roundTrips =
+                roundTrips("the leases", () -> ((ToolPanes) driver.workspace().getCenter()).open("leases"), () -> {
+                    List<Node> rows = driver.robot().lookup("#leases-table .table-row-cell").queryAll().stream()
+                            .filter(row -> Driver.isShown(row) && !((TableRow<?>) row).isEmpty())
+                            .toList();
+                    return !rows.isEmpty() && rows.stream().allMatch(FarTasks::showsService);
+                });
+        driver.open("keys");
+        return roundTrips;
+    }
+
+    private static boolean showsService(Node row) {
+        return row.lookupAll(".table-cell").stream()
+                .anyMatch(cell -> String.valueOf(((Labeled) cell).getText()).startsWith("/services/"));
+    }
+
+    double previewDelete(int services) {
+        selectServices();
+        double roundTrips = roundTrips(
+                "the count", () -> driver.workspace().run(AppCommand.DELETE), () -> driver.isUsable("#dialog-action"));
+        closeDialog(String.format(Locale.ROOT, "Delete %,d keys", services));
+        return roundTrips;
+    }
+
+    /** Previews a copy. If there are too many keys to copy, the task ends when the dialog says so. */
+    double previewCopy(int services) {
+        selectServices();
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_TO));
+        await("the dialog", () -> driver.isUsable("#transfer-place"));
+        double roundTrips = roundTrips(
+                "the plan",
+                () -> {
+                    driver.robot()
+                            .lookup("#transfer-place")
+                            .queryTextInputControl()
+                            .setText("/copy");
+                    driver.robot().lookup("#dialog-action").queryButton().fire();
+                },
+                () -> driver.isUsable("#dialog-action"));
+        closeDialog(
+                services < OperationLimits.defaults().readBounds().maxNodes()
+                        ? String.format(Locale.ROOT, "Copy %,d keys", services)
+                        : "The selection is too large");
+        return roundTrips;
+    }
+
+    private void selectServices() {
+        await("the directory", () -> driver.isInTree("/services"));
+        driver.reveal("/services");
+        await(
+                "the selection",
+                () -> driver.workspace().keys().selectedKeys().equals(List.of(TreePath.of("/services"))));
+    }
+
+    private void closeDialog(String expectedText) {
+        assertThat(driver.showsPartly(expectedText))
+                .as("%s in %s", expectedText, driver.texts())
+                .isTrue();
+        driver.robot()
+                .interact(() ->
+                        driver.robot().lookup("#dialog-cancel").queryButton().fire());
+    }
+
+    private void await(String what, Callable<Boolean> condition) {
+        var _ = stopwatch.time(what, () -> {}, condition);
+    }
+
+    private double roundTrips(String what, Runnable action, Callable<Boolean> condition) {
+        return (double) stopwatch.time(what, action, condition).toNanos() / ROUND_TRIP.toNanos();
+    }
+}

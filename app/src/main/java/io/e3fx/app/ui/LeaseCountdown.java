@@ -37,8 +37,8 @@ record LeaseCountdown(LeaseTime last, Instant latestEnd, Optional<Long> renewedA
     LeaseCountdown after(LeaseTime next) {
         long seconds = next.remaining().toSeconds();
         Instant ownEnd = of(next).latestEnd();
-        // Far below the value at which the owner renewed the lease, the owner has evidently stopped.
-        Optional<Long> stillRenewed = renewedAtSeconds.filter(lowest -> 2 * seconds >= lowest);
+        // A third below the value at which the owner renewed the lease, the owner has evidently stopped.
+        Optional<Long> stillRenewed = renewedAtSeconds.filter(lowest -> 3 * seconds >= 2 * lowest);
         if (next.raftTerm() != last.raftTerm() || seconds == 0) {
             return new LeaseCountdown(next, ownEnd, stillRenewed);
         }

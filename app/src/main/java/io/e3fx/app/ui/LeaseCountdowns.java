@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.Stream;
 
 /**
  * Reads the TTLs of the leases that a view shows, when {@link LeaseCountdown} asks for it. One batch is read at a time,
@@ -68,24 +67,13 @@ public final class LeaseCountdowns {
         return lease != 0 && (last == null || !now().isBefore(last.nextRead()));
     }
 
-    /** Reads those of the leases on screen that are due. Call at least once a second. */
-    public void load(List<Long> shown) {
-        load(shown, List.of());
-    }
-
-    /** Also reads leases that are only sorted by their {@link #expiration}: once, and again when that has passed. */
-    public void load(List<Long> shown, List<Long> sorted) {
+    /** Reads those of the leases that are due, in their order. Call at least once a second. */
+    public void load(List<Long> leases) {
         if (isReading) {
             return;
         }
-        Instant now = now();
-        Stream<Long> others = sorted.stream()
-                .filter(lease -> expiration(lease).filter(now::isBefore).isEmpty());
-        List<Long> due = Stream.concat(shown.stream(), others)
-                .filter(this::isDue)
-                .distinct()
-                .limit(MAX_BATCH)
-                .toList();
+        List<Long> due =
+                leases.stream().filter(this::isDue).distinct().limit(MAX_BATCH).toList();
         if (due.isEmpty()) {
             return;
         }

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.EtcdRelease;
 import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +46,24 @@ class ClusterLeasesTest {
                     return ids;
                 });
                 assertThat(found).containsExactly(last);
+            }
+        }
+    }
+
+    @Test
+    void reportsLeasesOfKeysThatBeginWithTheTextBeforeScanningAllKeys() throws Exception {
+        try (TestKit kit = new TestKit()) {
+            TestCluster etcd = kit.cluster(1);
+            for (int i = 0; i <= ClusterLeases.MAX_READ_TO_SEARCH; i++) {
+                etcd.put("/jobs/" + i, "", etcd.grantLease(Duration.ofHours(1)));
+            }
+            try (V3Client client = new V3Client(etcd.endpoints(), kit.options())) {
+                ClusterLeases leases = new ClusterLeases(client.leases(), client.leases(), kit.clock());
+                List<Key> seen = new ArrayList<>();
+                List<List<Key>> seenAtReport = new ArrayList<>();
+                leases.findByKey(
+                        leases.ids(0), Bytes.of("/jobs/77"), seen::add, _ -> seenAtReport.add(List.copyOf(seen)));
+                assertThat(seenAtReport.getFirst()).containsExactly(Key.of("/jobs/77"));
             }
         }
     }

@@ -234,9 +234,10 @@ final class LeaseList implements AutoCloseable {
     }
 
     private boolean hasKey(long id) {
-        return lease(id).stream()
-                .flatMap(lease -> lease.keys().stream())
-                .anyMatch(key -> keyText.apply(key).contains(filter.text()));
+        return details.containsKey(id)
+                && lease(id).stream()
+                        .flatMap(lease -> lease.keys().stream())
+                        .anyMatch(key -> keyText.apply(key).contains(filter.text()));
     }
 
     private void updated() {

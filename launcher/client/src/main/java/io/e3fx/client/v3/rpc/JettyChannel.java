@@ -51,9 +51,6 @@ final class JettyChannel implements GrpcChannel {
     private static final int OK = 200;
     private static final int MAX_THREADS = 32;
 
-    /** A large flow-control window lets big responses arrive without waiting for window updates. */
-    private static final int WINDOW_BYTES = 8 << 20;
-
     static {
         // Set this property so that Jetty does not start JMX to compute it. Starting JMX would add 100 ms to every ctl
         // command.
@@ -74,8 +71,7 @@ final class JettyChannel implements GrpcChannel {
         connector.unmanage(tls);
         connector.setConnectTimeout(limits.connectTimeout());
         HTTP2Client http2 = new HTTP2Client(connector);
-        http2.setInitialSessionRecvWindow(2 * WINDOW_BYTES);
-        http2.setInitialStreamRecvWindow(WINDOW_BYTES);
+        StreamWindows.configure(http2);
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 2);
         threads.setName("grpc");
         threads.setDaemon(true);

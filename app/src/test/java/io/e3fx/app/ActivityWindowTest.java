@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.messages.WatchRequest;
 import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
 import java.util.List;
@@ -23,12 +22,8 @@ class ActivityWindowTest extends KitWindow {
         connect();
         var _ = watches();
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT6);
-        assertThat(watches()).isEmpty();
         driver.click("#activity-start");
-        assertThat(watches())
-                .singleElement()
-                .matches(sent -> sent.message().orElseThrow() instanceof WatchRequest watch
-                        && !watch.getCreateRequest().getPrevKv());
+        assertThat(watches()).as("a second watch").isEmpty();
         driver.advance(Duration.ofSeconds(10));
         for (int i = 0; i < 20; i++) {
             put("/jobs/hot", "x");
@@ -105,15 +100,31 @@ class ActivityWindowTest extends KitWindow {
         driver.click("#page-activity");
         driver.click("#activity-start");
         String mebibyte = "x".repeat(1 << 20);
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < 10; i++) {
             put("/flood/key", mebibyte);
             driver.settle();
-            cluster.compact(cluster.revision());
         }
 
         driver.expect(
-                "the reason", () -> driver.showsPartly("or 100 MiB arrived within 10 s") && driver.shows("/flood/"));
+                "the reason",
+                () -> driver.showsPartly("the writes exceed 1.0 MiB per second") && driver.shows("/flood/"));
         driver.expect("no badge", () -> driver.count("#page-activity .rail-badge") == 0);
+    }
+
+    @Test
+    void quietPrefixIsCountedExactlyWhileAnotherOneFloods() {
+        connect();
+        driver.click("#page-activity");
+        driver.enter("#activity-prefix", "/a/");
+        driver.click("#activity-start");
+        driver.advance(Duration.ofSeconds(10));
+        for (int i = 0; i < 10; i++) {
+            put("/flood/key", "x".repeat(1 << 20));
+            put("/a/key", "1234");
+        }
+        nextReport();
+        driver.expect("the status", () -> driver.shows("Refreshing periodically"));
+        assertThat(rows()).containsExactly("/a/ 1.0 0.0 10 B");
     }
 
     @Test

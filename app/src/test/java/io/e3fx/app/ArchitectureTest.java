@@ -67,7 +67,7 @@ class ArchitectureTest {
             page: copyas format keys.editor keys.tree session.. ui ui.value
             session: session.connection session.history session.maintenance session.members \
                 session.activity session.requests ssh
-            session.activity:
+            session.activity: session.members
             session.check: session.connection session.members ssh
             session.connection: session.v2 ssh
             session.history:

@@ -31,6 +31,8 @@ public record ConnectionStatus(
         /** Connected, but missed changes are still arriving or being reloaded. */
         CATCHING_UP,
         LIVE,
+        /** Connected, but only open keys and keys with notifications are watched. Visible rows are polled. */
+        NARROWED,
         /** Connected, but a directory could not be reloaded after a gap in the watch. */
         OUTDATED,
         /** Not connected. */
@@ -89,7 +91,8 @@ public record ConnectionStatus(
             case RELOADING -> State.CATCHING_UP;
             case OUTDATED -> State.OUTDATED;
         };
-        return state == State.LIVE ? new ConnectionStatus(shown, endpoint, etcdIndex, since, failure) : this;
+        boolean isAffected = state == State.LIVE || (state == State.NARROWED && tree == Freshness.OUTDATED);
+        return isAffected ? new ConnectionStatus(shown, endpoint, etcdIndex, since, failure) : this;
     }
 
     /** The status after this update. */
@@ -101,6 +104,13 @@ public record ConnectionStatus(
             case WatchUpdate.Live live ->
                 new ConnectionStatus(
                         State.LIVE, Optional.of(live.endpoint()), live.etcdIndex(), Optional.empty(), Optional.empty());
+            case WatchUpdate.Narrowed narrowed ->
+                new ConnectionStatus(
+                        State.NARROWED,
+                        Optional.of(narrowed.endpoint()),
+                        narrowed.etcdIndex(),
+                        Optional.empty(),
+                        Optional.empty());
             case WatchUpdate.Changed changed ->
                 new ConnectionStatus(state, endpoint, changed.event().revision(), since, failure);
             case WatchUpdate.Reload reload -> new ConnectionStatus(state, endpoint, reload.etcdIndex(), since, failure);

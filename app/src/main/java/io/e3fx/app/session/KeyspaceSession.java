@@ -16,6 +16,7 @@ import io.e3fx.app.session.requests.CommandCalls;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tree.KeyAccess;
@@ -26,6 +27,7 @@ import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -172,6 +174,12 @@ public interface KeyspaceSession extends AutoCloseable {
 
     /** Starts the session, which from then on calls the listeners passed to {@link Opener#open}. */
     void start();
+
+    /** Sets the keys that are watched even while the watch is {@linkplain WatchUpdate.Narrowed narrowed}. */
+    default void keepWatching(Set<KeyRange> ranges) {}
+
+    /** Sets whether the keyspace's page is hidden. The watch of a hidden page narrows much sooner. */
+    default void setHidden(boolean isHidden) {}
 
     /** Restarts the watch, possibly at another member. */
     void reconnect();

@@ -217,7 +217,8 @@ public final class Keyspaces implements AutoCloseable {
             ApiVersion api = session.access().api();
             switch (update) {
                 case WatchUpdate.Changed _, WatchUpdate.Reload _, WatchUpdate.CatchingUp _ -> {}
-                case WatchUpdate.Live _ -> {
+                case WatchUpdate.Narrowed _ when isLive -> {}
+                case WatchUpdate.Live _, WatchUpdate.Narrowed _ -> {
                     isLive = true;
                     disabled.remove(api);
                     served(api);

@@ -34,6 +34,7 @@ import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.AddressSurveyor;
 import io.e3fx.client.members.Hosts;
 import io.e3fx.client.members.MemberLocator;
@@ -59,9 +60,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -90,7 +91,6 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final FactsReader facts;
     private final MemberProbes probes;
     private final HealthProbe health;
-    private volatile Map<Endpoint, ObservedState> memberStates = Map.of();
     private final ProcessTunnel.Hold tunnel;
 
     /**
@@ -318,10 +318,8 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public Optional<ClusterActivity> activity() {
-        Predicate<Endpoint> hasLeader = member ->
-                memberStates.getOrDefault(member, ObservedState.FOLLOWER).isConnected();
         return client instanceof V3Client v3
-                ? Optional.of(new ClusterActivity(v3.calls(), cluster, hasLeader))
+                ? Optional.of(new ClusterActivity(v3.calls(), watch.interests()))
                 : Optional.empty();
     }
 
@@ -364,6 +362,16 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
+    public void keepWatching(Set<KeyRange> ranges) {
+        watch.interests().keep(ranges);
+    }
+
+    @Override
+    public void setHidden(boolean isHidden) {
+        watch.setHidden(isHidden);
+    }
+
+    @Override
     public void reconnect() {
         watch.restart();
     }
@@ -384,7 +392,6 @@ public final class Session implements KeyspaceSession, RawRequests {
         pollClient.useEndpoints(used);
         writeProbe.useEndpoints(List.copyOf(observedStates.keySet()));
         watch.onMemberStates(observedStates);
-        memberStates = observedStates;
     }
 
     @Override

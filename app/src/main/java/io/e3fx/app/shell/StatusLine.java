@@ -111,7 +111,8 @@ final class StatusLine {
             switch (status.state()) {
                 case CONNECTING -> showState(Icon.STARTING, "status.connecting");
                 case CATCHING_UP -> showState(Icon.STARTING, "status.catchingUp");
-                case LIVE -> showLive(cluster);
+                case LIVE -> showConnected(cluster, Icon.LIVE, "status.live", "status.liveWithProblem");
+                case NARROWED -> showConnected(cluster, Icon.REFRESH, "status.narrowed", "status.narrowedWithProblem");
                 case OUTDATED -> showState(Icon.STALE, "status.outdated");
                 case STALE -> showOutage("status.stale", age(status));
             }
@@ -125,16 +126,19 @@ final class StatusLine {
                         .map(tunnel ->
                                 texts.get("status.viaSsh", text, tunnel.route().name()))
                         .orElse(text))
+                .map(text -> status.state() == ConnectionStatus.State.NARROWED
+                        ? texts.get("status.narrowed.why", text)
+                        : text)
                 .orElse(""));
     }
 
-    private void showLive(ClusterViewModel cluster) {
+    private void showConnected(ClusterViewModel cluster, Icon healthy, String text, String textWithProblem) {
         if (cluster.source().isPast()) {
             showState(Icon.HISTORY, "status.past");
         } else if (cluster.health().criticalProblem().isPresent()) {
-            showOutage("status.liveWithProblem");
+            showOutage(textWithProblem);
         } else {
-            showState(Icon.LIVE, "status.live");
+            showState(healthy, text);
         }
     }
 
@@ -154,7 +158,7 @@ final class StatusLine {
         icon.show(shown);
         Nodes.toggleStyleClass(indicator, "live", shown == Icon.LIVE);
         Nodes.toggleStyleClass(indicator, "stale", shown == Icon.STALE);
-        Nodes.toggleStyleClass(indicator, "connecting", shown == Icon.STARTING);
+        Nodes.toggleStyleClass(indicator, "connecting", shown == Icon.STARTING || shown == Icon.REFRESH);
         Nodes.toggleStyleClass(indicator, "outage", false);
         stateLabel.setText(context.texts().get(text, arguments));
     }

@@ -244,6 +244,8 @@ final class ReadFeatures {
             });
             return;
         }
+        // Activity shares the session's watch, which may first have to time out at a stale member.
+        cell.clock().advance(Duration.ofSeconds(15));
         Future<?> run = cell.clock().submit(() -> activity.run(Bytes.EMPTY, reports::add));
         cell.clock().advance(Duration.ofSeconds(2));
         long startNanos = cell.clock().nanoTime();

@@ -299,7 +299,9 @@ interface KeysContract extends ContractPart {
             for (KeyNode child : children.stream()
                     .sorted(Comparator.comparing(KeyNode::path))
                     .toList()) {
-                assertThat(watch.next().orElseThrow().prevNode()).contains(child);
+                var deleted = watch.next().orElseThrow();
+                assertThat(deleted.node().path()).isEqualTo(child.path());
+                assertThat(deleted.prevNode()).isEmpty();
             }
         }
         // Before etcd 3.5.13, readChanges relies on the key count to tell whether events are still missing. The count

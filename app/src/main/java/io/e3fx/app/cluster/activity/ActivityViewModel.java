@@ -1,10 +1,10 @@
 package io.e3fx.app.cluster.activity;
 
 import io.e3fx.app.page.Page;
-import io.e3fx.app.session.activity.ActivityMeter;
 import io.e3fx.app.session.activity.ActivityMeter.Rates;
 import io.e3fx.app.session.activity.ClusterActivity;
 import io.e3fx.app.session.activity.TopWrites;
+import io.e3fx.app.session.members.WatchBudget;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.Bytes;
@@ -72,8 +72,7 @@ final class ActivityViewModel {
                 () -> activity.run(prefix, next -> mailbox.post(() -> latest.set(next))),
                 reason -> stop(page.text(
                         "activity.stopped." + reason,
-                        ActivityMeter.MAX_CHANGES,
-                        Sizes.text(ActivityMeter.MAX_BYTES),
+                        Sizes.text(WatchBudget.BYTES_PER_SECOND),
                         TopWrites.WINDOW_SECONDS)),
                 failure -> stop(page.text("activity.failed", page.describe(failure))));
     }

@@ -12,6 +12,7 @@ import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
@@ -375,8 +376,22 @@ public final class EditorViewModel {
             switch (update) {
                 case WatchUpdate.Changed changed -> accept(changed.event());
                 case WatchUpdate.Reload _ -> reload();
+                case WatchUpdate.Narrowed narrowed -> reloadIfUnwatched(narrowed);
                 case WatchUpdate.CatchingUp _, WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
             }
+        }
+    }
+
+    /** Reloads a directory, whose contents a narrowed watch does not cover, or a key that changes too fast for it. */
+    private void reloadIfUnwatched(WatchUpdate.Narrowed narrowed) {
+        boolean isDirectory =
+                state.get().shown().filter(node -> !(node instanceof KeyRow)).isPresent();
+        boolean isDropped = state.get()
+                .path()
+                .filter(path -> narrowed.dropped().contains(KeyRange.of(path.key())))
+                .isPresent();
+        if (!isPast() && (isDirectory || isDropped)) {
+            reload();
         }
     }
 
@@ -399,15 +414,19 @@ public final class EditorViewModel {
 
     /**
      * Whether the event affects the key. A draft of the key "/a" is not affected when the v3 directory "/a/" appears or
-     * disappears. The events of v3 directories are recognized by their missing {@code prevNode}.
+     * disappears. The events of v3 directories are recognized by their missing {@code prevNode}, and by not being updates.
      */
     private boolean concerns(Event event, TreePath key) {
         TreePath changed = event.node().path();
         boolean isDraftOfName = draftKeys().contains(key) && key.bytes().equals(changed.bytes());
         if (event.node() instanceof KeyRow) {
-            return key.equals(changed) || isDraftOfName;
+            // After a gap in the watch, the event may place the key inside a directory that no longer exists.
+            boolean isShownKey = isShown(key) && state.get().shown().orElse(null) instanceof KeyRow;
+            return key.equals(changed)
+                    || isDraftOfName
+                    || (isShownKey && key.bytes().equals(changed.bytes()));
         }
-        if (isDraftOfName && event.prevNode().isEmpty()) {
+        if (isDraftOfName && event.prevNode().isEmpty() && !event.isUpdate()) {
             return false;
         }
         return event.isDelete() ? key.isAtOrBelow(changed) : key.equals(changed);

@@ -12,6 +12,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
@@ -44,6 +45,9 @@ public final class EventsTool implements Tool {
 
     private Runnable openPane = () -> {};
 
+    /** The watched paths that change too fast for notifications. */
+    private List<TreePath> paused = List.of();
+
     public static <M> Feature<M> feature(Function<M, UndoViewModel> changes, Function<M, MarkedKeys> watched) {
         return Feature.live((page, of) -> new EventsTool(page, changes.apply(of), watched.apply(of)), OPEN, WATCH);
     }
@@ -68,6 +72,7 @@ public final class EventsTool implements Tool {
         watched = new WatchedKeysViewModel(
                 marked, this::isFromThisApp, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
         cluster.onWatchUpdates(watched::accept);
+        cluster.onWatchUpdates(updates -> updates.forEach(this::notePaused));
         // When the journal changes, recheck which events this app caused: a write's response may arrive after its watch
         // event.
         page.scope().watch(changes.journalProperty(), _ -> {
@@ -114,6 +119,23 @@ public final class EventsTool implements Tool {
                         () -> cluster.keys().selectedProperty().get().ifPresent(this::mark));
     }
 
+    private void notePaused(WatchUpdate update) {
+        List<TreePath> before = paused;
+        if (update instanceof WatchUpdate.Narrowed narrowed) {
+            paused = marked.pathsProperty().get().stream()
+                    .filter(path -> path.ranges().stream().anyMatch(narrowed.dropped()::contains))
+                    .toList();
+        } else if (update instanceof WatchUpdate.Live) {
+            paused = List.of();
+        }
+        if (!paused.equals(before)) {
+            paused.stream()
+                    .filter(path -> !before.contains(path))
+                    .forEach(path -> page.host().warn(page.text("watched.paused", path)));
+            notifyUser(watched.unseenProperty().get());
+        }
+    }
+
     private void notifyUser(List<ObservedEvent> unseen) {
         page.host()
                 .notice(
@@ -132,7 +154,8 @@ public final class EventsTool implements Tool {
         String one = newest.kind() == ObservedEvent.Kind.CHANGED && !value.isEmpty()
                 ? page.text("watched.value", key, value)
                 : page.text("watched." + newest.kind(), key);
-        String all = count == 1 ? one : page.text("watched.more", one, count - 1);
+        String changes = count == 1 ? one : page.text("watched.more", one, count - 1);
+        String all = paused.isEmpty() ? changes : page.text("watched.incomplete", paused.getFirst(), changes);
         return page.host().clusters().size() > 1
                 ? page.text("watched.of", page.host().title(cluster), all)
                 : all;

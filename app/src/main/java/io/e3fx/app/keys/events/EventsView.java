@@ -3,15 +3,20 @@ package io.e3fx.app.keys.events;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.page.CoverageTexts;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
@@ -41,6 +46,9 @@ final class EventsView extends BorderPane {
     private final ComparisonView comparison;
     private final Label scopeLabel = Nodes.label("", "section-title");
     private final Label past = Nodes.label("", "footer-text");
+    private final Label hint = Nodes.paragraph("", "remark", "footer-text");
+    private final Latest previousValue;
+    private Optional<Event> selected = Optional.empty();
     private final Button searchFurther = Nodes.unshrinkable(new Button());
 
     /** Creates the view, with the given buttons in its toolbar. */
@@ -58,9 +66,8 @@ final class EventsView extends BorderPane {
                 .column("value", 220, seen -> TreeEntry.of(node(seen)).valuePreview())
                 .onOpen(seen -> page.cluster().keys().reveal(node(seen).path()));
         table.empty().display(Icon.LIVE, ui.text("none.title"), ui.text("none.sentence"));
-        Label hint = Nodes.shownWhen(
-                Nodes.paragraph(ui.text("hint"), "remark", "footer-text"),
-                comparison.visibleProperty().not());
+        previousValue = new Latest(page.context().background());
+        Nodes.shownWhen(hint, comparison.visibleProperty().not());
         List.of(scopeLabel, past).forEach(Nodes::truncating);
         searchFurther.setTooltip(new Tooltip(texts.get("past.further.tooltip")));
         searchFurther.setOnAction(_ -> {
@@ -77,6 +84,7 @@ final class EventsView extends BorderPane {
         setMinHeight(0);
         model.visibleProperty().bind(Nodes.onScreen(this));
         page.scope().add(comparison::close);
+        page.scope().add(previousValue::cancel);
         page.scope().watch(model.stateProperty(), this::show);
         page.scope().onChange(this::showSelected, table.selectedProperty());
     }
@@ -97,13 +105,16 @@ final class EventsView extends BorderPane {
         String path = state.watch().key().toString();
         scopeLabel.setText(texts.get(
                 state.watch().scope() == Watch.Scope.KEY ? "events.place.key" : "events.place.directory", path));
-        past.setText(state.isTruncated() ? texts.get("events.cut", EventRing.MAX_EVENTS) : text(state.past()));
+        boolean isSkipped = state.past() instanceof EventsViewModel.Past.Skipped;
+        past.setText(
+                state.isTruncated() && !isSkipped ? texts.get("events.cut", EventRing.MAX_EVENTS) : text(state.past()));
 
         if (state.past() instanceof EventsViewModel.Past.Read(var coverage)) {
             searchFurther.setText(CoverageTexts.action(coverage, texts));
             Nodes.show(searchFurther, !state.isTruncated() && !coverage.isExhaustive());
         } else {
-            Nodes.show(searchFurther, false);
+            searchFurther.setText(ui.text("skipped.read"));
+            Nodes.show(searchFurther, state.past().equals(new EventsViewModel.Past.Skipped(false)));
         }
         table.setRows(state.events());
     }
@@ -111,6 +122,7 @@ final class EventsView extends BorderPane {
     private String text(EventsViewModel.Past known) {
         return switch (known) {
             case EventsViewModel.Past.Unavailable(var since) -> texts.get("events.since", TIME.format(since));
+            case EventsViewModel.Past.Skipped(var isOngoing) -> ui.text(isOngoing ? "narrowed" : "skipped");
             case EventsViewModel.Past.Reading _ -> texts.get("past.reading");
             case EventsViewModel.Past.Read(var coverage) -> CoverageTexts.message(coverage, texts);
             case EventsViewModel.Past.Failed(var problem) -> page.describe(problem);
@@ -119,14 +131,48 @@ final class EventsView extends BorderPane {
 
     private void showSelected() {
         Optional<Event> event = table.selected().map(ObservedEvent::event);
-        Optional<Bytes> before = event.flatMap(Event::prevNode).flatMap(KeyNode::value);
-        Optional<Bytes> after = event.map(Event::node).flatMap(KeyNode::value);
-        boolean hasValue = before.isPresent() || after.isPresent();
-        Nodes.show(comparison, hasValue);
+        if (event.isPresent() && event.equals(selected)) {
+            return;
+        }
+        selected = event;
+        previousValue.cancel();
+        showHint(ui.text("hint"));
+        event.ifPresent(this::readPrevious);
+    }
 
-        if (hasValue) {
+    /** Shows the event's diff. The v3 watch omits the previous value, so it is read at the preceding revision. */
+    private void readPrevious(Event event) {
+        Optional<PastRevisions> revisions = page.session().pastRevisions();
+        boolean hadValue = event.node() instanceof KeyRow && (event.isDelete() || event.isUpdate());
+        if (!hadValue || event.prevNode().isPresent() || revisions.isEmpty()) {
+            compare(event, event.prevNode().flatMap(KeyNode::value));
+            return;
+        }
+        showHint(ui.text("previous.reading"));
+        List<Key> key = List.of(event.node().path().key());
+        previousValue.request(
+                () -> revisions.get().keysAt(event.revision() - 1).readAll(key),
+                found -> found.stream()
+                        .findFirst()
+                        .ifPresentOrElse(
+                                entry -> compare(event, entry.value()), () -> showHint(ui.text("previous.missing"))),
+                failure -> showHint(
+                        failure.is(Reason.COMPACTED)
+                                ? ui.text("previous.compacted")
+                                : ui.text("previous.failed", page.describe(failure))));
+    }
+
+    private void showHint(String text) {
+        hint.setText(text);
+        Nodes.show(comparison, false);
+    }
+
+    private void compare(Event event, Optional<Bytes> before) {
+        Optional<Bytes> after = event.node().value();
+        if (before.isPresent() || after.isPresent()) {
+            Nodes.show(comparison, true);
             comparison.show(
-                    texts.get("events.compare", Texts.number(event.orElseThrow().revision())),
+                    texts.get("events.compare", Texts.number(event.revision())),
                     before.orElse(Bytes.EMPTY),
                     after.orElse(Bytes.EMPTY));
         }

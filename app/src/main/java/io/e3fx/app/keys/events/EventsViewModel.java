@@ -29,6 +29,9 @@ public final class EventsViewModel {
         /** The API provides no history. The list is complete from {@code seenSince} on. */
         record Unavailable(Instant seenSince) implements Past {}
 
+        /** The watch is or was narrowed, so the list lacks changes. The history is read only on request. */
+        record Skipped(boolean isOngoing) implements Past {}
+
         record Reading() implements Past {}
 
         /** The history of these revisions has been read. */
@@ -58,6 +61,7 @@ public final class EventsViewModel {
     private Past past;
     private Instant seenSince;
     private boolean isPastWanted = true;
+    private boolean isNarrowed;
 
     /**
      * The number of revisions to search. Initially it equals the capacity of the event list. That is enough to fill the
@@ -113,7 +117,7 @@ public final class EventsViewModel {
 
     /** Reads the history again, over more revisions. */
     public void searchFurther() {
-        maxRevisions = KeyHistory.nextMaxRevisions(maxRevisions);
+        maxRevisions = past instanceof Past.Skipped ? EventRing.MAX_EVENTS : KeyHistory.nextMaxRevisions(maxRevisions);
         isPastWanted = true;
         paused.set(false);
         refresh();
@@ -126,6 +130,16 @@ public final class EventsViewModel {
         for (WatchUpdate update : updates) {
             switch (update) {
                 case WatchUpdate.Changed(Event event) -> isChanged |= add(event, now);
+                case WatchUpdate.Narrowed _ -> {
+                    isChanged |= !isNarrowed;
+                    isNarrowed = true;
+                }
+                case WatchUpdate.Reload _
+                when isNarrowed -> {
+                    isNarrowed = false;
+                    skipHistory();
+                    isChanged = true;
+                }
                 case WatchUpdate.Reload _ -> {
                     // Reload the history, but only to the default depth. A deeper search is slow, so the user must ask
                     // for it again.
@@ -147,6 +161,13 @@ public final class EventsViewModel {
         if (isChanged) {
             refresh();
         }
+    }
+
+    /** Leaves a gap in the list, because reading it would fetch the traffic that the watch has avoided. */
+    private void skipHistory() {
+        reading.cancel();
+        isPastWanted = false;
+        past = new Past.Skipped(isNarrowed);
     }
 
     /** Cancels any history read in progress. */
@@ -172,6 +193,9 @@ public final class EventsViewModel {
      * is visible.
      */
     private void refresh() {
+        if (isNarrowed) {
+            skipHistory();
+        }
         if (!visible.get() && past instanceof Past.Reading) {
             reading.cancel();
             isPastWanted = true;

@@ -24,7 +24,7 @@ public record ObservedEvent(Event event, Optional<Instant> seenAt) {
         if (event.isDelete()) {
             return event.isExpiry() ? Kind.EXPIRED : Kind.DELETED;
         }
-        return event.prevNode().isEmpty() ? Kind.CREATED : Kind.CHANGED;
+        return event.isUpdate() ? Kind.CHANGED : Kind.CREATED;
     }
 
     /**
@@ -34,8 +34,6 @@ public record ObservedEvent(Event event, Optional<Instant> seenAt) {
     static boolean isFromCluster(Event event) {
         return event.node() instanceof DirectoryNode
                 ? event.node().createRevision() > 0
-                : event.isDelete()
-                        || event.prevNode().isPresent()
-                        || event.node().createRevision() == event.revision();
+                : event.isDelete() || event.isUpdate() || event.node().createRevision() == event.revision();
     }
 }

@@ -67,6 +67,9 @@ final class TimeTravelViewModel {
     private long newest = 1;
     private String notice = "";
 
+    /** Whether the watch omits changes, so that the log ends at an earlier revision than the newest. */
+    private boolean isNarrowed;
+
     /** The direction of a {@link #step} that is waiting for older history to load; 0 if there is none. */
     private int pendingStep;
 
@@ -252,10 +255,12 @@ final class TimeTravelViewModel {
     }
 
     private void accept(List<WatchUpdate> updates) {
-        if (revision == 0) {
-            return;
-        }
         for (WatchUpdate update : updates) {
+            isNarrowed =
+                    update instanceof WatchUpdate.Narrowed || (isNarrowed && !(update instanceof WatchUpdate.Reload));
+            if (revision == 0 || isNarrowed) {
+                continue;
+            }
             if (update instanceof WatchUpdate.Reload || log.changes().size() > 2 * ChangeLog.MAX_CHANGES) {
                 resetLog();
                 mark();
@@ -267,7 +272,9 @@ final class TimeTravelViewModel {
                 }
             }
         }
-        showMarks(marks);
+        if (revision != 0) {
+            showMarks(marks);
+        }
     }
 
     /**
@@ -294,7 +301,10 @@ final class TimeTravelViewModel {
                 && (pendingStep != 0 || !log.hasChangesAfter(revision));
         String message = revision < oldest
                 ? texts.get("travel.compacted", revision, oldest)
-                : texts.join(notice, canSearch ? whyUnknown() : summary(isShown));
+                : texts.join(
+                        notice,
+                        isNarrowed ? texts.get("travel.narrowed") : "",
+                        canSearch ? whyUnknown() : summary(isShown));
         state.set(new State(revision, oldest, newest, isShown, message, canSearch));
     }
 

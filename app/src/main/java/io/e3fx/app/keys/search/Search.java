@@ -345,9 +345,7 @@ final class Search implements TreeSink {
         if (query.wantsTtl()) {
             found.computeIfPresent(listed, (_, hit) -> hit.after(event.node()).orElse(null));
         }
-        return !query.wantsValues()
-                && query.filter().changedAfter() == 0
-                && event.prevNode().isPresent();
+        return !query.wantsValues() && query.filter().changedAfter() == 0 && event.isUpdate();
     }
 
     private boolean hasHitsBelow(TreePath parent) {

@@ -93,6 +93,10 @@ final class SearchViewModel implements AutoCloseable {
     private Runnable repeat = () -> {};
     private long openedRevision;
     private boolean isWatching = true;
+
+    /** Whether the loaded directories may lack keys, because the watch does not cover them. */
+    private boolean isNarrowed;
+
     private boolean isOutdated;
     private boolean hasTtlFilter;
     private boolean isLiteralName;
@@ -148,7 +152,7 @@ final class SearchViewModel implements AutoCloseable {
     private void start(SearchInput input, Query query, Optional<Bytes> prefix, Trigger trigger) {
         Search next = new Search(query, input.directory(), prefix, () -> progress.add(true));
         KeyAccess keys = source.get().keys();
-        KeyTree known = tree.get();
+        KeyTree known = isNarrowed && !source.get().isPast() ? KeyTree.empty(Optional.empty()) : tree.get();
         NameCache cache = cache(input.directory());
         long maxKeys = trigger == Trigger.MORE ? Long.MAX_VALUE : Search.FIRST_KEYS;
         Duration debounce = prefix.isPresent() ? PATH_DEBOUNCE : SCAN_DEBOUNCE;
@@ -216,10 +220,12 @@ final class SearchViewModel implements AutoCloseable {
             switch (update) {
                 case WatchUpdate.Live live -> {
                     isWatching = true;
+                    isNarrowed = false;
                     openedRevision = openedRevision == 0 ? live.etcdIndex() : openedRevision;
                 }
-                case WatchUpdate.Stale _, WatchUpdate.CatchingUp _ -> {
+                case WatchUpdate.Stale _, WatchUpdate.CatchingUp _, WatchUpdate.Narrowed _ -> {
                     isWatching = false;
+                    isNarrowed |= update instanceof WatchUpdate.Narrowed;
                     missedChanges();
                 }
                 case WatchUpdate.Reload _ -> missedChanges();

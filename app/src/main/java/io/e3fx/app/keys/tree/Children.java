@@ -87,9 +87,14 @@ public final class Children {
         TreePath first = directory.child(prefix.text());
         Predicate<TreeEntry> matches = entry -> entry.key().name().startsWith(prefix);
         List<TreeEntry> found = new ArrayList<>();
-        directories.forEachWhile(first, matches, found::add);
-        keys.forEachWhile(first, matches, found::add);
+        forEachWhile(first, matches, found::add);
         return found;
+    }
+
+    /** Visits the directories and then the keys that do not sort before {@code first}, each while they match. */
+    void forEachWhile(TreePath first, Predicate<TreeEntry> condition, Consumer<? super TreeEntry> action) {
+        directories.forEachWhile(first, condition, action);
+        keys.forEachWhile(first, condition, action);
     }
 
     /** Visits all entries in display order. */

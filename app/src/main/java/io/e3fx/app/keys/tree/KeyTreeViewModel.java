@@ -4,6 +4,7 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyAccess.Lookup;
@@ -46,6 +47,7 @@ public final class KeyTreeViewModel {
     private final DirectoryCounts counts;
     private final TreeLoader loader;
     private final RowPreviews previews;
+    private final RowPoll poll;
 
     private final ReadOnlyObjectWrapper<KeyTree> tree;
     private final ReadOnlyObjectWrapper<TreeLines> lines = new ReadOnlyObjectWrapper<>(TreeLines.none());
@@ -57,6 +59,10 @@ public final class KeyTreeViewModel {
 
     /** Whether a past revision is shown. If so, a directory stays expanded even at revisions where it is missing. */
     private boolean isPast;
+
+    private boolean isNarrowed;
+
+    private boolean isHidden;
 
     private ChangeMarks marks = new ChangeMarks(0);
 
@@ -92,7 +98,8 @@ public final class KeyTreeViewModel {
                 directory -> loader.reread(
                         directory.key(), new Lookup(Optional.of(directory.asDirectory()), directory.modRevision())));
 
-        counts = new DirectoryCounts(top, source::get, background, tree::get, previews, loader::lacksFirstRows);
+        poll = new RowPoll(tree, source::get, background, loader);
+        counts = new DirectoryCounts(top, source::get, background, this::currentTree, previews, loader::lacksFirstRows);
     }
 
     public TreePath top() {
@@ -190,6 +197,7 @@ public final class KeyTreeViewModel {
         loader.ensureLoaded(directory);
         if (isNew) {
             showLines();
+            refreshVisible();
         }
     }
 
@@ -223,6 +231,7 @@ public final class KeyTreeViewModel {
     }
 
     public void reloadAll() {
+        poll.cancel();
 
         previews.invalidateAll();
         counts.invalidateAll();
@@ -239,6 +248,7 @@ public final class KeyTreeViewModel {
     /** Switches to or from a past revision. Discards all rows, so that two revisions are never shown together. */
     public void startOver(KeyAccess keys, boolean isPastRevision) {
         isPast = isPastRevision;
+        isNarrowed = false;
         Set<TreePath> forgotten = tree.get().loadedDirectories();
         source.set(keys);
         loader.clear();
@@ -264,6 +274,34 @@ public final class KeyTreeViewModel {
         counts.update();
     }
 
+    /** Whether rows that are not visible may be out of date, because the watch does not cover them. */
+    public boolean isNarrowed() {
+        return isNarrowed;
+    }
+
+    /** Sets whether the page is hidden. The rows of a hidden page are not polled. */
+    public void setHidden(boolean isNowHidden) {
+        isHidden = isNowHidden;
+        refreshVisible();
+    }
+
+    /** Reads the visible rows again, if the watch does not keep them current. */
+    public void refreshVisible() {
+        if (isNarrowed && !isHidden) {
+            List<TreeEntry> rows = previews.visible();
+            Stream<TreePath> shown = Stream.concat(
+                    Stream.concat(Stream.of(top), selectedProperty().get().stream()),
+                    rows.stream().map(TreeEntry::key).filter(this::isOpen));
+            poll.start(shown.toList(), rows);
+            loader.loadUnlessStopped(top);
+        }
+    }
+
+    /** Returns the tree for counting keys from its listings, which is only right while the watch maintains them. */
+    private KeyTree currentTree() {
+        return isNarrowed ? KeyTree.empty(Optional.empty()) : tree.get();
+    }
+
     /** Applies watch updates in order, with one UI update for all their events. */
     public void accept(List<WatchUpdate> updates) {
         List<Event> events = new ArrayList<>();
@@ -275,12 +313,20 @@ public final class KeyTreeViewModel {
                     loader.markOutdated(/* isNewSource= */ false);
                     reloadAll();
                 }
-                case WatchUpdate.Live _ -> loader.reloadOutdated();
+                case WatchUpdate.Live _ -> {
+                    isNarrowed = false;
+                    loader.reloadOutdated();
+                }
+                case WatchUpdate.Narrowed narrowed -> {
+                    isNarrowed = true;
+                    outdateCounts(narrowed.etcdIndex());
+                    refreshVisible();
+                }
                 case WatchUpdate.CatchingUp _, WatchUpdate.Stale _ -> {}
             }
         }
         if (!events.isEmpty()) {
-            events.forEach(counts::accept);
+            events.stream().filter(event -> !event.isUpdate()).forEach(counts::accept);
             KeyTree.Step step = loader.apply(events);
             step.directories().forEach(this::closeGone);
             changed(step.directories(), step.keys());
@@ -306,6 +352,16 @@ public final class KeyTreeViewModel {
         }
         closeGone(entry.key().parent());
         changed(Set.of(entry.key().parent()), Set.of(entry.key()));
+    }
+
+    /** Has the visible directories counted again, as if a key had been created in each of them. */
+    private void outdateCounts(long revision) {
+        Stream.concat(
+                        Stream.of(top),
+                        previews.visible().stream()
+                                .filter(TreeEntry::isDirectory)
+                                .map(TreeEntry::key))
+                .forEach(directory -> counts.accept(Event.create(new DirectoryNode(directory, revision))));
     }
 
     private void closeGone(TreePath directory) {

@@ -237,8 +237,7 @@ public final class RowPreviews {
     }
 
     /**
-     * Caches the loaded previews. If a key was changed or deleted after it was listed, its row stays blank until the
-     * watch event arrives.
+     * Caches the loaded previews. If a key has changed since it was listed, its row shows the newer value, because a narrowed watch sends no event for it.
      */
     private void store(List<Version> wanted, Batch batch) {
         batchSize = Math.clamp(TARGET_RESPONSE_BYTES / batch.largestValueBytes(), 1, MAX_KEYS_PER_REQUEST);
@@ -246,7 +245,7 @@ public final class RowPreviews {
             previews.putLast(
                     version,
                     Optional.ofNullable(batch.entries().get(version.key()))
-                            .filter(entry -> entry.modRevision() == version.modRevision()));
+                            .filter(entry -> entry.modRevision() >= version.modRevision()));
         }
         while (previews.size() > MAX_CACHED) {
             previews.pollFirstEntry();

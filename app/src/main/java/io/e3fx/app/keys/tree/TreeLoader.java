@@ -141,6 +141,16 @@ public final class TreeLoader {
         outdated.addAll(tree.get().loadedDirectories());
     }
 
+    /** Records the outcome of polling a directory's visible rows. */
+    void polled(TreePath directory, boolean isCurrent) {
+        if (isCurrent) {
+            outdated.remove(directory);
+        } else {
+            outdated.add(directory);
+        }
+        changed(directory);
+    }
+
     void reloadOutdated() {
         loads.enqueueLast(Set.copyOf(outdated));
         updateFreshness();

@@ -2,83 +2,87 @@ package io.e3fx.app.session.activity;
 
 import io.e3fx.app.session.activity.ActivityMeter.Rates;
 import io.e3fx.app.session.activity.ActivityMeter.Stop;
+import io.e3fx.app.session.members.Interests;
+import io.e3fx.app.session.members.WatchBudget.Excess;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.UnavailableException;
-import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.v3.range.WriteWatch;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyRow;
+import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.V3Calls;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
-/**
- * Measures a cluster's write rates with one watch. The session's status polls reveal whether the watch lags, and
- * whether the watched member has lost its leader.
- */
+/** Measures a cluster's write rates from the events of the tab's watch. */
 public final class ClusterActivity {
 
     private final V3Calls calls;
-    private final ClusterIdentity cluster;
-    private final Predicate<Endpoint> hasLeader;
+    private final Interests watch;
 
-    public ClusterActivity(V3Calls calls, ClusterIdentity cluster, Predicate<Endpoint> hasLeader) {
+    public ClusterActivity(V3Calls calls, Interests watch) {
         this.calls = calls;
-        this.cluster = cluster;
-        this.hasLeader = hasLeader;
+        this.watch = watch;
     }
 
     /**
-     * Reports the write rates every second. Stops when the member disconnects or the watch exceeds one of the limits in
-     * {@code Stop}. The watch is never resumed, because the missed events would arrive together and look like a burst
-     * of writes.
+     * Reports the write rates every second. Stops as soon as the watch no longer delivers every change below the prefix.
+     * It does not continue after a reconnect, because the missed events would arrive together and look like a burst of
+     * writes.
      */
     public Stop run(Bytes prefix, Consumer<Rates> sink) throws EtcdException, InterruptedException {
         Scheduler clock = calls.scheduler();
-        try (WriteWatch watch = new WriteWatch(calls, prefix)) {
-            ActivityMeter meter = new ActivityMeter(prefix, calls.separator(), watch.isRestricted());
-            FutureTask<Stop> reader = new FutureTask<>(() -> read(watch, meter));
-            long startNanos = clock.nanoTime();
-            clock.start("activity-watch", reader);
-            int staleSeconds = 0;
-            for (long second = 1; staleSeconds < ActivityMeter.MAX_LAG_SECONDS; second++) {
-                boolean isDone = clock.awaitDone(Duration.ofSeconds(second).minus(clock.since(startNanos)), reader);
-                // Report the rates even if the reader stopped partway through this second. If too much traffic stopped
+        KeyRange range = KeyRange.withPrefix(prefix);
+        ByteRange all = ByteRange.of(range);
+        boolean isRestricted = !all.without(calls.readableOf(all)).isEmpty();
+        ActivityMeter meter = new ActivityMeter(prefix, calls.separator(), isRestricted);
+        Counter counter = new Counter(range, calls.currentRevision() + 1, meter, new CompletableFuture<>());
+        long startNanos = clock.nanoTime();
+        watch.add(counter, range, counter.since());
+        try {
+            for (long second = 1; ; second++) {
+                boolean isDone =
+                        clock.awaitDone(Duration.ofSeconds(second).minus(clock.since(startNanos)), counter.stop());
+                // Report the rates even if the count stopped partway through this second. If too much traffic stopped
                 // it, these last rates show which writes were responsible.
-                sink.accept(meter.endSecond(cluster.newestIndex()));
+                sink.accept(meter.endSecond());
                 if (isDone) {
-                    return reader.get();
+                    return counter.stop().join();
                 }
-                staleSeconds = hasLeader.test(watch.endpoint()) ? 0 : staleSeconds + 1;
             }
-            return Stop.DISCONNECTED;
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof EtcdException failure) {
-                throw failure;
-            }
-            throw new IllegalStateException(e);
+        } finally {
+            watch.remove(counter);
         }
     }
 
-    private static Stop read(WriteWatch watch, ActivityMeter meter) throws EtcdException, InterruptedException {
-        try {
-            for (var changes = watch.next(); changes.isPresent(); changes = watch.next()) {
-                Optional<Stop> stop = changes.get().stream()
-                        .map(meter::add)
-                        .flatMap(Optional::stream)
-                        .findFirst();
-                if (stop.isPresent()) {
-                    return stop.get();
-                }
+    private record Counter(KeyRange range, long since, ActivityMeter meter, CompletableFuture<Stop> stop)
+            implements Interests.Listener {
+
+        @Override
+        public void changed(Event event) {
+            boolean isWrite = event.revision() >= since
+                    && event.revision() == event.node().modRevision();
+            if (isWrite
+                    && !stop.isDone()
+                    && event.node() instanceof KeyRow row
+                    && range.contains(row.path().key())) {
+                Bytes key = row.path().bytes();
+                int deletes = event.isDelete() ? 1 : 0;
+                meter.add(key, new WriteCounts(1 - deletes, deletes, key.size() + row.valueBytes()))
+                        .ifPresent(stop::complete);
             }
-        } catch (UnavailableException _) {
-            // Only this member has failed, so do not report that the cluster is unreachable.
         }
-        return Stop.DISCONNECTED;
+
+        @Override
+        public void dropped(Excess excess) {
+            stop.complete(excess == Excess.BEHIND ? Stop.BEHIND : Stop.TRAFFIC);
+        }
+
+        @Override
+        public void interrupted() {
+            stop.complete(Stop.DISCONNECTED);
+        }
     }
 }

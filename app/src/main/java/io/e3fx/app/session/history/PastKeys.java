@@ -115,10 +115,11 @@ public final class PastKeys {
         return newest.toChanges(coverage);
     }
 
-    /** Returns all changes to a key or directory, each with the previous value. */
+    /** Returns all changes to a key or directory, without previous values. */
     public Changes changes(Watch watch, long maxRevisions) throws EtcdException, InterruptedException {
         Newest newest = new Newest();
-        return newest.toChanges(read(watch, maxRevisions, newest::add));
+        return newest.toChanges(
+                new PastKeys(keys, history.withoutPreviousValues()).read(watch, maxRevisions, newest::add));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.e3fx.client.ClientException;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.RolledBackException;
@@ -12,12 +13,16 @@ import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.WatchStream;
+import io.e3fx.client.v3.tree.ChangeStream;
+import io.e3fx.client.v3.tree.V3Tree;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -26,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Watches a directory recursively. After a disconnect, waits for a member with a quorum and resumes from the last
  * revision seen. If the missed events are unavailable, reports {@link WatchUpdate.Reload}. The loop pauses until {@link
- * #restart()} if the credentials are rejected, and exits if the cluster is rolled back. Runs on its own thread; the
+ * #restart()} if the credentials are rejected, and exits if the cluster is rolled back. A v3 watch that exceeds its {@link WatchBudget} gives way to a {@link NarrowWatch}. Runs on its own thread; the
  * other methods are thread-safe.
  */
 public final class WatchLoop implements Runnable, AutoCloseable {
@@ -48,6 +53,20 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private volatile boolean closed;
     private volatile long nextIndex;
     private boolean wasOpen;
+    private final WatchBudget budget = new WatchBudget();
+    private final Interests interests = new Interests();
+
+    /** Measures the watch on all keys. It outlasts a reconnect, because an overloaded link can cause one. */
+    private WatchBudget.Meter meter;
+
+    /** Present from the moment that the watch exceeds its budget until all keys are watched again. */
+    private @Nullable NarrowWatch narrow;
+
+    /**
+     * The revision of each key's latest change that a narrow watch has recently delivered. Such a change arrives again
+     * if ranges overlap, or when the next stream starts.
+     */
+    private final Map<Key, Long> delivered = new ConcurrentHashMap<>();
 
     /**
      * Whether all members were unreachable at some point since the last watch. The cluster may have been restored from
@@ -76,6 +95,16 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         this.cluster = cluster;
         this.sink = sink;
         this.clock = clock;
+        this.meter = budget.full(clock.instant());
+    }
+
+    public Interests interests() {
+        return interests;
+    }
+
+    /** Sets whether the tab is hidden, which makes its budget much smaller. */
+    public void setHidden(boolean isHidden) {
+        budget.setHidden(isHidden);
     }
 
     @Override
@@ -87,6 +116,10 @@ public final class WatchLoop implements Runnable, AutoCloseable {
                 wasOpen = false;
                 EtcdException failure = watchOnce();
                 restarts.drainPermits();
+                interests.interrupted();
+                if (narrow != null) {
+                    narrow.interrupted();
+                }
                 if (closed) {
                     return;
                 }
@@ -177,6 +210,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
      * revision from the previous poll. A lagging watch is not reopened, because that would add load to a busy cluster.
      */
     synchronized void polled(long revision) {
+        budget.polled(clock.instant(), revision);
         WatchStream stream = caughtUp;
         OptionalLong received = stream == null ? OptionalLong.empty() : stream.receivedRevision();
         isOverdue = received.isPresent() && received.getAsLong() < dueRevision;
@@ -234,21 +268,89 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         ClusterClient member = client.via(confirmed.endpoint());
         long newestIndex = confirmed.etcdIndex().orElse(0);
         try {
-            return read(member.keys().follow(directory, nextIndex), newestIndex);
+            return follow(member, newestIndex);
         } catch (RejectedException rejected) {
             if (nextIndex == 0 || !rejected.is(Reason.COMPACTED)) {
                 throw rejected;
             }
             nextIndex = 0;
-            return read(member.keys().follow(directory, nextIndex), newestIndex);
+            return follow(member, newestIndex);
         }
     }
 
-    private EtcdException read(WatchStream opened, long newestIndex) throws EtcdException, InterruptedException {
+    /** Alternates between watching all keys and watching only the interests, until a stream fails. */
+    private EtcdException follow(ClusterClient member, long newestIndex) throws EtcdException, InterruptedException {
+        if (nextIndex == 0) {
+            interests.interrupted();
+        }
+        if (meter.excess().isEmpty()) {
+            read(member.keys().follow(directory, nextIndex), newestIndex);
+        }
+        while (!closed && meter.excess().isPresent() && member.keys() instanceof V3Tree tree) {
+            if (!watchNarrowly(tree)) {
+                break;
+            }
+            narrow = null;
+            meter = budget.full(clock.instant());
+            long since = nextIndex;
+            // If this attempt fails, the next one must still reload.
+            nextIndex = 0;
+            read(tree.follow(directory, since, Map.of(directory.range(), since)), since - 1);
+        }
+        Endpoint endpoint = member.endpoints().getFirst();
+        return reasonToLeave.orElseGet(
+                () -> new ClientException(Reason.UNREACHABLE, endpoint + ": the watch was closed"));
+    }
+
+    /** Returns true when all keys may be watched again from {@link #nextIndex} on, and false if the stream has ended. */
+    private boolean watchNarrowly(V3Tree member) throws EtcdException, InterruptedException {
+        NarrowWatch watch = narrow != null ? narrow : startNarrowing();
+        if (nextIndex == 0 || wasDown) {
+            long now = cluster.newestIndex();
+            watch.skipTo(now);
+            nextIndex = now + 1;
+            wasDown = false;
+            sink.accept(new WatchUpdate.Reload(now));
+        }
+        NarrowWatch.End end = NarrowWatch.End.RANGES_CHANGED;
+        while (end == NarrowWatch.End.RANGES_CHANGED && !closed) {
+            end = watch.run(member, this::opened);
+        }
+        nextIndex = watch.position() + 1;
+        return end == NarrowWatch.End.FULL_WATCH_ALLOWED;
+    }
+
+    private NarrowWatch startNarrowing() {
+        narrow = new NarrowWatch(
+                directory, nextIndex - 1, budget, interests, this::publishNarrowed, this::refresh, clock);
+        return narrow;
+    }
+
+    private void refresh(WatchUpdate.Narrowed update) {
+        if (narrow != null) {
+            long position = narrow.position();
+            delivered.values().removeIf(change -> change <= position);
+        }
+        long revision = Math.max(update.etcdIndex(), cluster.newestIndex());
+        sink.accept(new WatchUpdate.Narrowed(update.endpoint(), revision, update.dropped()));
+    }
+
+    private void opened(WatchStream stream) {
+        reasonToLeave = Optional.empty();
+        current = stream;
+        wasOpen = true;
+    }
+
+    /** Delivers the changes of a watch on all keys, until it ends or exceeds its budget. */
+    private void read(WatchStream opened, long newestIndex) throws EtcdException, InterruptedException {
         try (WatchStream stream = opened) {
-            reasonToLeave = Optional.empty();
-            current = stream;
-            wasOpen = true;
+            opened(stream);
+            if (stream instanceof ChangeStream changes) {
+                changes.limit((_, bytes, revision) -> {
+                    cluster.committed(revision);
+                    return meter.admits(clock.instant(), bytes, revision);
+                });
+            }
             Endpoint endpoint = stream.start().endpoint();
             long startedAt = stream.start().etcdIndex().orElse(0);
             if (nextIndex == 0 || wasDown) {
@@ -269,8 +371,6 @@ public final class WatchLoop implements Runnable, AutoCloseable {
                     setCaughtUp(null);
                 }
             }
-            return reasonToLeave.orElseGet(
-                    () -> new ClientException(Reason.UNREACHABLE, endpoint + ": the watch was closed"));
         }
     }
 
@@ -284,7 +384,22 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private void publish(Event event) {
         cluster.committed(event.revision());
         nextIndex = event.revision() + 1;
-        sink.accept(new WatchUpdate.Changed(event));
+        if (!isRepeated(event)) {
+            interests.changed(event);
+            sink.accept(new WatchUpdate.Changed(event));
+        }
+    }
+
+    private void publishNarrowed(Event event) {
+        publish(event);
+        if (event.node() instanceof KeyRow row) {
+            delivered.merge(row.path().key(), event.revision(), Math::max);
+        }
+    }
+
+    private boolean isRepeated(Event event) {
+        return event.node() instanceof KeyRow row
+                && event.revision() <= delivered.getOrDefault(row.path().key(), 0L);
     }
 
     private static Duration nextBackoff(Duration pause) {

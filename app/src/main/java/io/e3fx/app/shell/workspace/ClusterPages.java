@@ -145,6 +145,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         }
         setCenter(page);
         shown.set(page);
+        countIfVisible();
         showCounts();
     }
 
@@ -191,7 +192,10 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     private void countIfVisible() {
         boolean isCounting = !isClosed && isOnScreen.getValue();
         keyspaces.setHidden(!isCounting);
-        pages.values().forEach(page -> page.keys().counts().setActive(isCounting && !page.isWaiting()));
+        for (Workspace page : pages.values()) {
+            page.keys().counts().setActive(isCounting && !page.isWaiting());
+            page.cluster().setHidden(!isCounting || !page.equals(shown.get()));
+        }
     }
 
     /** Updates the key counts. The count of an open keyspace comes from its key tree. */

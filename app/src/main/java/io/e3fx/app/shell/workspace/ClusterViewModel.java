@@ -25,6 +25,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
@@ -37,6 +38,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -116,6 +119,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 .map(cluster -> cluster.leader().map(ObservedMember::raftTerm))
                 .subscribe((_, _) -> keys.leaderChanged()));
         subscriptions.add(keys.loader().freshnessProperty().subscribe(tree -> status.set(watch.with(tree))));
+        subscriptions.add(tabs.tabsProperty().subscribe(this::keepWatching));
+        subscriptions.add(watched.pathsProperty().subscribe(this::keepWatching));
+        subscriptions.add(changes.journalProperty().subscribe(keys::refreshVisible));
     }
 
     @Override
@@ -269,6 +275,19 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 .orElse(endpoint.authority());
     }
 
+    void setHidden(boolean isHidden) {
+        session.setHidden(isHidden);
+        keys.setHidden(isHidden);
+    }
+
+    /** Keeps the open keys watched, and everything for which the user has turned on notifications. */
+    private void keepWatching() {
+        session.keepWatching(Stream.concat(
+                        tabs.paths().stream().filter(path -> !path.isRoot()).map(path -> KeyRange.of(path.key())),
+                        watched.pathsProperty().get().stream().flatMap(path -> path.ranges().stream()))
+                .collect(Collectors.toSet()));
+    }
+
     private void showGuard() {
         guardState.set(guard.state());
     }
@@ -279,10 +298,13 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         }
         listeners.forEach(listener -> listener.accept(updates));
         for (WatchUpdate update : updates) {
+            boolean wasNarrowed = watch.state() == ConnectionStatus.State.NARROWED;
             watch = watch.after(update);
             if (update instanceof WatchUpdate.Changed(Event event)) {
                 guard.observe(event.node());
-            } else if (update instanceof WatchUpdate.Reload) {
+            } else if (update instanceof WatchUpdate.Narrowed) {
+                guard.invalidateSample();
+            } else if (update instanceof WatchUpdate.Reload && !wasNarrowed) {
                 guard.invalidateSample();
                 // Let the guard search for Kubernetes data now, so that the next write need not wait for the search. If
                 // the search fails, the next write repeats it.

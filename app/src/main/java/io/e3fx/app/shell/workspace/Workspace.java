@@ -414,13 +414,28 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     /** Copies keys to the other API. The destination page runs the copy, so that its journal records the writes. */
     private void copyToOtherApi(PagesHost host) {
+        if (rejectsCopyOfAll(host)) {
+            return;
+        }
         List<TreePath> keys = operations.selectedOrAll();
         Workspace other = host.showOtherApi();
         other.availability.forgetAlarms();
         other.operations.copyFrom(cluster, keys);
     }
 
+    /** Without a selection, a copy takes the root's rows. These may lack keys while the watch is narrowed. */
+    private boolean rejectsCopyOfAll(PagesHost host) {
+        boolean isIncomplete = operations.selected().isEmpty() && cluster.keys().isNarrowed();
+        if (isIncomplete) {
+            host.warn(texts().get("transfer.narrowed"));
+        }
+        return isIncomplete;
+    }
+
     private void copyToCluster(PagesHost host) {
+        if (rejectsCopyOfAll(host)) {
+            return;
+        }
         List<TreePath> keys = operations.selectedOrAll();
         host.onOtherCluster(this, other -> {
             other.panes.showKeys();

@@ -6,7 +6,6 @@ import io.e3fx.app.session.activity.ActivityMeter.Stop;
 import io.e3fx.app.session.activity.TopWrites.Row;
 import io.e3fx.app.session.activity.WriteCounts.Measure;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.v3.range.WriteWatch.Change;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,11 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ActivityMeterTest {
+
+    private record Change(Bytes key, WriteCounts counts) {}
 
     private ActivityMeter meter = new ActivityMeter(Bytes.EMPTY, '/', false);
 
@@ -29,16 +29,16 @@ class ActivityMeterTest {
         for (int second = 0; second < 25; second++) {
             for (int i = 0; i < 1000; i++) {
                 Bytes key = Bytes.of("/k" + (second * 50 + random.nextInt(1 + random.nextInt(5000))));
-                all.add(new Change(key, random.nextBoolean(), 1 + random.nextInt(1000), 1));
-                assertThat(meter.add(all.getLast())).isEmpty();
+                int deletes = random.nextInt(2);
+                all.add(new Change(key, new WriteCounts(1 - deletes, deletes, 1 + random.nextInt(1000))));
+                assertThat(meter.add(key, all.getLast().counts())).isEmpty();
             }
             Map<Bytes, WriteCounts> truth = new HashMap<>();
             for (Change change : all.subList(Math.max(0, all.size() - 10_000), all.size())) {
-                int deletes = change.isDelete() ? 1 : 0;
-                truth.merge(change.key(), new WriteCounts(1 - deletes, deletes, change.bytes()), WriteCounts::plus);
+                truth.merge(change.key(), change.counts(), WriteCounts::plus);
             }
 
-            List<Row> rows = meter.endSecond(0).keys();
+            List<Row> rows = meter.endSecond().keys();
 
             assertThat(rows)
                     .hasSizeBetween(100, 300)
@@ -54,11 +54,11 @@ class ActivityMeterTest {
     void idleRowStaysListedForSixtySeconds() {
         assertThat(put("/a", 2)).isEmpty();
         for (int second = 1; second <= 60; second++) {
-            Row row = meter.endSecond(0).keys().getFirst();
+            Row row = meter.endSecond().keys().getFirst();
             assertThat(row.perSecond(Measure.PUTS)).isEqualTo(second <= 10 ? 1.0 / second : 0);
             assertThat(row.history()).hasSize(second).startsWith(new WriteCounts(1, 0, 2));
         }
-        assertThat(meter.endSecond(0)).isEqualTo(ActivityMeter.Rates.NONE);
+        assertThat(meter.endSecond()).isEqualTo(ActivityMeter.Rates.NONE);
     }
 
     @Test
@@ -66,7 +66,7 @@ class ActivityMeterTest {
         meter = new ActivityMeter(Bytes.of("a:b:"), ':', false);
         assertThat(put("a:b:1:2:3:4:5:6:7:8:9:key", 1)).isEmpty();
 
-        assertThat(meter.endSecond(0).prefixes())
+        assertThat(meter.endSecond().prefixes())
                 .extracting(row -> row.name().text())
                 .hasSize(9)
                 .startsWith("a:b:", "a:b:1:")
@@ -74,46 +74,22 @@ class ActivityMeterTest {
     }
 
     @Test
-    void stopsWhenNumberOfChangesExceedsLimit() {
-        assertThat(IntStream.range(0, 200_000).allMatch(_ -> put("/a", 2).isEmpty()))
-                .isTrue();
-        assertThat(put("/a", 2)).contains(Stop.TRAFFIC);
-    }
-
-    @Test
-    void byteLimitAppliesPerTimeWindow() {
-        assertThat(put("/a", 100 << 20)).isEmpty();
-        endSeconds(10, 0);
-        assertThat(put("/a", 100 << 20)).isEmpty();
-        endSeconds(9, 0);
-        assertThat(put("/a", 1)).contains(Stop.TRAFFIC);
-    }
-
-    @Test
     void memoryLimitAppliesPerTimeWindow() {
         String deep = "x".repeat(1 << 20) + "/".repeat(7);
         for (int i = 0; i < 14; i++) {
-            endSeconds(i == 7 ? 10 : 0, 0);
+            endSeconds(i == 7 ? 10 : 0);
             assertThat(put(i % 7 + deep, 1)).isEmpty();
         }
         assertThat(put(deep, 1)).contains(Stop.MEMORY);
     }
 
-    @Test
-    void stopsWhenAChangeArrivesFiveSecondsLate() {
-        endSeconds(5, 1);
-        assertThat(put("/a", 2)).isEmpty();
-        endSeconds(1, 1);
-        assertThat(put("/b", 2)).contains(Stop.BEHIND);
-    }
-
     private Optional<Stop> put(String key, int bytes) {
-        return meter.add(new Change(Bytes.of(key), false, bytes, 1));
+        return meter.add(Bytes.of(key), new WriteCounts(1, 0, bytes));
     }
 
-    private void endSeconds(int count, long revision) {
+    private void endSeconds(int count) {
         for (int i = 0; i < count; i++) {
-            var _ = meter.endSecond(revision);
+            var _ = meter.endSecond();
         }
     }
 

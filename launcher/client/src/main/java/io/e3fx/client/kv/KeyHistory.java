@@ -54,4 +54,9 @@ public interface KeyHistory {
      */
     Coverage readChanges(Key key, Optional<KeyRange> below, long maxRevisions, Consumer<? super WriteEvent> sink)
             throws EtcdException, InterruptedException;
+
+    /** Returns a view that may omit previous values, which spares the member a read for each change. */
+    default KeyHistory withoutPreviousValues() {
+        return this;
+    }
 }

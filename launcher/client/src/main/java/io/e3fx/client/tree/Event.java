@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param label the name of the operation, such as {@code set} or v2's {@code compareAndSwap}
  * @param node the node after the change; for a delete, only its key and indexes
- * @param prevNode the previous node, if one was replaced, updated or deleted
+ * @param prevNode the previous node, if one was replaced, updated or deleted; a v3 watch of the tree omits it
  * @param revision the event's position in the watch, normally the node's mod revision. The two differ if a key
  *     reappears in the tree because a directory of the same name was deleted
  */
@@ -50,6 +50,13 @@ public record Event(EventType type, String label, KeyNode node, Optional<KeyNode
      */
     public boolean isCreate() {
         return label.equals("create");
+    }
+
+    /** Whether an existing node was overwritten. This is known even if the event lacks the previous node. */
+    public boolean isUpdate() {
+        return !isDelete()
+                && !isCreate()
+                && (prevNode.isPresent() || (node.modRevision() == revision && node.createRevision() < revision));
     }
 
     /** Whether the store reports that a TTL ran out. v3 reports that as an ordinary delete. */

@@ -1,5 +1,7 @@
 package io.e3fx.client.tree;
 
+import io.e3fx.client.Bytes;
+
 /** Receives the children of a directory as they arrive. Called on the requesting thread, in response order. */
 public interface Listing {
     /**
@@ -36,6 +38,21 @@ public interface Listing {
      */
     default boolean wantsValues() {
         return true;
+    }
+
+    /** The first key of interest. A v3 read skips the keys before it, as if they did not exist. */
+    default Bytes firstKey() {
+        return Bytes.EMPTY;
+    }
+
+    /** Whether this listing has enough children. A v3 read then stops at the end of the current page. */
+    default boolean isFull() {
+        return false;
+    }
+
+    /** Whether nobody waits for this listing, so that its requests yield to all others. */
+    default boolean isBackground() {
+        return false;
     }
 
     /** Reports the number of bytes of the current response received so far. */

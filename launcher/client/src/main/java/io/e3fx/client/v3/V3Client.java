@@ -174,10 +174,26 @@ public final class V3Client implements ClusterClient, KeyHistory {
     @Override
     public Coverage readChanges(Key key, Optional<KeyRange> below, long maxRevisions, Consumer<? super WriteEvent> sink)
             throws EtcdException, InterruptedException {
+        return readChanges(key, below, maxRevisions, /* wantsPrevious= */ true, sink);
+    }
 
+    @Override
+    public KeyHistory withoutPreviousValues() {
+        return (key, below, maxRevisions, sink) ->
+                readChanges(key, below, maxRevisions, /* wantsPrevious= */ false, sink);
+    }
+
+    private Coverage readChanges(
+            Key key,
+            Optional<KeyRange> below,
+            long maxRevisions,
+            boolean wantsPrevious,
+            Consumer<? super WriteEvent> sink)
+            throws EtcdException, InterruptedException {
         Reply<?> now = calls.call(V3Method.RANGE, calls.probeRequest());
         // Read from the member that reported the current revision, because another one may lag.
-        return new PastChanges(calls.via(now.endpoint()), key, now.etcdIndex().orElse(0), maxRevisions, sink)
+        return new PastChanges(
+                        calls.via(now.endpoint()), key, now.etcdIndex().orElse(0), maxRevisions, wantsPrevious, sink)
                 .read(below.map(ByteRange::of));
     }
 

@@ -67,6 +67,7 @@ public final class PastChanges {
     private final Key watched;
     private final long newest;
     private final long maxRevisions;
+    private final boolean wantsPrevious;
     private final Consumer<? super WriteEvent> sink;
     private long compacted;
 
@@ -78,11 +79,18 @@ public final class PastChanges {
      *
      * @param calls sends requests to a member that has applied {@code newest}
      */
-    public PastChanges(V3Calls calls, Key watched, long newest, long maxRevisions, Consumer<? super WriteEvent> sink) {
+    public PastChanges(
+            V3Calls calls,
+            Key watched,
+            long newest,
+            long maxRevisions,
+            boolean wantsPrevious,
+            Consumer<? super WriteEvent> sink) {
         this.calls = calls;
         this.watched = watched;
         this.newest = newest;
         this.maxRevisions = maxRevisions;
+        this.wantsPrevious = wantsPrevious;
         this.sink = sink;
     }
 
@@ -135,8 +143,8 @@ public final class PastChanges {
             // earlier. The overlap also helps when the watch is reopened after a full batch of events: etcd repeats the
             // last revision, so a response is certain to arrive.
             long start = seen;
-            try (RangeWatch stream = RangeWatch.open(
-                    calls, List.of(range), watched.toString(calls.separator()), start, /* wantsPrevious= */ true)) {
+            try (RangeWatch stream =
+                    RangeWatch.open(calls, List.of(range), watched.toString(calls.separator()), start, wantsPrevious)) {
                 follow(stream, range, last, requestsProgress, isWanted);
             }
             if (seen == start) {

@@ -15,6 +15,7 @@ import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.WatchCreateRequest;
+import io.e3fx.messages.WatchCreateRequest.FilterType;
 import io.e3fx.messages.WatchProgressRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
@@ -45,6 +46,17 @@ public final class RangeWatch implements AutoCloseable {
      */
     private static final int[] ORDERED_PROGRESS_VERSION = {3, 5, 13};
 
+    /**
+     * A range, and the first revision to watch it from.
+     *
+     * @param isMuted whether the member omits all events, so that only progress and failures are reported
+     */
+    public record Part(ByteRange range, long since, boolean isMuted) {
+        public Part(ByteRange range, long since) {
+            this(range, since, false);
+        }
+    }
+
     private final V3Calls.Opened<WatchResponse> opened;
     private final Reply<String> start;
 
@@ -62,6 +74,14 @@ public final class RangeWatch implements AutoCloseable {
     public static RangeWatch open(
             V3Calls calls, List<ByteRange> ranges, String subject, long since, boolean wantsPrevious)
             throws EtcdException, InterruptedException {
+        return openParts(
+                calls, ranges.stream().map(range -> new Part(range, since)).toList(), subject, since, wantsPrevious);
+    }
+
+    /** Like {@link #open}, but a range may start later than the revision {@code since}. */
+    public static RangeWatch openParts(
+            V3Calls calls, List<Part> ranges, String subject, long since, boolean wantsPrevious)
+            throws EtcdException, InterruptedException {
         if (ranges.isEmpty()) {
             // Callers omit the ranges that the user may not read, so an empty list means that permission is denied.
             throw GrpcErrors.rejected(
@@ -72,11 +92,13 @@ public final class RangeWatch implements AutoCloseable {
                     calls.rotation().endpoints().getFirst());
         }
         List<WatchRequest> requests = ranges.stream()
-                .map(range -> WatchRequest.newBuilder()
+                .map(part -> WatchRequest.newBuilder()
                         .setCreateRequest(WatchCreateRequest.newBuilder()
-                                .setKey(range.key())
-                                .setRangeEnd(range.rangeEnd())
-                                .setStartRevision(since)
+                                .setKey(part.range().key())
+                                .setRangeEnd(part.range().rangeEnd())
+                                .setStartRevision(part.since())
+                                .addAllFilters(
+                                        part.isMuted() ? List.of(FilterType.NOPUT, FilterType.NODELETE) : List.of())
                                 .setPrevKv(wantsPrevious))
                         .build())
                 .toList();

@@ -3,6 +3,7 @@ package io.e3fx.client.v3.tree;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.tree.DirectoryNode;
@@ -12,7 +13,9 @@ import io.e3fx.client.tree.Watch;
 import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v3.range.RangeWatch;
 import io.e3fx.client.v3.rpc.GrpcErrors;
+import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.WatchResponse;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,6 +68,17 @@ public final class ChangeStream implements WatchStream {
      */
     private static final int BACKLOG_EVENTS = 5_000;
 
+    /** Measures the traffic of a stream. */
+    public interface Limit {
+        /**
+         * Counts a response with changes. Returns false to end the stream.
+         *
+         * @param key the key of the response's last change
+         * @param revision the revision of that change
+         */
+        boolean admits(Key key, int bytes, long revision);
+    }
+
     private final V3Calls calls;
     private final boolean hasAllKeys;
     private final Set<TreePath> directories;
@@ -81,6 +95,9 @@ public final class ChangeStream implements WatchStream {
     private volatile long revision;
     private volatile boolean hasBacklog;
     private boolean isFragment;
+    private Limit limit = (_, _, _) -> true;
+    private long receivedProgress;
+    private volatile long deliveredProgress;
 
     /** The number of revisions received so far in the current watch response, counted across its fragments. */
     private int batchRevisions;
@@ -109,6 +126,41 @@ public final class ChangeStream implements WatchStream {
     @Override
     public Reply<Watch> start() {
         return start;
+    }
+
+    /** Sets the limit. Call it before reading the stream. */
+    public void limit(Limit next) {
+        limit = next;
+    }
+
+    /** Asks the member to advance {@link #progressRevision}. May be called by any thread. */
+    public void requestProgress() {
+        watch.requestProgress();
+    }
+
+    /**
+     * The revision of the last progress notification whose preceding events were all delivered; 0 if there is none. May
+     * be called by any thread.
+     */
+    public long progressRevision() {
+        return deliveredProgress;
+    }
+
+    /** Passes the responses to the {@link #limit} and discards them, until the stream ends. Sends no request. */
+    public void discardAll() throws EtcdException, InterruptedException {
+        for (var response = watch.response(); response.isPresent(); response = watch.response()) {
+            admit(response.get());
+        }
+    }
+
+    private void admit(WatchResponse response) throws EtcdException {
+        watch.check(response);
+        if (response.getEventsCount() > 0) {
+            KeyValue last = response.getEventsList().getLast().getKv();
+            if (!limit.admits(Pairs.key(last.getKey()), response.getSerializedSize(), last.getModRevision())) {
+                close();
+            }
+        }
     }
 
     @Override
@@ -150,6 +202,7 @@ public final class ChangeStream implements WatchStream {
     @Override
     public Optional<Event> next() throws EtcdException, InterruptedException {
         while (ready.isEmpty()) {
+            deliveredProgress = receivedProgress;
             if (!receive()) {
                 return Optional.empty();
             }
@@ -254,7 +307,10 @@ public final class ChangeStream implements WatchStream {
     }
 
     private void take(WatchResponse response) throws EtcdException {
-        watch.check(response);
+        admit(response);
+        if (response.getEventsCount() == 0 && RangeWatch.isSynced(response, 0)) {
+            receivedProgress = response.getHeader().getRevision();
+        }
         isFragment = response.getFragment();
         heldBytes += response.getSerializedSize();
         for (io.e3fx.messages.Event event : response.getEventsList()) {

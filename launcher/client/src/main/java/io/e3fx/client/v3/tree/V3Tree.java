@@ -6,10 +6,12 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.BoundedEntries;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
@@ -19,16 +21,18 @@ import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Walk;
 import io.e3fx.client.tree.Watch;
-import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v3.kv.V3Keys;
 import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.range.RangeWatch;
+import io.e3fx.client.v3.range.RangeWatch.Part;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -96,7 +100,8 @@ public final class V3Tree extends V3Keys implements KeyAccess {
             if (top.equals(Optional.of(directory)) && calls.refreshPermissions()) {
                 permissionsChanged.run();
             }
-            return DirectoryRead.list(calls, directory, listing, directories);
+            V3Calls reads = listing.isBackground() ? calls.withPriority(Priority.BACKGROUND) : calls;
+            return DirectoryRead.list(reads, directory, listing, directories);
         });
     }
 
@@ -138,7 +143,7 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     }
 
     @Override
-    public WatchStream follow(TreePath path, long since) throws EtcdException, InterruptedException {
+    public ChangeStream follow(TreePath path, long since) throws EtcdException, InterruptedException {
         List<ByteRange> readable = calls.readableOf(ByteRange.of(path.range()));
         if (since > 0 && readable.size() > 1) {
             // A watch on several ranges cannot be resumed. Each range is watched independently, so one range may have
@@ -151,9 +156,41 @@ public final class V3Tree extends V3Keys implements KeyAccess {
                     calls.rotation().endpoints().getFirst());
         }
         long first = since > 0 ? since : nextRevision();
-        RangeWatch watch = RangeWatch.open(calls, readable, path.toString(), first, /* wantsPrevious= */ true);
-        return new ChangeStream(
-                calls, directories, Watch.subtree(path), watch, readable.equals(List.of(ByteRange.ALL)));
+        return open(
+                path,
+                first,
+                readable.stream().map(range -> new Part(range, first)).toList());
+    }
+
+    /**
+     * Watches the readable parts of some ranges. Each range has its own order of events, and a change in two overlapping
+     * ranges is reported twice. The caller closes the stream.
+     *
+     * @param path the directory that contains the ranges
+     * @param ranges the first revision to report for each range, which is at least {@code since}
+     */
+    public ChangeStream follow(TreePath path, long since, Map<KeyRange, Long> ranges)
+            throws EtcdException, InterruptedException {
+        List<Part> parts = new ArrayList<>();
+        for (Map.Entry<KeyRange, Long> wanted : ranges.entrySet()) {
+            calls.readableOf(ByteRange.of(wanted.getKey()))
+                    .forEach(range -> parts.add(new Part(range, wanted.getValue())));
+        }
+        if (parts.isEmpty()) {
+            // Watch one key anyway, so that the stream reports progress and failures.
+            calls.readableOf(ByteRange.of(path.range())).stream()
+                    .limit(1)
+                    .forEach(
+                            range -> parts.add(new Part(ByteRange.singleKey(range.key()), since, /* isMuted= */ true)));
+        }
+        return open(path, since, parts);
+    }
+
+    private ChangeStream open(TreePath path, long since, List<Part> parts) throws EtcdException, InterruptedException {
+        // Previous values would double the traffic, and cost etcd a read for each event.
+        RangeWatch watch = RangeWatch.openParts(calls, parts, path.toString(), since, /* wantsPrevious= */ false);
+        boolean hasAllKeys = parts.equals(List.of(new Part(ByteRange.ALL, since)));
+        return new ChangeStream(calls, directories, Watch.subtree(path), watch, hasAllKeys);
     }
 
     @Override

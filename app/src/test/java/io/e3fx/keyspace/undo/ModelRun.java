@@ -51,6 +51,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -59,6 +60,7 @@ import java.util.stream.LongStream;
 final class ModelRun {
 
     private static final int OPERATIONS = 24;
+    private static final int WIDE_KEYS = 30;
     static final long LEASE_SECONDS = 120;
     private static final List<String> DIRECTORIES = List.of("/a", "/b", "/c");
 
@@ -95,6 +97,7 @@ final class ModelRun {
     private final Map<Long, Recorded> recorded = new HashMap<>();
     private final List<String> log = new ArrayList<>();
     private int valueCount;
+    private boolean isWide;
 
     /** A snapshot file, and the keys of this run that it contains. */
     private record Backup(SnapshotSession session, Map<String, Entry> keys) {}
@@ -167,6 +170,7 @@ final class ModelRun {
             Backup backup = new Backup(snapshot, cluster.snapshot(root, 0).keys());
             runAwkwardCases(backup);
             runRandomOperations(backup);
+            runWideOperations();
         }
         leases.forEach(cluster::revoke);
     }
@@ -231,6 +235,26 @@ final class ModelRun {
         }
     }
 
+    /** Moves or copies so many keys that several transactions are in flight when the fault strikes, and undoes that. */
+    private void runWideOperations() throws Exception {
+        isWide = true;
+        leases.forEach(cluster::keepAlive);
+        IntStream.range(0, WIDE_KEYS)
+                .forEach(i -> foreignPut(root + "/a/wide" + i).run());
+        long revision = cluster.revision();
+        Plan.Kind kind = pick(List.of(Plan.Kind.MOVE, Plan.Kind.MOVE, Plan.Kind.COPY));
+        operate(
+                transfer(
+                        kind,
+                        root + "/a",
+                        root + "/b",
+                        cluster.snapshot(root, revision).keys()),
+                admin,
+                revision);
+        take(Direction.UNDO);
+        take(Direction.REDO);
+    }
+
     private void operate(Backup backup) throws Exception {
         long revision = cluster.revision();
         Map<String, Entry> shown = cluster.snapshot(root, revision).keys();
@@ -259,6 +283,10 @@ final class ModelRun {
             case 11 -> save(key, shown);
             default -> setTtl(key, shown);
         };
+        operate(operation, user, revision);
+    }
+
+    private void operate(ModelOperation operation, User user, long revision) {
         JournaledKeys together = journaled(user.session(), keys.journalHolder())
                 .asOneEntry(new TaskLabel(Activity.MOVE, operation.name()));
         Verdict verdict = execute(operation, together, revision);
@@ -333,13 +361,27 @@ final class ModelRun {
         // For a TTL task, inject the fault and the concurrent write only after the task's initial reads. An earlier
         // write would change what the task is expected to do.
         int skipped = operation.name().startsWith("TTL") ? 2 : Math.max(0, random.nextInt(6) - 3);
-        faults.arm(fault, root, skipped, () -> {
+        Runnable arm = () -> faults.arm(fault, root, skipped, () -> {
             foreignRevisions.add(cluster.put("/barrier", "", 0));
             concurrently.run();
         });
         log.add(operation.name() + " with " + fault);
-        TaskReport report =
-                operation.job().apply(access.withRetries(() -> false)).run(new Unwatched());
+        // The first transaction is sent alone. A fault that is armed after it hits a round of concurrent ones.
+        if (!isWide) {
+            arm.run();
+        }
+        AtomicBoolean isArmed = new AtomicBoolean(!isWide);
+        TaskReport report = operation
+                .job()
+                .apply(access.withRetries(() -> false))
+                .run(new Unwatched() {
+                    @Override
+                    public void progress(int doneCount, int totalCount) {
+                        if (doneCount > 0 && !isArmed.getAndSet(true)) {
+                            arm.run();
+                        }
+                    }
+                });
         faults.disarm();
         log.add("  %d of %d done, left: %s"
                 .formatted(
@@ -518,7 +560,7 @@ final class ModelRun {
                 .toList();
     }
 
-    static final class Unwatched implements Job.Monitor {
+    static class Unwatched implements Job.Monitor {
         @Override
         public boolean isCancelled() {
             return false;

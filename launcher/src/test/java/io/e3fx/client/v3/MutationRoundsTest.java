@@ -116,6 +116,17 @@ class MutationRoundsTest {
     }
 
     @Test
+    void transactionsThatReplaceLargeValuesAreSentOneAtATime() {
+        IntStream.range(0, 3).forEach(i -> cluster.put(name(i * TXN_KEYS), "x".repeat(800_000)));
+
+        apply(
+                writes(3 * TXN_KEYS, i -> Write.put(Key.of(name(i)), Bytes.of("v"), Ttl.NONE)),
+                () -> steps.size() > TXN_KEYS);
+
+        assertThat(steps).hasSize(2 * TXN_KEYS);
+    }
+
+    @Test
     void grantsAndRevokesLeasesConcurrently() throws Exception {
         IntStream.range(0, 100).forEach(i -> cluster.put(name(i), "theirs"));
 

@@ -250,15 +250,12 @@ final class MutationRun {
             return;
         }
         roundTxns = Math.min(ROUND_GROWTH * roundTxns, MAX_ROUND_TXNS);
-        long foundBytes = 0;
         for (int i = 0; i < batches.size(); i++) {
             if (sent.get(i) instanceof Sent.Resolved(Transaction.Result result, boolean wasLost)) {
                 seenRevision = Math.max(seenRevision, result.revision());
-                foundBytes += result.foundBytes();
                 // The responses hold the previous values, so large ones also keep the rounds short.
-                if (wasLost || foundBytes > DEFAULT_MAX_REQUEST_BYTES / ROUND_GROWTH) {
-                    roundTxns = 1;
-                }
+                long fitting = DEFAULT_MAX_REQUEST_BYTES / Math.max(1, result.foundBytes());
+                roundTxns = wasLost ? 1 : Math.clamp(fitting, 1, roundTxns);
                 evaluate(batches.get(i).groups(), batches.get(i).parts(), result);
             }
         }

@@ -2,6 +2,7 @@ package io.e3fx.app.session;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.ReadBounds;
@@ -108,6 +109,17 @@ public abstract class RecordedKeys extends ForwardingReads {
             public void completed(List<Mutation.Step> steps) {
                 steps.forEach(step -> writes.add(step.write()));
                 listener.completed(steps);
+            }
+        });
+    }
+
+    @Override
+    public BulkReads<KeyAccess> inBulk() {
+        BulkReads<KeyAccess> bulk = delegate().inBulk();
+        return bulk.through(new RecordedKeys(this) {
+            @Override
+            protected KeyAccess delegate() {
+                return bulk.keys();
             }
         });
     }

@@ -304,7 +304,7 @@ class PlanRunTest {
         source.write(new DirectoryWrite.Create(Key.of("/a"), new Ttl.Seconds(60)));
         source.put("/a/k", "1");
         Plan plan = new TreePlanner(keys, limits, kit.clock())
-                .plan(source, Transfer.to(Kind.IMPORT, TreePath.of("/a"), TreePath.of("/b")), _ -> {});
+                .plan(source, Transfer.to(Kind.IMPORT, TreePath.of("/a"), TreePath.of("/b")));
 
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
                 .containsExactly(DirectoryWrites.ttlUnsupported(Key.of("/b"), TreePath.SLASH));

@@ -94,10 +94,7 @@ abstract class MutationModelIT {
                 KeyAccess v2 = target.keys();
                 OperationLimits limits = OperationLimits.defaults();
                 Plan plan = new TreePlanner(v2, limits, InstantSource.system())
-                        .plan(
-                                session.keys(),
-                                Transfer.to(Plan.Kind.IMPORT, TreePath.of("/odd"), TreePath.of("/copy")),
-                                _ -> {});
+                        .plan(session.keys(), Transfer.to(Plan.Kind.IMPORT, TreePath.of("/odd"), TreePath.of("/copy")));
                 kit.clock()
                         .call(() -> new PlanRun(
                                         TreePlanner.destination(v2),

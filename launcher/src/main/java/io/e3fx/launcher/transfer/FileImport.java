@@ -2,8 +2,9 @@ package io.e3fx.launcher.transfer;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyValues;
+import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.FlatDestination;
@@ -17,6 +18,7 @@ import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
 import java.time.Instant;
@@ -25,8 +27,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * Imports a file into a v3 cluster, with one plan per batch. Blocks; confined to one thread.
@@ -44,20 +49,31 @@ public final class FileImport {
     /** A fixed clock, so that each key gets its full TTL from the file, however long the import takes. */
     private final InstantSource clock = InstantSource.fixed(Instant.EPOCH);
 
+    private LongConsumer progress = _ -> {};
+
+    /** The number of keys in the plans that the current pass has finished. */
+    private long doneCount;
+
     public FileImport(SpooledFile file, V3Client client, BooleanSupplier isCancelled)
             throws EtcdException, InterruptedException {
         this.file = file;
         this.isCancelled = isCancelled;
         revision = client.confirm().etcdIndex().orElse(0);
-        KeyValues keys = client.keys().withRetries(isCancelled);
-        destination = new FlatDestination(keys, keys.revisions().orElseThrow());
+        KeyAccess keys = client.keys().withRetries(isCancelled);
+        destination = new FlatDestination(keys, keys.inBulk());
+    }
+
+    /** Sets the listener that receives how many of the file's keys the current pass has checked or applied. */
+    public void onProgress(LongConsumer listener) {
+        progress = listener;
     }
 
     /** Plans all batches without writing. */
     public void preview(Consumer<Plan> planned) throws EtcdException, InterruptedException {
-        for (List<KeyEntry> batch : file.batches(clock.instant())) {
-            planned.accept(plan(batch));
-        }
+        var _ = eachPlan(read -> progress.accept(doneCount + read.doneCount()), plan -> {
+            planned.accept(plan);
+            return true;
+        });
     }
 
     /**
@@ -68,9 +84,8 @@ public final class FileImport {
      */
     public boolean apply(Consumer<KeyTally> applied, Consumer<TaskFailure> failed)
             throws EtcdException, InterruptedException {
-        boolean isComplete = true;
-        for (List<KeyEntry> batch : file.batches(clock.instant())) {
-            Plan plan = plan(batch);
+        AtomicBoolean hasConflicts = new AtomicBoolean();
+        boolean isFinished = eachPlan(_ -> {}, plan -> {
             List<TaskFailure> failures = new ArrayList<>();
             Set<Key> writable = new HashSet<>();
             for (PlanItem<KeyEntry> item : plan.puts()) {
@@ -85,22 +100,51 @@ public final class FileImport {
             applied.accept(report.applied());
             failures.addAll(report.failures());
             failures.forEach(failed);
-            if (report.end() != TaskReport.End.COMPLETE || !failures.stream().allMatch(FileImport::isConflict)) {
+            hasConflicts.compareAndSet(false, !failures.isEmpty());
+            return report.end() == TaskReport.End.COMPLETE && failures.stream().allMatch(FileImport::isConflict);
+        });
+        return isFinished && !hasConflicts.get();
+    }
+
+    /** Plans the batches in turn. Stops, and returns false, as soon as {@code handle} returns false. */
+    private boolean eachPlan(Consumer<ReadProgress> reading, Predicate<Plan> handle)
+            throws EtcdException, InterruptedException {
+        doneCount = 0;
+        progress.accept(0);
+        Planner planner = new Planner(destination, reading);
+        for (List<KeyEntry> batch : file.batches(clock.instant())) {
+            if (!plan(planner, batch, handle)) {
                 return false;
             }
-            isComplete &= failures.isEmpty();
         }
-        return isComplete;
+        return true;
     }
 
     private static boolean isConflict(TaskFailure failure) {
         return failure instanceof TaskFailure.Exists || failure.isConflict();
     }
 
-    private Plan plan(List<KeyEntry> batch) throws EtcdException, InterruptedException {
-        return new Planner(destination)
-                .plan(Plan.Kind.IMPORT, List.of(new PlanSource.Flat(batch)), Plan.Unreadable.NONE, clock.instant())
-                .with(OnExisting.OVERWRITE);
+    /** Plans a batch, in parts if the values that it replaces are too large for one plan. */
+    private boolean plan(Planner planner, List<KeyEntry> batch, Predicate<Plan> handle)
+            throws EtcdException, InterruptedException {
+        Plan plan;
+        try {
+            plan = planner.plan(
+                    Plan.Kind.IMPORT, List.of(new PlanSource.Flat(batch)), Plan.Unreadable.NONE, clock.instant());
+        } catch (TooLargeException tooLarge) {
+            int half = batch.size() / 2;
+            if (half == 0) {
+                throw tooLarge;
+            }
+            return plan(planner, batch.subList(0, half), handle)
+                    && plan(planner, batch.subList(half, batch.size()), handle);
+        }
+        if (!handle.test(plan.with(OnExisting.OVERWRITE))) {
+            return false;
+        }
+        doneCount += batch.size();
+        progress.accept(doneCount);
+        return true;
     }
 
     private TaskReport run(Plan plan) {
@@ -111,7 +155,9 @@ public final class FileImport {
             }
 
             @Override
-            public void progress(int doneCount, int totalCount) {}
+            public void progress(int writtenCount, int totalCount) {
+                progress.accept(doneCount + writtenCount);
+            }
         });
     }
 }

@@ -112,7 +112,9 @@ final class DifferencesDialog extends RequestDialog {
             return;
         }
         Optional<Callable<Differences>> reading = side.comparisonTask(
-                planner, directory.getText(), includeTargetOnly.isSelected() ? Scope.BOTH : Scope.SOURCE_ONLY);
+                planner.withProgress(model.newProgressListener()),
+                directory.getText(),
+                includeTargetOnly.isSelected() ? Scope.BOTH : Scope.SOURCE_ONLY);
         reading.ifPresentOrElse(model::compare, () -> showError(texts.get(side.name() + ".missing")));
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.importexport;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.keys.importexport.DifferencesViewModel.Row;
 import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
+import io.e3fx.app.keys.operations.PlanWarnings;
 import io.e3fx.app.keys.operations.RestoredLeaseTexts;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.undo.ChangeTexts;
@@ -72,6 +73,9 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         Nodes.onKey(table, KeyCode.SPACE, () -> table.selected().ifPresent(DifferencesView::toggle));
         getChildren().addAll(summary, losses, all, table, comparison);
         subscriptions.add(model.stateProperty().subscribe(this::show));
+        subscriptions.add(model.progressProperty()
+                .subscribe((_, progress) ->
+                        progress.ifPresent(read -> summary.setText(PlanWarnings.progress(read, texts)))));
         subscriptions.onChange(this::showSelected, table.selectedProperty());
     }
 

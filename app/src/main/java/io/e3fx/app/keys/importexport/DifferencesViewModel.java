@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
 import io.e3fx.keyspace.formats.InvalidFileException;
@@ -9,10 +10,12 @@ import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.ReadProgress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -56,11 +59,16 @@ public final class DifferencesViewModel implements AutoCloseable {
     public record Row(KeyDifference difference, BooleanProperty included) {}
 
     private final Latest work;
+    private final FxMailbox mailbox;
+    private final ReadOnlyObjectWrapper<Optional<ReadProgress>> progress =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private long listenerCount;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Nothing());
     private final ReadOnlyObjectWrapper<KeyTally> selected = new ReadOnlyObjectWrapper<>(KeyTally.NONE);
 
     public DifferencesViewModel(Background background) {
         work = new Latest(background);
+        mailbox = background.mailbox();
     }
 
     public ReadOnlyObjectProperty<State> stateProperty() {
@@ -70,6 +78,22 @@ public final class DifferencesViewModel implements AutoCloseable {
     /** The effects of applying the selected differences. */
     public ReadOnlyObjectProperty<KeyTally> selectedProperty() {
         return selected.getReadOnlyProperty();
+    }
+
+    /** The progress of the running comparison; absent until it has reported any. */
+    public ReadOnlyObjectProperty<Optional<ReadProgress>> progressProperty() {
+        return progress.getReadOnlyProperty();
+    }
+
+    /** Returns a thread-safe listener for the next comparison. Earlier listeners no longer have an effect. */
+    public Consumer<ReadProgress> newProgressListener() {
+        long number = ++listenerCount;
+        progress.set(Optional.empty());
+        return read -> mailbox.post(() -> {
+            if (number == listenerCount && state.get() instanceof State.Reading) {
+                progress.set(Optional.of(read));
+            }
+        });
     }
 
     /** Starts a comparison and cancels the previous one. */

@@ -18,6 +18,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.tree.DeleteCounter;
 import java.util.List;
 import java.util.OptionalLong;
@@ -52,6 +53,7 @@ final class DeleteDialog extends RequestDialog {
     private final Latest counting;
     private OptionalLong revision = OptionalLong.empty();
     private Plan plan;
+    private boolean isCounting;
 
     /**
      * Asks whether to delete the given nodes. Keys are deleted only if still unchanged, and directories are deleted
@@ -121,12 +123,22 @@ final class DeleteDialog extends RequestDialog {
         revision = current;
         plan = PlanRows.deleting(nodes, revision);
         Plan uncounted = plan;
+        isCounting = true;
         counting.request(
-                () -> uncounted.with(DeleteCounter.count(access, uncounted.deletes())),
+                () -> uncounted.with(DeleteCounter.count(access, uncounted.deletes(), this::showProgress)),
                 this::showCount,
                 failure -> showMessage(
                         Planner.isMissing(failure) ? context.failureMessages().apply(failure) : uncounted(failure),
                         false));
+    }
+
+    /** Called on any thread. */
+    private void showProgress(ReadProgress progress) {
+        context.background().mailbox().post(() -> {
+            if (isCounting) {
+                message.setText(PlanWarnings.progress(progress, context.texts()));
+            }
+        });
     }
 
     private void showCount(Plan counted) {
@@ -136,6 +148,7 @@ final class DeleteDialog extends RequestDialog {
     }
 
     private void showMessage(String text, boolean isCounted) {
+        isCounting = false;
         message.setText(text);
         action().setDisable(!isCounted && revision.isPresent());
     }

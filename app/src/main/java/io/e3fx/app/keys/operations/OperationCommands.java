@@ -18,6 +18,7 @@ import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
@@ -27,11 +28,13 @@ import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.FileImportPlanner;
+import io.e3fx.keyspace.tree.SelectedNodes;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TtlRun;
@@ -43,6 +46,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import javafx.stage.FileChooser;
 
@@ -182,16 +187,18 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private Reads read(List<TreePath> paths) throws InterruptedException {
-        List<KeyNode> nodes = new ArrayList<>();
-        List<EtcdException> failures = new ArrayList<>();
-        for (TreePath path : paths) {
+        BulkReads<KeyAccess> bulk = access.inBulk();
+        SelectedNodes selected = SelectedNodes.prefetch(bulk, paths);
+        Queue<EtcdException> failures = new ConcurrentLinkedQueue<>();
+        List<Optional<KeyNode>> nodes = bulk.map(paths, path -> {
             try {
-                (path.isOwnKey() ? access.getAt(path.asPlainPath()) : access.findInTree(path)).ifPresent(nodes::add);
+                return path.isOwnKey() ? bulk.keys().getAt(path.asPlainPath()) : selected.find(path);
             } catch (EtcdException failure) {
                 failures.add(failure);
+                return Optional.empty();
             }
-        }
-        return new Reads(nodes, failures);
+        });
+        return new Reads(nodes.stream().flatMap(Optional::stream).toList(), List.copyOf(failures));
     }
 
     @Override
@@ -241,7 +248,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
         showTransferDialog(
                 new TransferDialog.Request(Activity.FILES, importPlanner.names(), directory, true),
-                (transfer, progress) -> planner.plan(transfer, importPlanner.read(transfer, progress)));
+                (transfer, progress) -> planner.withProgress(progress)
+                        .plan(
+                                transfer,
+                                importPlanner.read(
+                                        transfer,
+                                        count -> progress.accept(
+                                                new ReadProgress(ReadProgress.Stage.LOADING, count, 0)))));
     }
 
     /** Asks for files and imports them into the selected directory. */
@@ -400,7 +413,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                                 : first.parent(),
                         true,
                         Optional.of(host.title(cluster))),
-                (transfer, progress) -> planner.plan(source, transfer, progress));
+                (transfer, progress) -> planner.withProgress(progress).plan(source, transfer));
     }
 
     /** Returns the transfer kind for copying or comparing keys between the two sessions. */
@@ -428,7 +441,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     private void showTransferDialog(TransferDialog.Request request) {
 
-        showTransferDialog(request, (transfer, progress) -> planner.plan(access, transfer, progress));
+        showTransferDialog(
+                request, (transfer, progress) -> planner.withProgress(progress).plan(transfer));
     }
 
     private void showTransferDialog(TransferDialog.Request request, TransferDialog.PlanSource importPlanner) {

@@ -6,6 +6,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.task.ReadProgress;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -21,6 +22,13 @@ public final class PlanWarnings {
         return failure instanceof TooLargeException tooLarge
                 ? context.texts().get("transfer.tooLarge", tooLarge.count())
                 : context.failureMessages().apply(failure);
+    }
+
+    /** Returns the text to show while a plan is being read. */
+    public static String progress(ReadProgress progress, Texts texts) {
+        return progress.totalCount() == 0
+                ? texts.get("transfer.read", progress.doneCount())
+                : texts.get("transfer.progress." + progress.stage(), progress.doneCount(), progress.totalCount());
     }
 
     /** Returns the warning about the ranges that were not read; empty if there are none. */

@@ -14,13 +14,13 @@ import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
+import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.tree.Transfer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
@@ -83,7 +83,7 @@ final class TransferDialog extends RequestDialog {
 
     /** Plans a transfer. Blocks. */
     interface PlanSource {
-        Plan plan(Transfer transfer, IntConsumer progress) throws EtcdException, InterruptedException;
+        Plan plan(Transfer transfer, Consumer<ReadProgress> progress) throws EtcdException, InterruptedException;
     }
 
     private final Request request;
@@ -204,9 +204,9 @@ final class TransferDialog extends RequestDialog {
         planning.request(
                 () -> computePlan.plan(
                         transfer,
-                        count -> context.background()
+                        progress -> context.background()
                                 .mailbox()
-                                .post(() -> reading.setText(context.texts().get("transfer.read", count)))),
+                                .post(() -> reading.setText(PlanWarnings.progress(progress, context.texts())))),
                 this::onPlanned,
                 failure -> {
                     endReading();

@@ -49,7 +49,7 @@ class DeletedValuesTest {
         keys.putAll(entries);
         keys.cluster().deletePrefix("/");
         assertThat(read(deleted)).isPresent();
-        assertThat(ValueReads.take(keys.traffic(), "/")).containsExactly("128@2", "2@2", "1@2", "2@2");
+        assertThat(ValueReads.take(keys.traffic(), "/")).containsExactlyInAnyOrder("64@2", "64@2", "2@2", "1@2", "2@2");
     }
 
     @Test

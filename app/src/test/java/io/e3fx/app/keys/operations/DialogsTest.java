@@ -178,7 +178,7 @@ class DialogsTest {
                         new TransferDialog.Request(TaskLabel.Activity.FILES, files.names(), directory, true),
                         keys.access(),
                         _ -> true,
-                        (transfer, progress) -> planner.plan(transfer, files.read(transfer, progress)),
+                        (transfer, progress) -> planner.plan(transfer, files.read(transfer, _ -> {})),
                         context,
                         started::add)
                 .show());

@@ -3,6 +3,7 @@ package io.e3fx.client.tree;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Scan;
@@ -86,6 +87,11 @@ public interface KeyAccess extends KeyValues {
      * cancelled.
      */
     KeyAccess withRetries(BooleanSupplier isCancelled);
+
+    /** Returns the means to run many reads of one task concurrently. By default, they run one at a time. */
+    default BulkReads<KeyAccess> inBulk() {
+        return new BulkReads<>(this, Optional.empty());
+    }
 
     /** Returns the prefix that marks a name as hidden, if there is one. Listings and watches omit hidden names. */
     Optional<Bytes> hiddenPrefix();

@@ -3,6 +3,7 @@ package io.e3fx.client.v3;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -11,6 +12,8 @@ import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
@@ -46,8 +49,26 @@ public final class ValueSample {
 
     /** Prepares a search without sending any request. */
     public ValueSample(V3Client client, Bounds bounds) {
-        this.calls = client.calls();
+        this(client.calls(), bounds);
+    }
+
+    private ValueSample(V3Calls calls, Bounds bounds) {
+        this.calls = calls;
         this.bounds = bounds;
+    }
+
+    /** Searches each prefix within the bounds, concurrently, and returns whether any search found a match. */
+    public boolean findInAny(List<Bytes> prefixes, Predicate<Bytes> isWanted)
+            throws EtcdException, InterruptedException {
+        AtomicBoolean isFound = new AtomicBoolean();
+        V3Calls limited = calls.inBulk();
+        var _ = InFlight.map(calls.scheduler(), prefixes, prefix -> {
+            if (!isFound.get() && new ValueSample(limited, bounds).find(prefix, isWanted) == Outcome.FOUND) {
+                isFound.set(true);
+            }
+            return prefix;
+        });
+        return isFound.get();
     }
 
     /** Searches the values under a prefix, and stops at the first match. */

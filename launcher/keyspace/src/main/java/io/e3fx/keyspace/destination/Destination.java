@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.destination;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
@@ -8,9 +9,11 @@ import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.task.MutationTask;
+import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 
@@ -33,8 +36,13 @@ public interface Destination {
 
     KeyValues keys();
 
+    /** Returns the means to run several {@link #count}s. */
+    default BulkReads<?> bulk() {
+        return new BulkReads<>(keys(), Optional.empty());
+    }
+
     /** Reads the state of each target: free, existing or not writable. */
-    Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException;
+    Targets read(List<PlanSource> sources, Consumer<ReadProgress> progress) throws EtcdException, InterruptedException;
 
     /**
      * Counts the keys that a prefix delete would remove. If {@code progress} throws an exception, the read is aborted.

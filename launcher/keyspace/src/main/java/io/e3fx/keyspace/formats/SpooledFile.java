@@ -22,13 +22,14 @@ import java.util.stream.StreamSupport;
  */
 public final class SpooledFile implements AutoCloseable {
 
-    private static final int MAX_BATCH_KEYS = 1024;
+    private static final int MAX_BATCH_KEYS = 4096;
     private static final int MAX_BATCH_BYTES = 4 << 20;
 
     private final Spool spool = new Spool();
     private final char separator;
     private final Bytes start;
     private final Losses losses;
+    private long keyCount;
 
     /** Reads a file or a folder, and treats each name in it as a complete key. Blocks. */
     public SpooledFile(Path path) throws InvalidFileException {
@@ -88,6 +89,8 @@ public final class SpooledFile implements AutoCloseable {
             previous = item.sortKey();
             if (previous.isEmpty() && start.isEmpty()) {
                 found.addLoss(Loss.NAME, previous.toString());
+            } else {
+                keyCount++;
             }
         }
         if (previous == null) {
@@ -97,6 +100,11 @@ public final class SpooledFile implements AutoCloseable {
 
     private Stream<FileEntry> entries() {
         return StreamSupport.stream(spool.spliterator(), false).map(Spool.Item::entry);
+    }
+
+    /** Returns the number of keys in all batches. */
+    public long keyCount() {
+        return keyCount;
     }
 
     public Losses losses() {

@@ -8,7 +8,7 @@ import io.e3fx.keyspace.formats.FileLimits;
  *
  * @param readBounds the maximum number of nodes and value bytes in a plan. The limit is needed because the undo journal
  *     keeps this data and the write responses in memory. To copy more, users should restore a backup
- * @param requestsInFlight the number of concurrent requests; kept low to leave capacity for other clients
+ * @param requestsInFlight the number of concurrent v2 requests; kept low to leave capacity for other clients
  * @param maxFiles the maximum number of files in one drag-and-drop
  * @param maxFileBytes the maximum file size. Each file becomes a value, and large values slow down every member and
  *     watcher

@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
@@ -178,28 +179,45 @@ public final class PlanRun implements Job {
             }
         });
         if (!modified.isEmpty()) {
-            delete(
-                    modified.stream()
-                            .flatMap(prefix -> split(prefix, task).stream())
-                            .toList(),
-                    task);
-        }
-    }
-
-    private Map<Key, Integer> keyCounts(List<Write> deletes, MutationTask task) {
-        Map<Key, Integer> counts = new HashMap<>();
-        for (Write delete : deletes) {
             try {
-                if (delete instanceof Write.DeletePrefix prefix && !task.shouldStop()) {
-                    counts.put(delete.key(), destination.count(prefix, _ -> checkRunning(task)));
-                }
-            } catch (EtcdException | CancellationException _) {
-                // Continue without a key count. The report then lists the prefix as one directory.
+                delete(
+                        destination.bulk().map(modified, prefix -> split(prefix, task)).stream()
+                                .flatMap(List::stream)
+                                .toList(),
+                        task);
             } catch (InterruptedException _) {
                 interrupted(task);
             }
         }
+    }
+
+    private Map<Key, Integer> keyCounts(List<Write> deletes, MutationTask task) {
+        List<Write.DeletePrefix> prefixes = deletes.stream()
+                .filter(Write.DeletePrefix.class::isInstance)
+                .map(Write.DeletePrefix.class::cast)
+                .toList();
+        Map<Key, Integer> counts = new HashMap<>();
+        try {
+            List<OptionalInt> found = destination.bulk().map(prefixes, prefix -> keyCount(prefix, task));
+            for (int i = 0; i < prefixes.size(); i++) {
+                if (found.get(i).isPresent()) {
+                    counts.put(prefixes.get(i).key(), found.get(i).getAsInt());
+                }
+            }
+        } catch (InterruptedException _) {
+            interrupted(task);
+        }
         return counts;
+    }
+
+    private OptionalInt keyCount(Write.DeletePrefix prefix, MutationTask task) throws InterruptedException {
+        try {
+            checkRunning(task);
+            return OptionalInt.of(destination.count(prefix, _ -> checkRunning(task)));
+        } catch (EtcdException | CancellationException _) {
+            // Continue without a key count. The report then lists the prefix as one directory.
+            return OptionalInt.empty();
+        }
     }
 
     /**
@@ -230,9 +248,10 @@ public final class PlanRun implements Job {
         Key key = prefix.key();
         try {
             BoundedEntries<KeyEntry> found = new BoundedEntries<>(limits.readBounds(), _ -> checkRunning(task));
-            Scan.Coverage coverage = keys.scan(Scan.inSmallPages(prefix.prefix()), found);
+            KeyValues reads = destination.bulk().keys();
+            Scan.Coverage coverage = reads.scan(Scan.inSmallPages(prefix.prefix()), found.withoutTtls());
             boolean isWholeKeyspace = prefix.prefix().isEmpty();
-            for (KeyEntry entry : keys.readAll(isWholeKeyspace ? List.of() : List.of(key))) {
+            for (KeyEntry entry : reads.readAll(isWholeKeyspace ? List.of() : List.of(key))) {
                 found.entry(entry);
             }
             if (found.entries().isEmpty()) {

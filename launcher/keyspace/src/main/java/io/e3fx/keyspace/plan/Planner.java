@@ -12,12 +12,14 @@ import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.destination.Targets;
+import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -25,8 +27,10 @@ import java.util.stream.Collectors;
  */
 public final class Planner {
     private final Destination destination;
+    private final Consumer<ReadProgress> progress;
 
-    public Planner(Destination destination) {
+    public Planner(Destination destination, Consumer<ReadProgress> progress) {
+        this.progress = progress;
         this.destination = destination;
     }
 
@@ -47,7 +51,7 @@ public final class Planner {
      */
     public Plan plan(Plan.Kind kind, List<PlanSource> sources, Plan.Unreadable omitted, Instant readAt)
             throws EtcdException, InterruptedException {
-        Targets targets = destination.read(sources);
+        Targets targets = destination.read(sources, progress);
         Set<Key> written = new HashSet<>();
         List<PlanItem<KeyEntry>> puts = targets.puts().stream()
                 .map(item -> {

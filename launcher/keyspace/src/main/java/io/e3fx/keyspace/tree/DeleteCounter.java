@@ -2,6 +2,7 @@ package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.ReadBounds;
@@ -14,23 +15,39 @@ import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.DeleteCount.AtLeast;
 import io.e3fx.keyspace.plan.DeleteCount.Exact;
 import io.e3fx.keyspace.plan.DeleteCount.PartlyUnreadable;
+import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.v2.V2Destination;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Counts the keys and subdirectories that a delete would remove from the key tree. */
 public final class DeleteCounter {
     private DeleteCounter() {}
 
-    /** Counts the keys, and stops at the first prefix that cannot be counted exactly. Blocks. */
     public static DeleteCount count(KeyAccess access, List<Write> deletes) throws EtcdException, InterruptedException {
-        int keys = 0;
+        return count(access, deletes, _ -> {});
+    }
+
+    /**
+     * Counts the keys. The result ends at the first prefix that cannot be counted exactly. Blocks.
+     *
+     * @param progress called on any thread
+     */
+    public static DeleteCount count(KeyAccess access, List<Write> deletes, Consumer<ReadProgress> progress)
+            throws EtcdException, InterruptedException {
+        BulkReads<KeyAccess> bulk = access.inBulk();
+        List<Write.DeletePrefix> prefixes = deletes.stream()
+                .filter(Write.DeletePrefix.class::isInstance)
+                .map(Write.DeletePrefix.class::cast)
+                .toList();
+        SubtreeReads reads = new SubtreeReads(
+                bulk.keys(), prefixes.size(), SubtreeReads.UNBOUNDED, SubtreeReads.Detail.NAMES, progress);
+        int keys = deletes.size() - prefixes.size();
         int directories = 0;
         boolean isUndoable = true;
-        for (Write delete : deletes) {
-            DeleteCount count =
-                    delete instanceof Write.DeletePrefix prefix ? count(access, prefix) : new Exact(1, 0, true);
+        for (DeleteCount count : bulk.map(prefixes, prefix -> count(bulk.keys(), reads, prefix))) {
             if (!(count instanceof Exact exact)) {
                 return count instanceof AtLeast(int entries) ? new AtLeast(keys + directories + entries) : count;
             }
@@ -45,14 +62,14 @@ public final class DeleteCounter {
      * Counts the keys that one prefix delete removes. Keys written after the delete's {@code maxRevision} are excluded,
      * unless the prefix has too many keys to read individually. Blocks.
      */
-    private static DeleteCount count(KeyAccess keys, Write.DeletePrefix delete)
+    private static DeleteCount count(KeyAccess keys, SubtreeReads reads, Write.DeletePrefix delete)
             throws EtcdException, InterruptedException {
         ReadBounds undoable = JournalLimits.defaults().captureBounds();
         Optional<Revisions> revisions = keys.revisions();
         TreePath directory = TreePath.deletedBy(delete);
         Subtree affected;
         try {
-            affected = keys.subtree(directory, revisions.isPresent() ? undoable : V2Destination.COUNTED, _ -> {});
+            affected = reads.read(directory, revisions.isPresent() ? undoable : V2Destination.COUNTED);
         } catch (TooLargeException tooLarge) {
             return revisions.isPresent()
                     ? new Exact(Math.toIntExact(revisions.get().count(delete)), 0, false)

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
@@ -27,11 +28,14 @@ public record ExpiringKeys(Optional<KeyNode> first, boolean hasUnread) {
         return first.isPresent() || hasUnread;
     }
 
-    /** Reads up to {@link #MAX_PROBED_PATHS} paths, stopping at the first that has a TTL or a lease. Blocks. */
+    /** Reads up to {@link #MAX_PROBED_PATHS} paths, and returns the first that has a TTL or a lease. Blocks. */
     public static ExpiringKeys find(KeyAccess keys, List<TreePath> paths) throws EtcdException, InterruptedException {
         int count = Math.min(paths.size(), MAX_PROBED_PATHS);
+        BulkReads<KeyAccess> bulk = keys.inBulk();
+        List<TreePath> probed = paths.subList(0, count);
+        List<Optional<KeyNode>> nodes = bulk.map(probed, SelectedNodes.prefetch(bulk, probed)::find);
         for (int i = 0; i < count; i++) {
-            Optional<KeyNode> expiring = keys.findInTree(paths.get(i)).filter(KeyNode::expires);
+            Optional<KeyNode> expiring = nodes.get(i).filter(KeyNode::expires);
             if (expiring.isPresent()) {
                 return new ExpiringKeys(expiring, i + 1 < paths.size());
             }

@@ -4,6 +4,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyRow;
@@ -22,6 +23,7 @@ import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.v2.HiddenKeys;
 import io.e3fx.keyspace.v2.V2Destination;
 import io.e3fx.keyspace.v2.V2Targets;
@@ -31,7 +33,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -50,42 +52,34 @@ public final class TreePlanner {
     private final KeyAccess keys;
     private final ReadBounds bounds;
     private final InstantSource clock;
+    private final Consumer<ReadProgress> progress;
 
     public TreePlanner(KeyAccess keys, OperationLimits limits, InstantSource clock) {
+        this(keys, limits.readBounds(), clock, _ -> {});
+    }
+
+    private TreePlanner(KeyAccess keys, ReadBounds bounds, InstantSource clock, Consumer<ReadProgress> progress) {
         this.keys = keys;
-        this.bounds = limits.readBounds();
+        this.bounds = bounds;
         this.clock = clock;
+        this.progress = progress;
+    }
+
+    /** Returns a planner that reports the progress of its reads, on any thread. */
+    public TreePlanner withProgress(Consumer<ReadProgress> listener) {
+        return new TreePlanner(keys, bounds, clock, listener);
     }
 
     /** Plans a transfer within this keyspace. */
     public Plan plan(Transfer transfer) throws EtcdException, InterruptedException {
-        return plan(keys, transfer, _ -> {});
+        return plan(keys, transfer);
     }
 
-    /**
-     * Plans a transfer from any keyspace.
-     *
-     * @param progress receives the number of entries read so far
-     */
-    public Plan plan(KeyAccess source, Transfer transfer, IntConsumer progress)
-            throws EtcdException, InterruptedException {
+    /** Plans a transfer from any keyspace. */
+    public Plan plan(KeyAccess source, Transfer transfer) throws EtcdException, InterruptedException {
         Instant startedAt = clock.instant();
-        List<Subtree> sources = new ArrayList<>();
-        int nodes = 0;
-        long bytes = 0;
-        for (Transfer.Route route : transfer.routes()) {
-            int before = nodes;
-            ReadBounds left =
-                    new ReadBounds(Math.max(1, bounds.maxNodes() - nodes), Math.max(1, bounds.maxValueBytes() - bytes));
-            try {
-                sources.add(read(source, route.source(), left, count -> progress.accept(before + count)));
-            } catch (TooLargeException tooLarge) {
-                throw new TooLargeException(before + tooLarge.count());
-            }
-            nodes += sources.getLast().size(route.source());
-            bytes += sources.getLast().valueBytes();
-            bounds.check(nodes, bytes);
-        }
+        List<Subtree> sources = read(
+                source, transfer.routes().stream().map(Transfer.Route::source).toList(), storesTtls(transfer.kind()));
         return plan(transfer, new WantedEntries(sources, List.of()), startedAt);
     }
 
@@ -107,15 +101,13 @@ public final class TreePlanner {
                 List.of(),
                 sources.stream().anyMatch(Subtree::omitsHiddenKeys),
                 wanted.skippedFiles());
-        Plan plan = new Planner(destination(keys)).plan(transfer.kind(), routed, unreadable, readAt);
+        Plan plan = new Planner(destination(keys), progress).plan(transfer.kind(), routed, unreadable, readAt);
         return plan.with(V2Targets.adapt(plan.targets(), routed));
     }
 
     /** Returns the destination that plans write to: a v3 or a v2 one, depending on the connection's API. */
     public static Destination destination(KeyAccess keys) {
-        return keys.revisions()
-                .<Destination>map(revisions -> new FlatDestination(keys, revisions))
-                .orElseGet(() -> new V2Destination(keys));
+        return keys.revisions().isPresent() ? new FlatDestination(keys, keys.inBulk()) : new V2Destination(keys);
     }
 
     /**
@@ -142,7 +134,7 @@ public final class TreePlanner {
     /** Compares a directory in the source keyspace with the target directory in this keyspace. */
     public Differences compareDirectory(KeyAccess source, Plan.Kind kind, Transfer.Route route, Scope scope)
             throws EtcdException, InterruptedException {
-        Subtree wanted = read(source, route.source(), bounds, _ -> {});
+        Subtree wanted = read(source, List.of(route.source()), storesTtls(kind)).getFirst();
         Predicate<TreePath> mayOmit = key -> route.mayComeFrom(key, wanted.unreadable())
                 || (wanted.omitsHiddenKeys() && HiddenKeys.isUnlisted(route.target(), key));
         return compare(new Transfer(kind, List.of(route)), wanted, mayOmit, Losses.NONE, scope);
@@ -164,7 +156,7 @@ public final class TreePlanner {
             throws EtcdException, InterruptedException {
         Transfer transfer = new Transfer(
                 kind, paths.stream().map(path -> new Transfer.Route(path, path)).toList());
-        return new Differences(plan(source, transfer, _ -> {}), Losses.NONE);
+        return new Differences(plan(source, transfer), Losses.NONE);
     }
 
     /**
@@ -181,7 +173,8 @@ public final class TreePlanner {
             return new Differences(plan, losses);
         }
         try {
-            Subtree current = read(keys, transfer.routes().getFirst().target(), bounds, _ -> {});
+            Subtree current = read(keys, List.of(transfer.routes().getFirst().target()), false)
+                    .getFirst();
 
             Set<Key> uncertain = current.keys().stream()
                     .map(KeyRow::path)
@@ -197,10 +190,20 @@ public final class TreePlanner {
         }
     }
 
-    private static Subtree read(KeyAccess source, TreePath top, ReadBounds bounds, IntConsumer progress)
+    /** Whether copies may get new leases with the TTLs of their sources. The other kinds reuse the sources' leases. */
+    private static boolean storesTtls(Plan.Kind kind) {
+        return kind == Plan.Kind.IMPORT || kind == Plan.Kind.FROM_SNAPSHOT;
+    }
+
+    private List<Subtree> read(KeyAccess source, List<TreePath> paths, boolean wantsTtls)
             throws EtcdException, InterruptedException {
-        Subtree tree = source.subtree(top, bounds, progress);
-        bounds.check(tree.size(top), tree.valueBytes());
-        return tree;
+        BulkReads<KeyAccess> bulk = source.inBulk();
+        SubtreeReads reads = new SubtreeReads(
+                bulk.keys(),
+                paths.size(),
+                bounds,
+                wantsTtls ? SubtreeReads.Detail.TTLS : SubtreeReads.Detail.VALUES,
+                progress);
+        return bulk.map(paths, path -> reads.read(path, SubtreeReads.UNBOUNDED));
     }
 }

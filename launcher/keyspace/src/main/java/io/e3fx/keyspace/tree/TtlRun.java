@@ -2,6 +2,7 @@ package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
@@ -75,23 +76,7 @@ public final class TtlRun implements Job {
     @Override
     public TaskReport run(Monitor monitor) {
         MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
-        Map<TreePath, Stored> found = new ConcurrentHashMap<>();
-        InFlight.each(clock, targets, limits.requestsInFlight(), task::shouldStop, target -> {
-            try {
-                keys.findInTree(target)
-                        .ifPresentOrElse(
-                                node -> blocker(node)
-                                        .ifPresentOrElse(task::skip, () -> found.put(target, node.stored())),
-                                () -> task.skip(TaskFailure.gone(target.key())));
-            } catch (EtcdException failure) {
-                task.skip(TaskFailure.rejected(target.key(), failure));
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-                task.stop();
-            }
-        });
-        List<Stored> nodes =
-                targets.stream().map(found::get).filter(Objects::nonNull).toList();
+        List<Stored> nodes = read(task);
         task.apply(
                 nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
                 failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
@@ -105,6 +90,50 @@ public final class TtlRun implements Job {
                 report.applied(),
                 report.failures(),
                 wasCancelled ? TaskReport.End.CANCELLED : report.end());
+    }
+
+    /** Reads the targets, and reports those that cannot be changed to the task. */
+    private List<Stored> read(MutationTask task) {
+        BulkReads<KeyAccess> bulk = keys.inBulk();
+        Map<TreePath, Stored> found = new ConcurrentHashMap<>();
+        try {
+            // Only an extension needs the current TTLs, which prefetched keys lack.
+            SelectedNodes selected =
+                    SelectedNodes.prefetch(bulk, change instanceof Change.Extend ? List.of() : targets);
+            if (task.hasTransactions()) {
+                var _ = bulk.map(targets, target -> !task.shouldStop() && read(selected, target, task, found));
+            } else {
+                InFlight.each(
+                        clock,
+                        targets,
+                        limits.requestsInFlight(),
+                        task::shouldStop,
+                        target -> read(selected, target, task, found));
+            }
+        } catch (InterruptedException _) {
+            interrupted(task);
+        }
+        return targets.stream().map(found::get).filter(Objects::nonNull).toList();
+    }
+
+    /** Adds the target to {@code found} if it can be changed, and returns whether it can. */
+    private boolean read(SelectedNodes selected, TreePath target, MutationTask task, Map<TreePath, Stored> found) {
+        try {
+            selected.find(target)
+                    .ifPresentOrElse(
+                            node -> blocker(node).ifPresentOrElse(task::skip, () -> found.put(target, node.stored())),
+                            () -> task.skip(TaskFailure.gone(target.key())));
+        } catch (EtcdException failure) {
+            task.skip(TaskFailure.rejected(target.key(), failure));
+        } catch (InterruptedException _) {
+            interrupted(task);
+        }
+        return found.containsKey(target);
+    }
+
+    private static void interrupted(MutationTask task) {
+        Thread.currentThread().interrupt();
+        task.stop();
     }
 
     private Optional<TaskFailure> blocker(KeyNode node) {

@@ -6,8 +6,10 @@ import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Revisions.Changes;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
@@ -23,6 +25,7 @@ import io.e3fx.keyspace.v2.HiddenKeys;
 import io.e3fx.keyspace.v2.RawWrites;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -129,6 +132,12 @@ public final class JournaledKeys extends ForwardingReads {
     @Override
     public JournaledKeys withRetries(BooleanSupplier isCancelled) {
         return new JournaledKeys(this, keys.withRetries(isCancelled), target);
+    }
+
+    @Override
+    public BulkReads<KeyAccess> inBulk() {
+        BulkReads<KeyAccess> bulk = keys.inBulk();
+        return bulk.through(new JournaledKeys(this, bulk.keys(), target));
     }
 
     /** Returns a view of these keys that records all its writes as one journal entry. */
@@ -308,20 +317,50 @@ public final class JournaledKeys extends ForwardingReads {
         @Override
         public void completed(List<Mutation.Step> steps) {
             List<Item> items = new ArrayList<>();
-            for (Mutation.Step step : steps) {
+            steps.forEach(step -> {
                 if (step.outcome() instanceof WriteOutcome.Applied(WriteEvent event)) {
                     recordOwnWrite(step.write(), event);
                 }
+            });
+            Map<Write, Changes> deleted = readDeleted(steps);
+            for (Mutation.Step step : steps) {
                 if (entry.number() != UNRECORDED) {
                     boolean isUngrouped =
                             mutation.groups().get(step.groupIndex()).writes().size() == 1;
                     items.addAll(items(
-                            changesOf(step.write(), step.outcome()),
+                            changesOf(step.write(), step.outcome(), deleted),
                             isUngrouped ? Item.NO_GROUP : firstGroup + step.groupIndex()));
                 }
             }
             record(entry.number(), entry.label(), items);
             next.completed(steps);
+        }
+
+        /** Reads, concurrently, what the v3 prefix deletes among the steps have removed. */
+        private Map<Write, Changes> readDeleted(List<Mutation.Step> steps) {
+            Map<Write, Changes> deleted = new ConcurrentHashMap<>();
+            if (entry.number() == UNRECORDED || revisions().isEmpty()) {
+                return deleted;
+            }
+            Map<Write.DeletePrefix, Long> revisions = new HashMap<>();
+            for (Mutation.Step step : steps) {
+                if (step.write() instanceof Write.DeletePrefix prefix
+                        && step.outcome() instanceof WriteOutcome.Applied(WriteEvent event)) {
+                    revisions.put(prefix, event.node().modRevision());
+                }
+            }
+            BulkReads<KeyAccess> bulk = keys.inBulk();
+            Revisions past = bulk.keys().revisions().orElseThrow();
+            try {
+                var _ = bulk.map(List.copyOf(revisions.entrySet()), each -> {
+                    deleted.put(each.getKey(), past.deletedBy(each.getKey(), each.getValue(), limits.captureBounds()));
+                    return each;
+                });
+            } catch (InterruptedException _) {
+                // The remaining deletes are recorded as unread.
+                Thread.currentThread().interrupt();
+            }
+            return deleted;
         }
 
         private void recordOwnWrite(Write write, WriteEvent event) {
@@ -337,7 +376,7 @@ public final class JournaledKeys extends ForwardingReads {
             }
         }
 
-        private List<Change> changesOf(Write write, WriteOutcome outcome) {
+        private List<Change> changesOf(Write write, WriteOutcome outcome, Map<Write, Changes> deleted) {
             Instant now = clock.instant();
             DirectoryCapture captured =
                     Objects.requireNonNullElse(captures.remove(write.key()), DirectoryCapture.UNREAD);
@@ -347,10 +386,12 @@ public final class JournaledKeys extends ForwardingReads {
             if (!(write instanceof Write.DeletePrefix prefix)) {
                 return List.of(Change.of(event, now));
             }
-            long revision = event.node().modRevision();
-            return revisions()
-                    .map(past -> changes(past.deletedBy(prefix, revision, limits.captureBounds()), revision))
-                    .orElseGet(() -> Change.removed(event, captured, now));
+            if (revisions().isEmpty()) {
+                return Change.removed(event, captured, now);
+            }
+            return changes(
+                    deleted.getOrDefault(prefix, new Changes.Incomplete(EventType.DELETE, prefix.key(), false)),
+                    event.node().modRevision());
         }
     }
 }

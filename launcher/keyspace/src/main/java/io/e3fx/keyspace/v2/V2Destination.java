@@ -24,6 +24,7 @@ import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.destination.tree.TreeSource;
+import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.ArrayDeque;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +51,8 @@ public record V2Destination(KeyAccess keys) implements Destination {
     public static final ReadBounds COUNTED = new ReadBounds(100_001, 256L << 20);
 
     @Override
-    public Targets read(List<PlanSource> wanted) throws EtcdException, InterruptedException {
+    public Targets read(List<PlanSource> wanted, Consumer<ReadProgress> progress)
+            throws EtcdException, InterruptedException {
         List<TreeSource> sources = TreeSource.of(wanted);
         List<Routed<KeyEntry>> puts =
                 sources.stream().flatMap(V2Destination::puts).toList();

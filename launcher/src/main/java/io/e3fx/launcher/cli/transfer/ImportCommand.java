@@ -12,6 +12,7 @@ import io.e3fx.client.v3.ValueSample;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.SpooledFile;
+import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.cli.command.ClusterArgument;
@@ -22,6 +23,7 @@ import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.TargetOptions;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.YesOption;
+import io.e3fx.launcher.cli.terminal.ProgressLine;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.transfer.FileImport;
 import io.e3fx.launcher.transfer.TransferTexts;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,6 +59,7 @@ public final class ImportCommand implements Callable<Integer> {
     private static final int MAX_SHOWN_FAILURES = 10;
 
     private final CommandContext context;
+    private final ProgressLine progress;
 
     @Parameters(
             index = "0",
@@ -93,6 +97,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     public ImportCommand(CommandContext context) {
         this.context = context;
+        progress = new ProgressLine(context.console());
         options = new TargetOptions(context);
     }
 
@@ -100,9 +105,11 @@ public final class ImportCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         Target target = options.resolve(cluster.name());
         try (SpooledFile keys = new SpooledFile(file, prefix, options.separator());
-                V3Client client = target.connect()) {
+                V3Client client = target.connect();
+                progress) {
             keys.losses().describe(ENGLISH).forEach(context::warn);
             FileImport run = new FileImport(keys, client, () -> false);
+            run.onProgress(done -> progress.show("Checked", done, keys.keyCount()));
             preview(run, client, target);
             if (!isDryRun) {
                 int count = planned.count(KeyTally.Effect.UPDATE);
@@ -110,6 +117,7 @@ public final class ImportCommand implements Callable<Integer> {
                     yes.confirm(
                             context, "the current " + (count == 1 ? "value of 1 key" : "values of " + count + " keys"));
                 }
+                run.onProgress(done -> progress.show("Processed", done, keys.keyCount()));
                 apply(run);
             }
             return ExitCode.OK;
@@ -125,7 +133,7 @@ public final class ImportCommand implements Callable<Integer> {
         KubernetesGuard guard = new KubernetesGuard(
                 allowsKubernetes ? Optional.empty() : Optional.of(bounds -> new ValueSample(client, bounds)), () -> {});
         WritableKeys writable = client.accounts().writableKeys();
-        run.preview(plan -> {
+        Consumer<Plan> check = plan -> {
             planned = planned.plus(plan.tally());
             detachedCount += plan.detachedCount();
             samples.add(client.keys().locate(plan.puts().getFirst().target()));
@@ -133,7 +141,17 @@ public final class ImportCommand implements Callable<Integer> {
                 item.existing().ifPresent(guard::observe);
                 preview(item, writable);
             }
+        };
+        // Both take many round trips, so the guard reads its sample while the import is planned.
+        var _ = client.keys().inBulk().map(List.of(false, true), isSample -> {
+            if (isSample) {
+                guard.prepare();
+            } else {
+                run.preview(check);
+            }
+            return isSample;
         });
+        progress.clear();
         if (failedCount > 0) {
             throw rejected("this user may not read or write " + failedCount + " of the keys");
         }
@@ -160,6 +178,7 @@ public final class ImportCommand implements Callable<Integer> {
         } else if (item.blocker().isPresent() || !writable.contains(item.target())) {
             fail(item.target().bytes() + ": permission denied");
         } else if (isDryRun) {
+            progress.clear();
             context.print(List.of((item.existing().isPresent() ? "update " : "create ")
                     + item.target().bytes()));
         }
@@ -168,7 +187,7 @@ public final class ImportCommand implements Callable<Integer> {
     private void apply(FileImport run) throws CommandFailure {
         try (Interruption _ = new Interruption()) {
             boolean isComplete = write(run);
-            context.progress("");
+            progress.clear();
             context.print(
                     List.of(applied.doneText(ENGLISH) + (isComplete ? "" : ", as far as the cluster has confirmed")));
             if (!isComplete) {
@@ -180,13 +199,9 @@ public final class ImportCommand implements Callable<Integer> {
 
     private boolean write(FileImport run) {
         try {
-            return run.apply(
-                    batch -> {
-                        applied = applied.plus(batch);
-                        context.progress(applied.doneText(ENGLISH));
-                    },
-                    failure -> fail(TransferTexts.describe(failure)));
+            return run.apply(batch -> applied = applied.plus(batch), failure -> fail(TransferTexts.describe(failure)));
         } catch (EtcdException | UncheckedIOException e) {
+            progress.clear();
             context.warn(FailureText.of(e));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -196,7 +211,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     private void fail(String message) {
         if (failedCount++ <= MAX_SHOWN_FAILURES) {
-            context.progress("");
+            progress.clear();
             context.warn(failedCount > MAX_SHOWN_FAILURES ? "further failures are not shown" : message);
         }
     }

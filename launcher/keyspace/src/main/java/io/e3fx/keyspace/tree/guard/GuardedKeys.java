@@ -2,6 +2,7 @@ package io.e3fx.keyspace.tree.guard;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
@@ -75,6 +76,12 @@ final class GuardedKeys extends ForwardingReads {
     @Override
     public KeyAccess withRetries(BooleanSupplier isCancelled) {
         return new GuardedKeys(keys.withRetries(isCancelled), guard, true);
+    }
+
+    @Override
+    public BulkReads<KeyAccess> inBulk() {
+        BulkReads<KeyAccess> bulk = keys.inBulk();
+        return bulk.through(new GuardedKeys(bulk.keys(), guard, isTask));
     }
 
     @Override

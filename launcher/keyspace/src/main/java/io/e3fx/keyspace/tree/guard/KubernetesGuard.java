@@ -135,6 +135,15 @@ public final class KubernetesGuard {
         }
     }
 
+    /** Samples the keyspace now, so that the next check need not. That check repeats a sample that failed. Blocks. */
+    public void prepare() throws InterruptedException {
+        try {
+            sampleKeyspace();
+        } catch (EtcdException _) {
+            // The check reports the failure if it recurs.
+        }
+    }
+
     /** Throws if the request may change protected keys. Blocks. */
     public void check(RawRequest request) throws EtcdException {
         if (!request.isRead() && !KEYLESS.matcher(request.path()).matches()) {
@@ -195,10 +204,13 @@ public final class KubernetesGuard {
 
     private void sampleEach(List<TreePath> directories, ValueSample.Bounds bounds)
             throws EtcdException, InterruptedException {
-        for (TreePath directory : directories) {
-            if (isSearching()) {
-                sample(directory, bounds);
-            }
+        if (isSearching()
+                && sampler.orElseThrow()
+                        .within(bounds)
+                        .findInAny(
+                                directories.stream().map(TreePath::prefix).toList(),
+                                KubernetesValues::isStoredByKubernetes)) {
+            change(State.IDLE, State.GUARDING);
         }
     }
 

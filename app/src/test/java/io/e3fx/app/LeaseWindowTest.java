@@ -209,7 +209,7 @@ class LeaseWindowTest extends KitWindow {
         connect();
         driver.reveal("/leader");
         try (V3Client owner = new V3Client(cluster.endpoints(), kit.options())) {
-            for (String page : List.of("leases")) {
+            for (String page : List.of("keys", "leases")) {
                 driver.open(page);
                 for (int halfSeconds = 0; halfSeconds < 24; halfSeconds++) {
                     if (halfSeconds % 6 == 0) {
@@ -220,7 +220,7 @@ class LeaseWindowTest extends KitWindow {
                 }
                 assertThat(driver.texts())
                         .filteredOn(text -> text.matches("\\d+ s, renewed"))
-                        .hasSize(1);
+                        .hasSize(page.equals("keys") ? 2 : 1);
             }
         }
         driver.advance(Duration.ofSeconds(4));

@@ -205,8 +205,8 @@ class ClusterLoadIT {
                 .extracting(KeyEntry::key)
                 .isEqualTo(keys.stream().map(TreePath::key).toList());
         assertThat(requests).hasValue(3);
-        assertThat(client.keys().leaseExpiration(children.nodes.getFirst().lease()))
-                .isPresent();
+        assertThat(client.keys().leaseTimes(List.of(children.nodes.getFirst().lease())))
+                .hasSize(1);
         assertThat(requests).hasValue(4);
     }
 

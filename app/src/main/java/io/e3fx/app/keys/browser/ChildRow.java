@@ -5,8 +5,6 @@ import io.e3fx.app.keys.tree.ChangeMarks;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
-import io.e3fx.text.Durations;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import javafx.css.PseudoClass;
@@ -49,15 +47,15 @@ final class ChildRow extends ColumnsLine {
         name.setText(entry.name());
         name.setGraphic(entry.isDirectory() ? directory : key);
         value().setText(entry.valuePreview());
-        Optional<String> time = entry.expiration().map(end -> Durations.text(Duration.between(clock.instant(), end)));
-        ttl.setText(time.orElse(entry.hasUnknownTtl() ? texts.get("details.lease") : ""));
+        String time = entry.ttlText(clock.instant(), texts);
+        ttl.setText(entry.hasUnknownTtl() ? texts.get("details.lease") : time);
         modified.setText(entry.hasRevisions() ? Texts.number(entry.modRevision()) : "");
         setAccessibleText(texts.get(
                         "directory.row.accessible",
                         texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),
                         entry.name(),
                         entry.valuePreview(),
-                        KeyCell.accessibleTtl(texts, entry, time.orElse("")))
+                        KeyCell.accessibleTtl(texts, entry, time))
                 + mark.show(marks.of(entry.key(), entry.isDirectory()), entry.isDirectory()));
         value().setGraphic(mark.isVisible() ? mark : null);
     }

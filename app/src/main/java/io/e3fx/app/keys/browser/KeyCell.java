@@ -13,8 +13,6 @@ import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.text.Durations;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -216,11 +214,7 @@ final class KeyCell extends HBox {
         String shownName = now.depth() == 0 ? entry.key().toString() : entry.name();
         Optional<KeyCount> count = model.counts().of(entry);
         String end = count.map(known -> CountTexts.number(known, texts)).orElse("");
-        String time = "";
-        if (entry.expiration().isPresent()) {
-            time = Durations.text(
-                    Duration.between(clock.instant(), entry.expiration().orElseThrow()));
-        }
+        String time = entry.ttlText(clock.instant(), texts);
         showName(shownName);
         preview.setText(row.status().map(status -> status(status, texts)).orElse(entry.valuePreview()));
         badge.setText(

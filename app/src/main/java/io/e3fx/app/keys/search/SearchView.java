@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -246,6 +247,12 @@ final class SearchView extends BorderPane {
         }
         boolean countsDown = !page.cluster().session().isSnapshot()
                 && !page.cluster().source().isPast();
+        if (hasTtlFilter() && hit.lease() != 0) {
+            return model.timeLeft(hit.lease())
+                    .filter(_ -> countsDown)
+                    .map(left -> left.text(page.context().texts()))
+                    .orElseGet(() -> page.text("details.lease"));
+        }
         return hasTtlFilter()
                 ? hit.expiration()
                         .filter(_ -> countsDown)
@@ -256,7 +263,12 @@ final class SearchView extends BorderPane {
     }
 
     private void tick() {
-        model.tick(page.context().clock().instant());
+        model.tick(list.lookupAll(".list-cell").stream()
+                .flatMap(node -> node instanceof HitCell cell && cell.isVisible()
+                        ? Stream.ofNullable(cell.getItem())
+                        : Stream.empty())
+                .map(Hit::lease)
+                .toList());
         refreshCells();
     }
 

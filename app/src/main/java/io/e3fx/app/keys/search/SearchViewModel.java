@@ -2,12 +2,13 @@ package io.e3fx.app.keys.search;
 
 import io.e3fx.app.keys.search.Search.End;
 import io.e3fx.app.keys.tree.KeyTree;
-import io.e3fx.app.keys.tree.LeaseExpirations;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.LeaseCountdowns;
+import io.e3fx.app.ui.TimeLeft;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
@@ -15,12 +16,12 @@ import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -78,7 +79,7 @@ final class SearchViewModel implements AutoCloseable {
 
     private final Latest reads;
     private final Latest release;
-    private final LeaseExpirations leases;
+    private final LeaseCountdowns leases;
     private final FxBatch<Boolean> progress;
     private final ReadOnlyObjectWrapper<Results> results =
             new ReadOnlyObjectWrapper<>(new Results(new State.None(), List.of(), 0, false, false));
@@ -98,6 +99,7 @@ final class SearchViewModel implements AutoCloseable {
     private boolean isNarrowed;
 
     private boolean isOutdated;
+    private List<Long> shownLeases = List.of();
     private boolean hasTtlFilter;
     private boolean isLiteralName;
 
@@ -108,7 +110,7 @@ final class SearchViewModel implements AutoCloseable {
 
         reads = new Latest(background);
         release = new Latest(background);
-        leases = new LeaseExpirations(source.get().keys(), background, this::loadTtls);
+        leases = new LeaseCountdowns(ids -> source.get().keys().leaseTimes(ids), background, this::loadTtls);
         progress = FxBatch.throttled(background.mailbox(), _ -> update());
     }
 
@@ -255,23 +257,26 @@ final class SearchViewModel implements AutoCloseable {
     }
 
     /**
-     * Loads and shows the hits' missing TTLs, if the search filters by TTL. They can be missing because v3 watch events
-     * carry no TTL. Call about once a second.
+     * If the search filters by TTL, refreshes the TTLs on screen and loads the missing ones. They can be missing because
+     * v3 watch events carry no TTL. Call about once a second.
      */
-    void tick(Instant now) {
+    void tick(List<Long> leasesOnScreen) {
         if (hasTtlFilter) {
-            leases.tick(now);
+            shownLeases = leasesOnScreen;
             update();
             loadTtls();
         }
     }
 
+    Optional<TimeLeft> timeLeft(long lease) {
+        return leases.timeLeft(lease);
+    }
+
     private void loadTtls() {
         if (hasTtlFilter) {
-            leases.load(results.get().hits().stream()
-                    .filter(Hit::hasUnknownTtl)
-                    .map(Hit::lease)
-                    .toList());
+            Stream<Long> unsorted =
+                    results.get().hits().stream().filter(Hit::hasUnknownTtl).map(Hit::lease);
+            leases.load(Stream.concat(shownLeases.stream(), unsorted).toList());
         }
     }
 
@@ -288,7 +293,9 @@ final class SearchViewModel implements AutoCloseable {
             pending.clear();
         }
         List<Hit> hits = search.map(Search::hits).orElse(List.of()).stream()
-                .map(hit -> hasTtlFilter && hit.hasUnknownTtl() ? hit.withExpiration(leases.of(hit.lease())) : hit)
+                .map(hit -> hasTtlFilter
+                        ? hit.withExpiration(leases.expiration(hit.lease()).or(hit::expiration))
+                        : hit)
                 .toList();
         results.set(new Results(
                 state,

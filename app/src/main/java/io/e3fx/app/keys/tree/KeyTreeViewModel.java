@@ -270,7 +270,7 @@ public final class KeyTreeViewModel {
     /** Refreshes entries that may have changed without an event. Call about once a second. */
     public void tick(Instant now) {
         loader.rereads().tick(now);
-        previews.tick(now);
+        previews.tick();
         counts.update();
     }
 

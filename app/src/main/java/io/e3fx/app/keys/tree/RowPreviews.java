@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.LeaseCountdowns;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyEntry;
@@ -8,7 +9,6 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -61,7 +61,7 @@ public final class RowPreviews {
     private final Background background;
     private final Executor afterPause;
     private final Consumer<TreeEntry> directoryFound;
-    private final LeaseExpirations leases;
+    private final LeaseCountdowns leases;
     private final List<Viewport> viewports = new ArrayList<>();
     private final SequencedMap<Version, Optional<TreeEntry>> previews = new LinkedHashMap<>();
     private List<TreeEntry> lastVisible = List.of();
@@ -88,7 +88,7 @@ public final class RowPreviews {
         this.background = background;
         this.afterPause = afterPause;
         this.directoryFound = directoryFound;
-        this.leases = new LeaseExpirations(lease -> access.get().leaseExpiration(lease), background, this::responded);
+        this.leases = new LeaseCountdowns(ids -> access.get().leaseTimes(ids), background, this::responded);
     }
 
     public Subscription add(Viewport viewport) {
@@ -107,8 +107,11 @@ public final class RowPreviews {
                 || preview.filter(TreeEntry::isDirectory).isPresent()) {
             schedule();
         }
-        return entry.with(
-                preview.orElse(entry).valuePreview(), lease, leases.of(lease).or(entry::expiration));
+        TreeEntry row = entry.with(
+                preview.orElse(entry).valuePreview(), lease, entry.expiration().filter(_ -> lease == 0));
+        return leases.timeLeft(lease)
+                .map(left -> row.with(left, leases.expiration(lease)))
+                .orElse(row);
     }
 
     /**
@@ -120,9 +123,8 @@ public final class RowPreviews {
     }
 
     /** Loads the previews and TTLs that are due. Call about once a second. */
-    void tick(Instant now) {
+    void tick() {
         ticksUntilRetry = Math.max(0, ticksUntilRetry - 1);
-        leases.tick(now);
         load();
     }
 
@@ -147,7 +149,7 @@ public final class RowPreviews {
      */
     void noteTtl(KeyNode node) {
         if (node.lease() != 0 && node.expiration().isPresent()) {
-            leases.put(node.lease(), node.expiration());
+            leases.seed(node);
             refreshViewports();
         }
     }

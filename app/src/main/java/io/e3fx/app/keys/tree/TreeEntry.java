@@ -1,11 +1,15 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.TimeLeft;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.text.Durations;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -17,8 +21,9 @@ import java.util.Optional;
  * @param valuePreview the start of the value on one line; empty for directories
  * @param lacksValue whether the key was listed without its value
  * @param expiration the expiration time; the tree does not store it for a key with a lease (see
- *     {@link LeaseExpirations})
+ *     {@link RowPreviews})
  * @param lease the ID of the v3 lease, or 0 for none
+ * @param timeLeft what to show of the lease; present only in a row that {@link RowPreviews} has completed
  */
 public record TreeEntry(
         TreePath key,
@@ -28,9 +33,31 @@ public record TreeEntry(
         Optional<Instant> expiration,
         long lease,
         long modRevision,
-        long createRevision) {
+        long createRevision,
+        Optional<TimeLeft> timeLeft) {
 
     static final int MAX_PREVIEW_CHARS = 100;
+
+    public TreeEntry(
+            TreePath key,
+            boolean isDirectory,
+            String valuePreview,
+            boolean lacksValue,
+            Optional<Instant> expiration,
+            long lease,
+            long modRevision,
+            long createRevision) {
+        this(
+                key,
+                isDirectory,
+                valuePreview,
+                lacksValue,
+                expiration,
+                lease,
+                modRevision,
+                createRevision,
+                Optional.empty());
+    }
 
     public static TreeEntry of(KeyNode node) {
         return new TreeEntry(
@@ -59,10 +86,22 @@ public record TreeEntry(
         return lease != 0 && expiration.isEmpty();
     }
 
+    /** The remaining TTL as a row shows it; empty if there is none, or it is unknown. */
+    public String ttlText(Instant now, Texts texts) {
+        return timeLeft.map(left -> left.text(texts))
+                .or(() -> expiration.map(end -> Durations.text(Duration.between(now, end))))
+                .orElse("");
+    }
+
     /** Returns a copy with the lazily loaded preview, lease and expiration. */
     public TreeEntry with(String preview, long leaseId, Optional<Instant> newExpiration) {
         return new TreeEntry(
                 key, isDirectory, preview, lacksValue, newExpiration, leaseId, modRevision, createRevision);
+    }
+
+    TreeEntry with(TimeLeft left, Optional<Instant> end) {
+        return new TreeEntry(
+                key, isDirectory, valuePreview, lacksValue, end, lease, modRevision, createRevision, Optional.of(left));
     }
 
     /**

@@ -11,18 +11,22 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.kv.LeaseTime;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
-import java.time.Instant;
+import io.e3fx.testkit.VirtualScheduler;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,14 +42,17 @@ class RowPreviewsTest {
     private final Queue<Runnable> responses = new ArrayDeque<>();
     private final Queue<Runnable> paused = new ArrayDeque<>();
     private final List<TreePath> directories = new ArrayList<>();
+
+    @AutoClose
+    private final VirtualScheduler clock = new VirtualScheduler();
+
     private final RowPreviews previews = new RowPreviews(
             Cluster::new,
-            new Background(responses::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+            new Background(responses::add, new FxMailbox(clock, Runnable::run)),
             paused::add,
             entry -> directories.add(entry.key()));
     private Function<TreePath, KeyRow> stored = key -> node(key, Optional.of("of " + key), LISTED, 0);
     private List<TreeEntry> rows = List.of();
-    private Instant now = Instant.EPOCH;
     private boolean isDown;
 
     @BeforeEach
@@ -107,18 +114,13 @@ class RowPreviewsTest {
     }
 
     @Test
-    void throttlesTtlRequestsWhenEveryPutUsesANewLease() {
-        int seconds = 30;
-        for (int put = 1; put <= 100 * seconds; put++) {
+    void skipsLeasesThatAreReplacedBeforeTheyAreRead() {
+        for (int put = 1; put <= 100; put++) {
             show(List.of(TreeEntry.of(node(TreePath.of("/a"), Optional.of("v"), put, put))));
-            settle();
-            if (put % 100 == 0) {
-                tick();
-            }
         }
+        settle();
         assertThat(valueRequests).isEmpty();
-        assertThat(ttlRequests)
-                .hasSizeLessThanOrEqualTo(LeaseExpirations.MAX_BURST + seconds * LeaseExpirations.READS_PER_TICK);
+        assertThat(ttlRequests).containsExactly(100L);
         assertThat(shown().getFirst().expiration()).isPresent();
     }
 
@@ -126,12 +128,12 @@ class RowPreviewsTest {
     void rereadsTtlOfRenewedLeaseOnlyWhileRowIsVisible() {
         show(listed(0, _ -> 7));
         settle();
-        for (int i = 0; i < TTL_SECONDS; i++) {
+        for (int i = 0; i < 3; i++) {
             tick();
         }
-        assertThat(shown()).allMatch(row -> row.expiration().equals(Optional.of(now.plusSeconds(TTL_SECONDS))));
+        assertThat(shown()).allMatch(row -> row.timeLeft().orElseThrow().isRenewed());
         show(List.of());
-        now = now.plusSeconds(TTL_SECONDS);
+        clock.advance(Duration.ofSeconds(TTL_SECONDS));
         tick();
         assertThat(ttlRequests).containsExactly(7L, 7L);
     }
@@ -176,7 +178,7 @@ class RowPreviewsTest {
         show(listed(0, _ -> 0).subList(0, 1));
         settle();
         assertThat(shown().getFirst().lease()).isEqualTo(7);
-        assertThat(shown().getFirst().expiration()).contains(now.plusSeconds(TTL_SECONDS));
+        assertThat(shown().getFirst().expiration()).contains(clock.instant().plusSeconds(TTL_SECONDS));
     }
 
     private static List<TreeEntry> listed(int first, IntToLongFunction lease) {
@@ -202,8 +204,8 @@ class RowPreviewsTest {
     }
 
     private void tick() {
-        now = now.plusSeconds(1);
-        previews.tick(now);
+        clock.advance(Duration.ofSeconds(1));
+        previews.tick();
         settle();
     }
 
@@ -222,9 +224,11 @@ class RowPreviewsTest {
         }
 
         @Override
-        public Optional<Instant> leaseExpiration(long lease) throws EtcdException {
-            ttlRequests.add(lease);
-            return result(Optional.of(now.plusSeconds(TTL_SECONDS)));
+        public Map<Long, LeaseTime> leaseTimes(List<Long> leases) throws EtcdException {
+            ttlRequests.addAll(leases);
+            Duration ttl = Duration.ofSeconds(TTL_SECONDS);
+            LeaseTime time = new LeaseTime(ttl, ttl, clock.instant(), clock.instant(), 1);
+            return result(leases.stream().collect(Collectors.toMap(lease -> lease, _ -> time)));
         }
 
         private <T> T result(T value) throws EtcdException {

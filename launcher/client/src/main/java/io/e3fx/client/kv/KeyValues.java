@@ -3,8 +3,8 @@ package io.e3fx.client.kv;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -38,10 +38,10 @@ public interface KeyValues {
     List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException;
 
     /**
-     * Returns when a lease expires, or empty if the user may not read the lease. Always returns empty for a past
-     * revision, a snapshot file or a v2 store.
+     * Reads the TTLs of leases concurrently, and omits those that do not exist or that the user may not read. Returns
+     * none for a past revision, a snapshot file or a v2 store.
      */
-    Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException;
+    Map<Long, LeaseTime> leaseTimes(List<Long> leases) throws EtcdException, InterruptedException;
 
     WriteOutcome write(Write write);
 

@@ -5,11 +5,12 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.LeaseTime;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Scan;
-import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
@@ -82,7 +83,7 @@ public abstract class ForwardingReads implements KeyAccess {
     }
 
     @Override
-    public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
-        return delegate().leaseExpiration(lease);
+    public Map<Long, LeaseTime> leaseTimes(List<Long> leases) throws EtcdException, InterruptedException {
+        return delegate().leaseTimes(leases);
     }
 }

@@ -13,6 +13,7 @@ import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.LeaseTime;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.ReadBounds;
@@ -35,9 +36,9 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Walk;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.client.tree.WatchStream;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -129,8 +130,8 @@ final class V2Keys implements KeyAccess {
     }
 
     @Override
-    public Optional<Instant> leaseExpiration(long lease) {
-        return Optional.empty();
+    public Map<Long, LeaseTime> leaseTimes(List<Long> leases) {
+        return Map.of();
     }
 
     @Override

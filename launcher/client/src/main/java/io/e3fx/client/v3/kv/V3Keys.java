@@ -12,6 +12,7 @@ import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.KeyValues;
+import io.e3fx.client.kv.LeaseTime;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Revisions;
@@ -34,9 +35,9 @@ import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -160,13 +161,12 @@ public class V3Keys implements KeyValues, Revisions {
     }
 
     @Override
-    public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
-        if (calls.rotation().endpoints().contains(SnapshotTransport.ENDPOINT)) {
-            // The leases of a snapshot never expire.
-            return Optional.empty();
+    public Map<Long, LeaseTime> leaseTimes(List<Long> leases) throws EtcdException, InterruptedException {
+        if (calls.pinnedRevision() > 0 || calls.rotation().endpoints().contains(SnapshotTransport.ENDPOINT)) {
+            // The past has no TTLs, and the leases of a snapshot never expire.
+            return Map.of();
         }
-        return retries.read(() -> new KeyExpirations(calls).remainingTtl(lease))
-                .map(calls.scheduler().instant()::plus);
+        return retries.read(() -> new V3LeaseAccess(calls).times(leases));
     }
 
     @Override

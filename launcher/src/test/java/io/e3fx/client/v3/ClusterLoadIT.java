@@ -117,7 +117,9 @@ class ClusterLoadIT {
             assertThat(children.values())
                     .containsExactlyInAnyOrderElementsOf(
                             wantsValues ? List.of("/small/050-key", "/small/key") : List.of());
-            assertThat(requests).hasValueLessThanOrEqualTo(6);
+            assertThat(requests)
+                    .as("including up to four that measure the values")
+                    .hasValueLessThanOrEqualTo(10);
         }
     }
 

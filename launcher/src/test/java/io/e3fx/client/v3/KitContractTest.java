@@ -84,6 +84,6 @@ class KitContractTest extends ClientContract {
         assertThat(requests)
                 .filteredOn(body -> body.contains("range_end"))
                 .hasSizeGreaterThan(10)
-                .allMatch(body -> body.matches(".*\"limit\":\"[12]00\".*"));
+                .allMatch(body -> body.matches(".*\"limit\":\"(64|200)\".*"));
     }
 }

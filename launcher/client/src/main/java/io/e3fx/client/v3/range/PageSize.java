@@ -92,6 +92,11 @@ public final class PageSize {
         return database.filter(known -> known.bytes() <= SAFE_BYTES).isPresent();
     }
 
+    /** Whether the values of a keys-only page could change the next limit. */
+    boolean needsSample() {
+        return !isDatabaseSmall() && (readKeys == 0 || !rulesOutLargeValues() || limit(last, false) < MAX_KEYS);
+    }
+
     private boolean rulesOutLargeValues() {
         return database.filter(known -> unexplainedBytes(known) <= SAFE_BYTES).isPresent();
     }

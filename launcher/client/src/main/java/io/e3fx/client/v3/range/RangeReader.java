@@ -125,7 +125,7 @@ public final class RangeReader {
 
     private void sample() throws EtcdException, InterruptedException {
         List<ByteString> keys = unsampled;
-        if (keys.isEmpty() || size.isDatabaseSmall()) {
+        if (keys.isEmpty() || !size.needsSample()) {
             return;
         }
         List<RangeRequest.Builder> samples = IntStream.rangeClosed(1, SAMPLES)

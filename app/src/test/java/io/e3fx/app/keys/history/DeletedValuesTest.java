@@ -11,6 +11,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.TestKit;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +51,26 @@ class DeletedValuesTest {
         keys.cluster().deletePrefix("/");
         assertThat(read(deleted)).isPresent();
         assertThat(ValueReads.take(keys.traffic(), "/")).containsExactlyInAnyOrder("64@2", "64@2", "2@2", "1@2", "2@2");
+    }
+
+    @Test
+    void readsKeysOfDifferentRevisionsConcurrently() {
+        List<DeletedKey> deleted = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            keys.cluster().put("/" + i, "v" + i);
+            keys.cluster().delete("/" + i);
+            deleted.add(deleted("/" + i, keys.cluster().revision(), 3));
+        }
+        keys.traffic().setRoundTrip(Duration.ofSeconds(1));
+        long startNanos = kit.clock().nanoTime();
+
+        assertThat(kit.clock().call(() -> read(deleted)).orElseThrow())
+                .hasSize(50)
+                .allMatch(node -> node.value()
+                        .orElseThrow()
+                        .text()
+                        .equals("v" + node.key().bytes().text().substring(1)));
+        assertThat(kit.clock().since(startNanos)).isLessThanOrEqualTo(Duration.ofSeconds(2));
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.BoundedEntries;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Scan;
@@ -87,6 +88,13 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     @Override
     public KeyAccess withRetries(BooleanSupplier isCancelled) {
         return new V3Tree(calls, directories, Retries.forTask(calls.scheduler(), isCancelled), top, permissionsChanged);
+    }
+
+    @Override
+    public BulkReads<KeyAccess> inBulk() {
+        return new BulkReads<>(
+                new V3Tree(calls.withPriority(Priority.TASK), directories, retries, top, permissionsChanged),
+                Optional.of(calls.scheduler()));
     }
 
     @Override

@@ -132,8 +132,10 @@ class DistanceBenchmark {
     @MethodSource("scales")
     void app(int scale, FxRobot robot) throws Exception {
         FarEtcd etcd = cluster(scale);
-        // The first pass loads and compiles the code, so that the second one measures the link.
-        for (Duration roundTrip : List.of(Duration.ZERO, FarTasks.ROUND_TRIP)) {
+        // An extra pass without latency loads and compiles the code, so that the measured passes show the link.
+        boolean isFirst = scale == scales().findFirst().orElseThrow();
+        for (Duration roundTrip :
+                isFirst ? List.of(Duration.ZERO, FarTasks.ROUND_TRIP) : List.of(FarTasks.ROUND_TRIP)) {
             etcd.link().setRoundTrip(roundTrip);
             try (App app = new App(robot)) {
                 app.open(etcd);

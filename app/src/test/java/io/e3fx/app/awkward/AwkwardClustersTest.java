@@ -22,48 +22,59 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests every bulk-read, write and maintenance feature against every {@link AwkwardCluster}. Add one row to the feature
  * table for each new feature. A row never refers to a specific cluster: it derives the expected result from the
- * cluster's committed state.
+ * cluster's committed state. It also bounds the feature's sequential round trips on a far cluster with a {@link Crowd}.
  */
 class AwkwardClustersTest {
 
     private static final List<Feature> FEATURES = List.of(
-            read("tree listing", ReadFeatures::tree),
-            read("search", ReadFeatures::search),
-            read("keys expiring soon", ReadFeatures::expiringSoon),
-            read("export", ReadFeatures::export),
-            read("count", ReadFeatures::count),
-            read("storage scan", ReadFeatures::storageScan),
-            read("activity", ReadFeatures::activity),
-            read("history", ReadFeatures::history),
-            read("deleted keys", ReadFeatures::deletedKeys),
-            read("compare members", ReadFeatures::compareMembers),
-            read("leases", ReadFeatures::leases),
-            write("save", WriteFeatures::save),
-            write("create", WriteFeatures::create),
-            write("delete a directory", writes -> writes.delete("/app"), PlanRun.class),
-            write("delete a subdirectory", writes -> writes.delete("/app/dir"), PlanRun.class),
-            write("move", WriteFeatures::move, PlanRun.class),
-            write("copy", WriteFeatures::copy, PlanRun.class),
-            write("import", WriteFeatures::importFile),
-            write("restore", WriteFeatures::restore),
-            write("compare and apply", WriteFeatures::compareAndApply),
-            write("set TTL", WriteFeatures::setTtl, TtlRun.class),
-            write("undo a delete", WriteFeatures::undoDelete, JournalDriver.UNDO_JOB),
-            write("undo a move", WriteFeatures::undoMove, JournalDriver.UNDO_JOB),
-            write("revoke lease", WriteFeatures::revokeLease),
-            maintenance("snapshot", MaintenanceFeatures::snapshot),
-            maintenance("compact", MaintenanceFeatures::compact),
-            maintenance("defragment", MaintenanceFeatures::defragment),
-            maintenance("reclaim space", MaintenanceFeatures::reclaimSpace),
-            maintenance("move leader", MaintenanceFeatures::moveLeader),
-            maintenance("disarm alarm", MaintenanceFeatures::disarmAlarm));
+            read("tree listing", 25, ReadFeatures::tree),
+            rows("directory counts", 4, RowFeatures::directoryCounts),
+            rows("values and TTLs of rows", 16, RowFeatures::valuesAndTtls),
+            read("search names", 5, ReadFeatures::searchNames),
+            read("search values", 5, ReadFeatures::search),
+            read("keys expiring soon", 12, ReadFeatures::expiringSoon),
+            read("export", 6, ReadFeatures::export),
+            read("export with TTLs", 12, ReadFeatures::exportWithTtls),
+            read("count", 4, ReadFeatures::count),
+            read("storage scan", 15, ReadFeatures::storageScan),
+            read("activity", 10, ReadFeatures::activity),
+            read("history", 4, ReadFeatures::history),
+            read("deleted keys", 5, ReadFeatures::deletedKeys),
+            read("compare members", 4, ReadFeatures::compareMembers),
+            read("leases", 8, ReadFeatures::leases),
+            read("TTLs of a past revision", 16, ReadFeatures::pastTtls),
+            read("users and roles", 8, ReadFeatures::accounts),
+            write("save", 7, WriteFeatures::save),
+            write("create", 3, WriteFeatures::create),
+            write("preview a delete", 10, WriteFeatures::onlyPreviewDeletion),
+            write("delete a directory", 25, writes -> writes.delete("/app"), PlanRun.class),
+            write("delete a subdirectory", 25, writes -> writes.delete("/app/dir"), PlanRun.class),
+            write("move", 32, WriteFeatures::move, PlanRun.class),
+            write("preview a copy", 23, WriteFeatures::onlyPreviewCopy),
+            write("copy", 30, WriteFeatures::copy, PlanRun.class),
+            write("import with TTLs", 32, WriteFeatures::importWithTtls),
+            write("import", 16, WriteFeatures::importFile),
+            write("restore", 26, WriteFeatures::restore),
+            write("compare and apply", 35, WriteFeatures::compareAndApply),
+            write("set TTL", 42, WriteFeatures::setTtl, TtlRun.class),
+            write("undo a delete", 8, WriteFeatures::undoDelete, JournalDriver.UNDO_JOB),
+            write("undo a move", 10, WriteFeatures::undoMove, JournalDriver.UNDO_JOB),
+            write("revoke lease", 12, WriteFeatures::revokeLease),
+            maintenance("snapshot", 4, MaintenanceFeatures::snapshot),
+            maintenance("compact", 3, MaintenanceFeatures::compact),
+            maintenance("defragment", 15, MaintenanceFeatures::defragment),
+            maintenance("reclaim space", 32, MaintenanceFeatures::reclaimSpace),
+            maintenance("move leader", 3, MaintenanceFeatures::moveLeader),
+            maintenance("disarm alarm", 3, MaintenanceFeatures::disarmAlarm));
 
-    record Feature(String name, ThrowingConsumer<Cell> check, List<Class<?>> jobs) {
+    /** @param maxRoundTrips how long the user may wait for the feature on a {@linkplain Cell#far far cluster} */
+    record Feature(String name, int maxRoundTrips, ThrowingConsumer<Cell> check, List<Class<?>> jobs) {
         @Override
         public String toString() {
             return name;
@@ -83,6 +94,20 @@ class AwkwardClustersTest {
         } catch (Throwable failure) {
             // Name the feature and the cluster, because Surefire identifies a test case only by its index.
             throw new AssertionError(feature + " on " + cluster, failure);
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @FieldSource("FEATURES")
+    void featureStaysWithinItsRoundTrips(Feature feature, @TempDir Path folder) {
+        assertThat(feature.maxRoundTrips())
+                .as("the bound of %s, which must rule out a round trip per key, lease or row", feature)
+                .isBetween(1, Crowd.SIZE / 2);
+        try (Cell cell = Cell.far(folder)) {
+            feature.check().accept(cell);
+            assertThat(cell.roundTrips()).as("sequential round trips").isBetween(1L, (long) feature.maxRoundTrips());
+        } catch (Throwable failure) {
+            throw new AssertionError(feature + " on a far cluster", failure);
         }
     }
 
@@ -130,15 +155,20 @@ class AwkwardClustersTest {
         return entry.asInternalName().replace('/', '.');
     }
 
-    private static Feature read(String name, ThrowingConsumer<Cell> check) {
-        return new Feature(name, check, List.of());
+    private static Feature read(String name, int maxRoundTrips, ThrowingConsumer<Cell> check) {
+        return new Feature(name, maxRoundTrips, check, List.of());
     }
 
-    private static Feature write(String name, ThrowingConsumer<WriteFeatures> check, Class<?>... jobs) {
-        return new Feature(name, cell -> check.accept(new WriteFeatures(cell)), List.of(jobs));
+    private static Feature rows(String name, int maxRoundTrips, ThrowingConsumer<RowFeatures> check) {
+        return new Feature(name, maxRoundTrips, cell -> check.accept(new RowFeatures(cell)), List.of());
     }
 
-    private static Feature maintenance(String name, ThrowingConsumer<MaintenanceFeatures> check) {
-        return new Feature(name, cell -> check.accept(new MaintenanceFeatures(cell)), List.of());
+    private static Feature write(
+            String name, int maxRoundTrips, ThrowingConsumer<WriteFeatures> check, Class<?>... jobs) {
+        return new Feature(name, maxRoundTrips, cell -> check.accept(new WriteFeatures(cell)), List.of(jobs));
+    }
+
+    private static Feature maintenance(String name, int maxRoundTrips, ThrowingConsumer<MaintenanceFeatures> check) {
+        return new Feature(name, maxRoundTrips, cell -> check.accept(new MaintenanceFeatures(cell)), List.of());
     }
 }

@@ -1,7 +1,9 @@
 package io.e3fx.app.awkward;
 
+import io.e3fx.node.v3.V3AuthChange;
 import io.e3fx.testkit.TestCluster;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Many keys, directories, leases, users and roles. There are so many of each that one sequential request for each of
@@ -25,7 +27,8 @@ final class Crowd {
                 ttl = ttl.plusSeconds(1);
                 cluster.put(name, "crowd", cluster.grantLease(ttl));
             }
-            cluster.addUser("user" + number, PREFIX);
+            cluster.commit(new V3AuthChange.AddUser("account" + number, Optional.empty()));
+            cluster.commit(new V3AuthChange.AddRole("account" + number));
         }
     }
 

@@ -8,6 +8,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.Event;
+import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
@@ -118,6 +119,7 @@ class BusyClusterWindowTest extends KitWindow {
         flood("/flood/key");
         put("/big/k1199-new", "1");
         cluster.delete("/big/k1198");
+        var _ = cluster.traffic().takeRequests();
         seconds(6);
         driver.expect(
                 "polled rows",
@@ -126,6 +128,8 @@ class BusyClusterWindowTest extends KitWindow {
                         && !driver.isInTree("/big/k1198")
                         && driver.isInTree("/big/k0500")
                         && driver.isInTree("/big/k1499"));
+        assertThat(cluster.traffic().takeRequests())
+                .noneMatch(sent -> sent.message().orElse(null) instanceof RangeRequest range && range.getLimit() > 200);
     }
 
     @Test

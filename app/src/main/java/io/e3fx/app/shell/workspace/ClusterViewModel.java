@@ -303,7 +303,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
             if (update instanceof WatchUpdate.Changed(Event event)) {
                 guard.observe(event.node());
             } else if (update instanceof WatchUpdate.Narrowed) {
-                guard.invalidateSample();
+                // A new sample could read many megabytes each time that the tab returns to the full watch.
+                guard.distrustSample();
             } else if (update instanceof WatchUpdate.Reload && !wasNarrowed) {
                 guard.invalidateSample();
                 // Let the guard search for Kubernetes data now, so that the next write need not wait for the search. If

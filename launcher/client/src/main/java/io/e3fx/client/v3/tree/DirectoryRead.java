@@ -172,11 +172,12 @@ final class DirectoryRead {
 
     /** Reads those children whose keys are in the range and begin with the prefix. */
     private void read(ByteRange range, ByteString prefix) throws EtcdException, InterruptedException {
-        ByteString next = range.from();
+        ByteString first = Pairs.bytes(listing.firstKey());
+        ByteString next = ByteRange.ORDER.compare(first, range.from()) > 0 ? first : range.from();
         ByteRange window = range;
         int limit = FIRST_PAGE;
         long unread = 0;
-        while (range.contains(next)) {
+        while (range.contains(next) && !listing.isFull()) {
             ByteString from = next;
             RangeReader.Page read = reader.readPage(
                     window.startingAt(from),

@@ -105,6 +105,14 @@ public final class KubernetesGuard {
     }
 
     /**
+     * Makes each check look at the neighbors of the written keys, even in a small keyspace. Call this while the watch
+     * covers only some keys. Does not block.
+     */
+    public void distrustSample() {
+        hasSeenAll = false;
+    }
+
+    /**
      * Throws if the cluster holds protected Kubernetes data, or if the search for such data fails. Blocks.
      *
      * @param keys the keys that will be written

@@ -133,9 +133,6 @@ public final class Keyspaces implements AutoCloseable {
         try (ClusterClient client = Clients.open(access, access.options().withListener(log))) {
             KeyCounter counter = new KeyCounter(client, access.start(), clock);
             useEndpoints(client);
-            // The counter measures how long each count takes. Send another request first, so that the first measurement
-            // does not include connecting and logging in.
-            var _ = client.newestIndex(access.start().range());
             update(api, counter);
             while (!opened.containsKey(api)) {
                 access.scheduler().sleep(TICK);

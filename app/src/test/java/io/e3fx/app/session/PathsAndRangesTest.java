@@ -49,7 +49,7 @@ class PathsAndRangesTest {
         keys.putAll(Map.of("/d/a", "1", "/d/b/c", "2", "/d-", "3", "/d0", "4"));
         List<Key> found = new ArrayList<>();
 
-        keys.scan(Scan.inSmallPages(Bytes.of("/d/")), entry -> found.add(entry.key()));
+        keys.scan(Scan.withValues(Bytes.of("/d/")), entry -> found.add(entry.key()));
 
         assertThat(found).containsExactly(Key.of("/d/a"), Key.of("/d/b/c"));
         assertThat(keys.count(TreePath.of("/d").ranges()).count().keys()).isEqualTo(2);

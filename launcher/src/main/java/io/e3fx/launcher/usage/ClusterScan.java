@@ -53,7 +53,7 @@ public final class ClusterScan {
         Scan.Coverage coverage = client.at(revision)
                 .inBackground()
                 .keys()
-                .scan(Scan.inSmallPages(prefix), new Scan.Sink<>() {
+                .scan(Scan.withValues(prefix), new Scan.Sink<>() {
                     private long keys;
 
                     @Override

@@ -449,11 +449,9 @@ class ClusterLoadIT {
         @Override
         public void entry(KeyRow entry) {
             child(entry);
-        }
-
-        @Override
-        public void pageEnded(Scan.Page page) {
-            received(bytes + page.bytes());
+            received(bytes
+                    + entry.path().bytes().size()
+                    + entry.value().map(Bytes::size).orElse(0));
         }
 
         @Override

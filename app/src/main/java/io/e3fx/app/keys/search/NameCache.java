@@ -12,7 +12,6 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
 import io.e3fx.client.tree.Walk;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -164,7 +163,7 @@ final class NameCache {
                     report(name, revision);
                 }
             }
-            sink.pageEnded(new Scan.Page(0, 0, Duration.ZERO, false));
+            sink.pageEnded(new Scan.Page(0, false));
         }
 
         private void report(Bytes name, long revision) throws EtcdException {

@@ -370,7 +370,7 @@ final class Search implements TreeSink {
                         .map(skipped -> skipped.prefix().concat(HIGHEST_BYTE))
                         .filter(end -> end.compareTo(last) > 0)
                         .orElse(last);
-                Scan rest = new Scan(range, /* hasSmallPages= */ true, /* wantsValues= */ false, after);
+                Scan rest = new Scan(range, /* wantsValues= */ false, after);
                 End end = read(keys, () -> keys.scan(rest, this).unreadable().size());
                 if (!(end instanceof End.FirstPage)) {
                     return end instanceof End.Done;

@@ -100,7 +100,7 @@ public final class DirectoryCounts {
     }
 
     void accept(Event event) {
-        if (!event.isDelete() && event.prevNode().isPresent()) {
+        if (event.isUpdate()) {
             return;
         }
         watchedRevision = Math.max(watchedRevision, event.revision());

@@ -326,7 +326,7 @@ public final class KeyTreeViewModel {
             }
         }
         if (!events.isEmpty()) {
-            events.stream().filter(event -> !event.isUpdate()).forEach(counts::accept);
+            events.forEach(counts::accept);
             KeyTree.Step step = loader.apply(events);
             step.directories().forEach(this::closeGone);
             changed(step.directories(), step.keys());

@@ -2,7 +2,6 @@ package io.e3fx.client.kv;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -10,11 +9,10 @@ import java.util.function.Function;
 /**
  * The parameters for reading a range page by page. In v3, the entries arrive in key order.
  *
- * @param hasSmallPages whether to use small pages, which takes more requests but keeps each one cheap for the member
  * @param wantsValues if false, entries may lack their values, TTLs and leases
  * @param after the key after which the scan starts; empty to start at the beginning
  */
-public record Scan(KeyRange range, boolean hasSmallPages, boolean wantsValues, Bytes after) {
+public record Scan(KeyRange range, boolean wantsValues, Bytes after) {
     /** Receives the entries on the reading thread. An exception ends the scan and propagates. */
     public interface Sink<E> {
         void entry(E entry) throws EtcdException;
@@ -61,15 +59,13 @@ public record Scan(KeyRange range, boolean hasSmallPages, boolean wantsValues, B
     }
 
     /**
-     * The progress of a scan after one page. All counts and times are zero if the page came from v2 or from a cache of
+     * The progress of a scan after one page. The count is zero if the page came from v2 or from a cache of
      * key names.
      *
      * @param knownKeys the number of keys in all ranges that the scan has started, including keys not yet read
-     * @param bytes the size of the response
-     * @param latency how long the member took for this page
      * @param isLast whether this is the last page of the scanned range or path
      */
-    public record Page(long knownKeys, int bytes, Duration latency, boolean isLast) {}
+    public record Page(long knownKeys, boolean isLast) {}
 
     /**
      * Describes what a finished scan has covered and what it may have missed.
@@ -86,10 +82,10 @@ public record Scan(KeyRange range, boolean hasSmallPages, boolean wantsValues, B
     }
 
     public static Scan keysOnly(Bytes prefix, Bytes after) {
-        return new Scan(KeyRange.withPrefix(prefix), false, false, after);
+        return new Scan(KeyRange.withPrefix(prefix), false, after);
     }
 
-    public static Scan inSmallPages(Bytes prefix) {
-        return new Scan(KeyRange.withPrefix(prefix), true, true, Bytes.EMPTY);
+    public static Scan withValues(Bytes prefix) {
+        return new Scan(KeyRange.withPrefix(prefix), true, Bytes.EMPTY);
     }
 }

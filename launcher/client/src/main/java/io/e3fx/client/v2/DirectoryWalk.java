@@ -16,7 +16,6 @@ import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
 import io.e3fx.client.tree.Walk;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -46,7 +45,7 @@ public final class DirectoryWalk {
             while (!unread.isEmpty()) {
                 TreePath next = unread.pop();
                 visit(next, next.equals(top), walk, sink).forEach(unread::push);
-                sink.pageEnded(new Scan.Page(0, 0, Duration.ZERO, unread.isEmpty()));
+                sink.pageEnded(new Scan.Page(0, unread.isEmpty()));
             }
         }
         return new Scan.Coverage(OptionalLong.empty(), unreadable, hasListed);

@@ -23,6 +23,7 @@ import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.DirectoryNode;
@@ -173,7 +174,8 @@ final class V2Keys implements KeyAccess {
 
     @Override
     public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener) {
-        new SingleWrites(this, isStopped, listener).apply(mutation, maxInFlight, scheduler);
+        V2Keys limited = new V2Keys(client.withPriority(Priority.TASK), cluster, scheduler, retries);
+        new SingleWrites(limited, isStopped, listener).apply(mutation, maxInFlight, scheduler);
     }
 
     private Event attempt(Write write) throws EtcdException, InterruptedException {

@@ -249,7 +249,7 @@ public final class PlanRun implements Job {
         try {
             BoundedEntries<KeyEntry> found = new BoundedEntries<>(limits.readBounds(), _ -> checkRunning(task));
             KeyValues reads = destination.bulk().keys();
-            Scan.Coverage coverage = reads.scan(Scan.inSmallPages(prefix.prefix()), found.withoutTtls());
+            Scan.Coverage coverage = reads.scan(Scan.withValues(prefix.prefix()), found.withoutTtls());
             boolean isWholeKeyspace = prefix.prefix().isEmpty();
             for (KeyEntry entry : reads.readAll(isWholeKeyspace ? List.of() : List.of(key))) {
                 found.entry(entry);

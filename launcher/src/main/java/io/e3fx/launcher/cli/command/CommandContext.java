@@ -38,13 +38,6 @@ public record CommandContext(Console console, Map<String, String> environment, C
         lines.forEach(console.out()::println);
     }
 
-    /** Overwrites the progress line on a terminal; an empty text clears it. */
-    public void progress(String text) {
-        if (console.isTerminal()) {
-            console.err().printf("\r%-50s\r", text).flush();
-        }
-    }
-
     public void warn(String warning) {
         console.err().println("e3fx: warning: " + warning);
     }

@@ -10,6 +10,7 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.launcher.cli.command.TargetOptions;
+import io.e3fx.launcher.cli.terminal.ProgressLine;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.health.FactsReader;
@@ -24,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -145,13 +145,10 @@ public final class DuCommand implements Callable<Integer> {
     }
 
     private Usage scan(TargetOptions.Target scanned) throws CommandFailure, InterruptedException {
-        try (V3Client client = scanned.connect()) {
+        try (V3Client client = scanned.connect();
+                ProgressLine progress = new ProgressLine(context.console())) {
             return new ClusterScan(client, new FactsReader(scanned.options(), Optional.empty())::quota)
-                    .run(
-                            Bytes.of(prefix),
-                            target.separator(),
-                            (keys, known) -> context.progress(
-                                    String.format(Locale.ROOT, "Scanned %,d of %,d keys", keys, known)));
+                    .run(Bytes.of(prefix), target.separator(), (keys, known) -> progress.show("Scanned", keys, known));
         } catch (EtcdException e) {
             boolean isCompacted = e.is(EtcdException.Reason.COMPACTED);
             throw new CommandFailure(
@@ -160,8 +157,6 @@ public final class DuCommand implements Callable<Integer> {
                             ? "the revision was compacted during the scan: try again, with a longer --prefix, or on a"
                                     + " snapshot file"
                             : FailureText.of(e));
-        } finally {
-            context.progress("");
         }
     }
 }

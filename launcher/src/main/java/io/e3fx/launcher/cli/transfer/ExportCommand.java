@@ -20,6 +20,7 @@ import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.TargetOptions;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.YesOption;
+import io.e3fx.launcher.cli.terminal.ProgressLine;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,10 +102,12 @@ public final class ExportCommand implements Callable<Integer> {
         char separator = options.separator();
         Bytes start = new KeyNaming(false, separator).prefix(prefix);
         try (V3Client client = target.connect();
+                ProgressLine progress = new ProgressLine(context.console());
                 ExportSource source = ExportSource.below(start, separator)) {
-            long revision = source.read(client.keys(), wanted.supportsTtl(), this::progress)
+            long revision = source.read(
+                            client.keys(), wanted.supportsTtl(), (keys, total) -> progress.show("Read", keys, total))
                     .orElse(0);
-            context.progress("");
+            progress.clear();
             try (Export export = format.isEmpty() && wanted == FileFormat.NESTED_JSON
                     ? ExportAdapter.adaptKeepingAllKeys(source, separator, FileFormat.FLAT_JSON)
                     : ExportAdapter.adapt(source, wanted, separator)) {
@@ -167,10 +170,6 @@ public final class ExportCommand implements Callable<Integer> {
         try (Interruption _ = new Interruption()) {
             export.write(file, _ -> {});
         }
-    }
-
-    private void progress(int keys, long knownKeys) {
-        context.progress(String.format(Locale.ROOT, "Read %,d of %,d keys", keys, Math.max(keys, knownKeys)));
     }
 
     private static CommandFailure failed(String reason) {

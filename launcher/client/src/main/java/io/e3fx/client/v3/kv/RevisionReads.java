@@ -13,7 +13,6 @@ import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Revisions.Changes;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
-import io.e3fx.client.v3.range.PageCursor;
 import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GatewayCall;
@@ -139,14 +138,13 @@ final class RevisionReads {
         Map<ByteString, KeyValue> found = new HashMap<>();
         AtomicLong valueBytes = new AtomicLong();
         // Read at revision 1 (the empty store) or later, because 0 would mean the current revision.
-        new RangeScan(calls.at(Math.max(1, at)), retries.awaitingCluster())
-                .readPages(ranges, PageCursor.Paging.BOUNDED, true, (page, _) -> {
-                    for (KeyValue pair : page.getKvsList()) {
-                        found.put(pair.getKey(), pair);
-                        valueBytes.addAndGet(pair.getValue().size());
-                    }
-                    bounds.check(Math.clamp(page.getCount(), found.size(), Integer.MAX_VALUE), valueBytes.get());
-                });
+        new RangeScan(calls.at(Math.max(1, at)), retries.awaitingCluster()).readPages(ranges, true, (page, _) -> {
+            for (KeyValue pair : page.getKvsList()) {
+                found.put(pair.getKey(), pair);
+                valueBytes.addAndGet(pair.getValue().size());
+            }
+            bounds.check(Math.clamp(page.getCount(), found.size(), Integer.MAX_VALUE), valueBytes.get());
+        });
         return found;
     }
 

@@ -12,11 +12,7 @@ import java.util.List;
  * request has a small limit. So while many keys remain, requests keep to a key prefix, the window. Confined to one
  * thread.
  */
-public final class PageCursor {
-
-    public enum Paging {
-        BOUNDED
-    }
+final class PageCursor {
 
     /** A range with more keys than this is worth narrowing, although each window costs an extra request. */
     private static final int MANY_KEYS = 100_000;

@@ -7,14 +7,12 @@ import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.transport.RequestBudget.Priority;
-import io.e3fx.client.v3.range.PageCursor.Paging;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -97,13 +95,8 @@ public final class RangeScan {
             }
             RangeReader.Page page = retries.read(() -> reader.readPage(cursor.range(), cursor.maxKeys(), wantsValues));
             cursor.advance(page, reader.revision());
-            sink.accept(page.response(), new Scan.Page(cursor.knownKeys(), 0, Duration.ZERO, !cursor.hasNext()));
+            sink.accept(page.response(), new Scan.Page(cursor.knownKeys(), !cursor.hasNext()));
         }
-    }
-
-    public void readPages(List<ByteRange> ranges, Paging paging, boolean wantsValues, PageSink sink)
-            throws EtcdException, InterruptedException {
-        readPages(ranges, wantsValues, sink);
     }
 
     public RangeResponse send(RangeRequest.Builder request) throws EtcdException, InterruptedException {

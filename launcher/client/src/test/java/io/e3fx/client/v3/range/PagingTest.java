@@ -149,7 +149,7 @@ class PagingTest {
         List<ByteString> found = new ArrayList<>();
         var _ = store.keys()
                 .scan(
-                        new Scan(KeyRange.ALL, false, wantsValues, Bytes.EMPTY),
+                        new Scan(KeyRange.ALL, wantsValues, Bytes.EMPTY),
                         entry -> found.add(Pairs.bytes(entry.key().bytes())));
         assertThat(found.equals(store.names())).as("each key once, in order").isTrue();
     }

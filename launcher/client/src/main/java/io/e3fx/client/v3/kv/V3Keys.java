@@ -99,7 +99,7 @@ public class V3Keys implements KeyValues, Revisions {
             ends.add(requests.size());
             precisions.add(precision);
         }
-        RangeReader reader = new RangeReader(calls.withPriority(Priority.BACKGROUND), 0);
+        RangeReader reader = new RangeReader(calls.orPriority(Priority.BACKGROUND), 0);
         List<RangeResponse> responses = reader.readAll(requests);
         List<Counted> counts = new ArrayList<>();
         for (int i = 0; i < sets.size(); i++) {

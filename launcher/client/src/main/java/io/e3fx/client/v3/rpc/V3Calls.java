@@ -253,6 +253,11 @@ public final class V3Calls {
             if (!(isAboutMember && hasSameId && hasDiverged(endpoint))) {
                 check(reply, isNew ? newestIndex : 0);
             }
+            // A write that was committed proves what a quorum check does, so the next write needs no such check.
+            boolean isCommitted = rpc.equals(V3Method.TXN) || rpc.equals(V3Method.GRANT) || rpc.equals(V3Method.REVOKE);
+            if (isCommitted && hasSameId && reply.etcdIndex().orElse(0) >= newestIndex) {
+                options.cluster().ifPresent(cluster -> cluster.confirmed(endpoint));
+            }
             return reply;
         });
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.InFlight;
+import io.e3fx.client.v3.range.PageSize;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -83,7 +84,9 @@ public final class ValueSample {
                 return Outcome.NOT_SEEN;
             }
             Rest rest = unread.removeFirst();
-            RangeResponse page = reader.read(RangeReader.request(rest.range()).setLimit(bounds.pageKeys()));
+            int maxKeys = requests == 0 ? Math.min(bounds.pageKeys(), PageSize.FIRST_KEYS) : bounds.pageKeys();
+            RangeReader.Page read = reader.readPage(rest.range(), maxKeys, true);
+            RangeResponse page = read.response();
             if (page.getKvsList().stream()
                     .map(KeyValue::getValue)
                     .map(Pairs::bytes)
@@ -94,6 +97,8 @@ public final class ValueSample {
             bytes += page.getSerializedSize();
             if (page.getMore()) {
                 continueAfter(page.getKvsList().getLast().getKey(), rest);
+            } else if (!read.range().equals(rest.range())) {
+                unread.addLast(new Rest(rest.range().startingAt(read.range().end()), rest.prefixBytes()));
             }
         }
         return Outcome.ABSENT;

@@ -45,6 +45,11 @@ class FarWindowTest extends KitWindow {
         assertThat(connectFromAfar().previewDelete(SERVICES)).isLessThanOrEqualTo(15);
     }
 
+    @Test
+    void previewsCopyingLeasedKeys() {
+        assertThat(connectFromAfar().previewCopy(SERVICES)).isLessThanOrEqualTo(15);
+    }
+
     private FarTasks connectFromAfar() {
         for (int number = 0; number < SERVICES; number++) {
             cluster.put(FarTasks.serviceKey(number), "up", cluster.grantLease(Duration.ofHours(2)));

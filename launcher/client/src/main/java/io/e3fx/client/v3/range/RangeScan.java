@@ -15,10 +15,14 @@ import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Scans a v3 store, one request at a time. A retry repeats only the failed request. Used once, by one thread. */
 public final class RangeScan {
@@ -32,6 +36,9 @@ public final class RangeScan {
     private final RangeReader reader;
     private final KeyExpirations leases;
     private final List<KeyRange> unreadable = new ArrayList<>();
+    private final Map<ByteRange, RangeResponse> fetched = new HashMap<>();
+    private Optional<ReadAhead> ahead = Optional.empty();
+    private Predicate<KeyValue> wantsTtlAhead = _ -> false;
 
     public RangeScan(V3Calls calls, Retries retries) {
         this.calls = calls.orPriority(Priority.TASK);
@@ -73,12 +80,9 @@ public final class RangeScan {
             KeyEntry entry = entryOf.apply(rows.get(i));
             needsTtl.set(i, entry.lease() != 0 && entry.value().isPresent() && sink.wantsTtl(rows.get(i)));
         }
-        var _ = retries.read(() -> {
-            leases.prefetch(needsTtl.stream()
-                    .mapToObj(i -> entryOf.apply(rows.get(i)).lease())
-                    .toList());
-            return true;
-        });
+        prefetchTtls(needsTtl.stream()
+                .mapToObj(i -> entryOf.apply(rows.get(i)).lease())
+                .toList());
         for (int i = 0; i < rows.size(); i++) {
             R row = rows.get(i);
             sink.entry(needsTtl.get(i) ? withEntry.apply(row, leases.withTtl(entryOf.apply(row))) : row);
@@ -88,6 +92,11 @@ public final class RangeScan {
     /** Reads the ranges page by page without filtering by permission. Fails unless the user may read all of them. */
     public void readPages(List<ByteRange> ranges, boolean wantsValues, PageSink sink)
             throws EtcdException, InterruptedException {
+        Optional<RangeResponse> whole = ranges.size() == 1 ? takeAhead(ranges.getFirst()) : Optional.empty();
+        if (whole.isPresent()) {
+            sink.accept(whole.get(), new Scan.Page(whole.get().getKvsCount(), true));
+            return;
+        }
         PageCursor cursor = new PageCursor(ranges);
         while (cursor.hasNext()) {
             if (Thread.interrupted()) {
@@ -103,7 +112,43 @@ public final class RangeScan {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        return retries.read(() -> reader.read(request));
+        Optional<RangeResponse> whole = takeAhead(ByteRange.of(request.getKey(), request.getRangeEnd()));
+        return whole.isPresent() ? whole.get() : retries.read(() -> reader.read(request));
+    }
+
+    /**
+     * Announces the ranges that a pinned scan will read with their values, in this order. The small ones among them are
+     * then read together, and so are their TTLs.
+     */
+    public void expect(List<ByteRange> ranges, Predicate<KeyValue> wantsTtl)
+            throws EtcdException, InterruptedException {
+        List<ByteRange> readable = new ArrayList<>();
+        for (ByteRange range : ranges) {
+            if (retries.read(() -> calls.readableOf(range)).equals(List.of(range))) {
+                readable.add(range);
+            }
+        }
+        ahead = Optional.of(new ReadAhead(reader, calls.separator(), readable));
+        wantsTtlAhead = wantsTtl;
+    }
+
+    private Optional<RangeResponse> takeAhead(ByteRange range) throws EtcdException, InterruptedException {
+        if (ahead.isPresent() && fetched.isEmpty()) {
+            fetched.putAll(retries.read(() -> ahead.orElseThrow().readFrom(range)));
+            prefetchTtls(fetched.values().stream()
+                    .flatMap(response -> response.getKvsList().stream())
+                    .filter(pair -> pair.getLease() != 0 && wantsTtlAhead.test(pair))
+                    .map(KeyValue::getLease)
+                    .toList());
+        }
+        return Optional.ofNullable(fetched.remove(range));
+    }
+
+    private void prefetchTtls(List<Long> ids) throws EtcdException, InterruptedException {
+        var _ = retries.read(() -> {
+            leases.prefetch(ids);
+            return true;
+        });
     }
 
     /** Returns the parts of a range that the user may read, and records the remaining parts as unreadable. */

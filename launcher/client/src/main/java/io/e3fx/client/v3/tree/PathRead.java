@@ -47,6 +47,18 @@ final class PathRead {
         this.sink = sink;
     }
 
+    /** Returns the ranges that {@link #subtree} reads, in that order. */
+    static List<ByteRange> ranges(TreePath path) {
+        List<ByteRange> ranges = new ArrayList<>();
+        if (!path.isRoot()) {
+            ranges.add(ByteRange.singleKey(Pairs.bytes(path.bytes())));
+        }
+        if (!path.isOwnKey()) {
+            ranges.add(ByteRange.of(path.range()));
+        }
+        return ranges;
+    }
+
     /** Reads the key at the path and all keys below it, as specified by {@link Walk.Mode#SUBTREE}. */
     void subtree() throws EtcdException, InterruptedException {
         ByteString key = Pairs.bytes(path.bytes());

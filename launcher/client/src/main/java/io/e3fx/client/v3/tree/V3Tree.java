@@ -28,6 +28,7 @@ import io.e3fx.client.v3.range.RangeWatch;
 import io.e3fx.client.v3.range.RangeWatch.Part;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
+import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import java.util.ArrayList;
@@ -118,6 +119,15 @@ public final class V3Tree extends V3Keys implements KeyAccess {
         RangeScan ranges = new RangeScan(calls, retries);
         if (walk.mode() == Walk.Mode.ONE_REVISION) {
             ranges.pin();
+            if (walk.paths().size() > 1) {
+                ranges.expect(
+                        walk.paths().stream()
+                                .flatMap(path -> PathRead.ranges(path).stream())
+                                .toList(),
+                        pair -> sink.wantsTtl(new KeyRow(
+                                TreeNodes.path(calls, pair.getKey()),
+                                Pairs.withValue(Pairs.key(pair.getKey()), pair))));
+            }
         }
         for (TreePath path : walk.paths()) {
             PathRead read = new PathRead(calls, ranges, path, walk.wantsValues(), sink);

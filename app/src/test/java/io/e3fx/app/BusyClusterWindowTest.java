@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.Event;
@@ -191,6 +193,23 @@ class BusyClusterWindowTest extends KitWindow {
         seconds(1);
         driver.expect(
                 "the reload", () -> driver.shows(NARROWED) && driver.value().equals("3"));
+    }
+
+    @Test
+    void narrowingReloadsForAUserWithSeveralRanges() {
+        put("/a/open", "1");
+        cluster.enableAuth();
+        open(access(ApiVersion.V3).withCredentials(cluster.addUser("ann", "/a/", "/b/"), Accounts.UNKNOWN));
+        driver.reveal("/a/open");
+        List<WatchUpdate> updates = new CopyOnWriteArrayList<>();
+        driver.robot().interact(() -> driver.workspace().cluster().onWatchUpdates(updates::addAll));
+
+        flood("/b/key");
+        put("/a/open", "2");
+
+        driver.expect(
+                "the change", () -> driver.shows(NARROWED) && driver.value().equals("2"));
+        assertThat(updates).hasAtLeastOneElementOfType(WatchUpdate.Reload.class);
     }
 
     @Test

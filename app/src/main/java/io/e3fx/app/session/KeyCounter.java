@@ -7,6 +7,7 @@ import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.transport.Defects;
 import io.e3fx.client.tree.TreePath;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -53,7 +54,14 @@ public final class KeyCounter {
     }
 
     private void recount() throws EtcdException, InterruptedException {
-        Reply<KeyCount> reply = client.count(directory.range());
+        Instant start = clock.instant();
+        Reply<KeyCount> reply;
+        try {
+            reply = client.count(directory.range());
+        } catch (EtcdException failure) {
+            nextCount = clock.instant().plus(KeyCount.retryInterval(Duration.between(start, clock.instant())));
+            throw failure;
+        }
         count = Optional.of(reply.value());
         countedIndex = reply.etcdIndex().orElse(changedIndex);
         nextCount = clock.instant()

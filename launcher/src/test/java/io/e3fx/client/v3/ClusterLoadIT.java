@@ -16,6 +16,7 @@ import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
@@ -26,6 +27,7 @@ import io.e3fx.client.tree.Walk;
 import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.v3.tree.ChangeStream;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
@@ -368,6 +370,23 @@ class ClusterLoadIT {
             return member.confirm().value();
         } catch (EtcdException _) {
             return false;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void quietWatchFollowsTheRevisionOnEveryRelease(Kind kind) throws Exception {
+        connect(kind);
+        try (ChangeStream quiet = client.keys().follow(TreePath.of("/quiet"), 0)) {
+            Scheduler.SYSTEM.executor("reader").submit(quiet::next);
+            put(List.of("/elsewhere"));
+            long revision = writer.calls().currentRevision();
+
+            ClusterFixture.await("the progress", ClusterFixture.TIMEOUT, () -> {
+                quiet.requestProgress();
+                return quiet.progressRevision() >= revision;
+            });
+            assertThat(quiet.progressRevision()).isEqualTo(revision);
         }
     }
 

@@ -210,11 +210,12 @@ public final class DirectoryCounts {
         counting.forEach(state -> state.changedRevision = watchedRevision);
         KeyAccess keys = source.get();
         List<List<KeyRange>> sets = directories.stream().map(TreePath::ranges).toList();
+        Instant start = now();
         Optional<Revisions> v3 = keys.revisions();
         var _ = background.request(
                 () -> v3.isPresent() ? v3.get().countEach(sets) : List.of(keys.count(sets.getFirst())),
                 results -> counted(counting, results),
-                failure -> failed(counting, failure));
+                failure -> failed(counting, failure, Duration.between(start, now())));
     }
 
     private void counted(List<State> counting, List<KeyValues.Counted> results) {
@@ -231,9 +232,9 @@ public final class DirectoryCounts {
     }
 
     /** A count that was denied is retried only after a refresh. */
-    private void failed(List<State> counting, EtcdException failure) {
+    private void failed(List<State> counting, EtcdException failure, Duration took) {
         boolean isDenied = failure.is(EtcdException.Reason.PERMISSION_DENIED);
-        counting.forEach(state -> state.due = isDenied ? Instant.MAX : now());
+        counting.forEach(state -> state.due = isDenied ? Instant.MAX : now().plus(KeyCount.retryInterval(took)));
         pause(isDenied ? Duration.ZERO : MIN_RETRY_INTERVAL);
     }
 

@@ -120,7 +120,7 @@ final class NarrowWatch {
     }
 
     private End supervise(V3Tree member, ChangeStream stream, FutureTask<?> reader, Map<KeyRange, Long> ranges)
-            throws InterruptedException {
+            throws EtcdException, InterruptedException {
         progress = Math.max(progress, position);
         while (!budget.allowsFullWatch()) {
             if (!clock.instant().isBefore(nextRefresh)) {
@@ -135,7 +135,7 @@ final class NarrowWatch {
             if (clock.awaitDone(TICK, reader)) {
                 return End.DISCONNECTED;
             }
-            // Trust a progress notification only one tick later, because before etcd 3.5.13 it can overtake events.
+            // Trust the progress only one tick later, because a polled revision can be ahead of its events.
             position = progress;
             progress = Math.max(progress, stream.progressRevision());
             recentBytes.replaceAll((_, bytes) -> bytes / 2);

@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Watches a directory recursively. After a disconnect, waits for a member with a quorum and resumes from the last
  * revision seen. If the missed events are unavailable, reports {@link WatchUpdate.Reload}. The loop pauses until {@link
- * #restart()} if the credentials are rejected, and exits if the cluster is rolled back. A v3 watch that exceeds its {@link WatchBudget} gives way to a {@link NarrowWatch}. Runs on its own thread; the
- * other methods are thread-safe.
+ * #restart()} if the credentials are rejected, and exits if the cluster is rolled back.
+ * A v3 watch that exceeds its {@link WatchBudget} gives way to a {@link NarrowWatch}.
+ * Runs on its own thread; the other methods are thread-safe.
  */
 public final class WatchLoop implements Runnable, AutoCloseable {
 
@@ -304,8 +305,12 @@ public final class WatchLoop implements Runnable, AutoCloseable {
 
     /** Returns true when all keys may be watched again from {@link #nextIndex} on, and false if the stream has ended. */
     private boolean watchNarrowly(V3Tree member) throws EtcdException, InterruptedException {
+        boolean hasGap = narrow == null && !member.isResumable(directory);
         NarrowWatch watch = narrow != null ? narrow : startNarrowing();
-        if (nextIndex == 0 || wasDown) {
+        if (hasGap) {
+            interests.interrupted();
+        }
+        if (nextIndex == 0 || wasDown || hasGap) {
             long now = cluster.newestIndex();
             watch.skipTo(now);
             nextIndex = now + 1;

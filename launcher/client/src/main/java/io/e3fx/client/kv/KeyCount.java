@@ -27,6 +27,11 @@ public record KeyCount(long keys, Precision precision) {
         return isV2 && precision == Precision.AT_LEAST ? Duration.ofSeconds(30) : Duration.ofMillis(1_000 + keys / 10);
     }
 
+    /** Returns how long to wait after a count has failed. One that timed out may still have loaded the member. */
+    public static Duration retryInterval(Duration failedAfter) {
+        return failedAfter.multipliedBy(10);
+    }
+
     /** Returns this count marked as outdated, if it was exact. Use this after the keyspace has changed. */
     public KeyCount outdated() {
         return precision == Precision.EXACT ? new KeyCount(keys, Precision.OUTDATED) : this;

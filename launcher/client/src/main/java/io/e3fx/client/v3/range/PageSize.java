@@ -1,6 +1,8 @@
 package io.e3fx.client.v3.range;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.client.v3.rpc.DatabaseSize;
+import io.e3fx.client.v3.rpc.DatabaseSize.Measured;
 import io.e3fx.messages.KeyValue;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +28,12 @@ public final class PageSize {
     private static final long KEYS_ONLY_PAGE_BYTES = 12 << 20;
 
     /** The size of unexpectedly large values that a page may risk. */
-    public static final long SAFE_BYTES = 16 << 20;
+    public static final long SAFE_BYTES = DatabaseSize.SMALL_BYTES;
 
+    /** Unseen values are expected to be this many times the database's average, or else to have the size below. */
+    private static final int UNKNOWN_SIZE_FACTOR = 8;
+
+    private static final long UNKNOWN_BYTES_PER_KEY = 32 << 10;
     private static final int MAX_GROWTH = 16;
 
     /** A prefix with fewer keys is too small for requests of its own, so it is joined with the next one. */
@@ -39,11 +45,8 @@ public final class PageSize {
      */
     private static final int MAX_KINDS = 100;
 
-    /** The bytes in use, which include old revisions, and the number of keys. */
-    record Database(long bytes, long keys) {}
-
     private final byte separator;
-    private Optional<Database> database = Optional.empty();
+    private Optional<Measured> database = Optional.empty();
 
     /** The first key of the run: the recent keys, which share the prefix. */
     private ByteString runStart = ByteString.EMPTY;
@@ -61,7 +64,7 @@ public final class PageSize {
         this.separator = (byte) separator;
     }
 
-    void setDatabase(Database measured) {
+    void setDatabase(Measured measured) {
         database = Optional.of(measured);
     }
 
@@ -88,6 +91,16 @@ public final class PageSize {
         return bytesPerKey;
     }
 
+    /** The size to reserve in the request budget, which keeps many first pages from being loaded at once. */
+    long expectedBytesPerKey() {
+        if (readKeys > 0 || isDatabaseSmall()) {
+            return bytesPerKey;
+        }
+        return database.map(known -> Math.min(
+                        UNKNOWN_SIZE_FACTOR * known.bytes() / Math.max(1, known.keys()), UNKNOWN_BYTES_PER_KEY))
+                .orElse(UNKNOWN_BYTES_PER_KEY);
+    }
+
     boolean isDatabaseSmall() {
         return database.filter(known -> known.bytes() <= SAFE_BYTES).isPresent();
     }
@@ -102,7 +115,7 @@ public final class PageSize {
     }
 
     /** Returns what would remain of the database if all unread keys were as small as the smallest page's. */
-    private long unexplainedBytes(Database known) {
+    private long unexplainedBytes(Measured known) {
         long unreadBytes = readKeys == 0 ? 0 : Math.max(0, known.keys() - readKeys) * minBytesPerKey;
         // bbolt's pages and the revision of each key add about a third, and 48 bytes.
         return known.bytes() - (readBytes + unreadBytes) * 4 / 3 - 48 * known.keys();

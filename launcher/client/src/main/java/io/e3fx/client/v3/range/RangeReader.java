@@ -3,7 +3,6 @@ package io.e3fx.client.v3.range;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -14,8 +13,6 @@ import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.RequestOp;
-import io.e3fx.messages.StatusRequest;
-import io.e3fx.messages.StatusResponse;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.TxnResponse;
 import java.util.ArrayList;
@@ -137,25 +134,11 @@ public final class RangeReader {
         unsampled = List.of();
     }
 
-    /** Reads the size of the database once. It stays unknown if the user may not read it. */
-    private void measureDatabase() throws EtcdException, InterruptedException {
-        if (hasMeasuredDatabase) {
-            return;
+    void measureDatabase() throws EtcdException, InterruptedException {
+        if (!hasMeasuredDatabase) {
+            calls.databaseSize().ifPresent(size::setDatabase);
+            hasMeasuredDatabase = true;
         }
-        try {
-            StatusResponse status = calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance())
-                    .value();
-            long bytes = status.getDbSizeInUse() > 0 ? status.getDbSizeInUse() : status.getDbSize();
-            if (bytes > 0 && bytes <= PageSize.SAFE_BYTES) {
-                size.setDatabase(new PageSize.Database(bytes, 0));
-            } else if (bytes > 0 && calls.readableOf(ByteRange.ALL).equals(List.of(ByteRange.ALL))) {
-                long keys = read(request(ByteRange.ALL).setCountOnly(true)).getCount();
-                size.setDatabase(new PageSize.Database(bytes, keys));
-            }
-        } catch (RejectedException | UnexpectedReplyException _) {
-            // Some releases allow Status only for root. A failure that also affects pages is reported by the next one.
-        }
-        hasMeasuredDatabase = true;
     }
 
     private static List<KeyValue> pairs(List<RangeResponse> responses) {
@@ -168,7 +151,7 @@ public final class RangeReader {
         while (true) {
             try {
                 RangeResponse response = (request.getLimit() > 1 ? calls.withMaxReplyBytes(MAX_PAGE_BYTES) : calls)
-                        .expecting(request.getKeysOnly() ? 0 : request.getLimit() * size.bytesPerKey())
+                        .expecting(request.getLimit() * size.expectedBytesPerKey())
                         .call(V3Method.RANGE, request.setRevision(revision).build())
                         .value();
                 revision = revision == 0 ? response.getHeader().getRevision() : revision;

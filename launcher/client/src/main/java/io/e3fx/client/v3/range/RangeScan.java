@@ -33,6 +33,10 @@ public final class RangeScan {
 
     private final V3Calls calls;
     private final Retries retries;
+
+    /** Whether the scan is part of a task that may run many scans at once. */
+    private final boolean isOneOfMany;
+
     private final RangeReader reader;
     private final KeyExpirations leases;
     private final List<KeyRange> unreadable = new ArrayList<>();
@@ -42,6 +46,7 @@ public final class RangeScan {
 
     public RangeScan(V3Calls calls, Retries retries) {
         this.calls = calls.orPriority(Priority.TASK);
+        this.isOneOfMany = this.calls.equals(calls);
         this.retries = retries;
         this.reader = new RangeReader(this.calls, 0);
         this.leases = new KeyExpirations(this.calls);
@@ -102,7 +107,13 @@ public final class RangeScan {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            RangeReader.Page page = retries.read(() -> reader.readPage(cursor.range(), cursor.maxKeys(), wantsValues));
+            RangeReader.Page page = retries.read(() -> {
+                if (isOneOfMany) {
+                    // The database's size decides how many first pages the budget admits at once.
+                    reader.measureDatabase();
+                }
+                return reader.readPage(cursor.range(), cursor.maxKeys(), wantsValues);
+            });
             cursor.advance(page, reader.revision());
             sink.accept(page.response(), new Scan.Page(cursor.knownKeys(), !cursor.hasNext()));
         }

@@ -39,6 +39,7 @@ public final class V3Calls {
     private final EndpointRotation rotation;
     private final Login login;
     private final ReadableKeys readableKeys;
+    private final DatabaseSize database;
     private final long pinnedRevision;
     private final boolean isSerializable;
     private final Demand demand;
@@ -58,7 +59,8 @@ public final class V3Calls {
                 options,
                 transport,
                 new Login(options.credentials(), transport, options.scheduler()),
-                new ReadableKeys());
+                new ReadableKeys(),
+                new DatabaseSize());
     }
 
     private V3Calls(
@@ -66,12 +68,14 @@ public final class V3Calls {
             ClientOptions options,
             V3Transport transport,
             Login login,
-            ReadableKeys readableKeys) {
+            ReadableKeys readableKeys,
+            DatabaseSize database) {
         this.transport = transport;
         this.options = options;
         this.rotation = new EndpointRotation(endpoints, options.writeRule());
         this.login = login;
         this.readableKeys = readableKeys;
+        this.database = database;
         this.pinnedRevision = 0;
         this.isSerializable = false;
         this.demand = Demand.IMMEDIATE;
@@ -83,6 +87,7 @@ public final class V3Calls {
         this.rotation = origin.rotation;
         this.login = origin.login;
         this.readableKeys = origin.readableKeys;
+        this.database = origin.database;
         this.pinnedRevision = pinnedRevision;
         this.isSerializable = isSerializable;
         this.demand = demand;
@@ -139,7 +144,7 @@ public final class V3Calls {
 
     /** Returns a view that calls only the given member. */
     public V3Calls via(Endpoint endpoint) {
-        V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys);
+        V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys, database);
         return new V3Calls(member, transport, pinnedRevision, isSerializable, demand);
     }
 
@@ -153,7 +158,7 @@ public final class V3Calls {
      * member's whole database.
      */
     public V3Calls withLongTimeouts(Endpoint member) {
-        return new V3Calls(List.of(member), options, transport.withLongTimeouts(), login, readableKeys);
+        return new V3Calls(List.of(member), options, transport.withLongTimeouts(), login, readableKeys, database);
     }
 
     public Scheduler scheduler() {
@@ -390,6 +395,12 @@ public final class V3Calls {
         return readableKeys.readable(this).stream()
                 .flatMap(permitted -> permitted.intersection(range).stream())
                 .toList();
+    }
+
+    /** Returns a recent measurement of the database, or empty if the user may not take one. */
+    public Optional<DatabaseSize.Measured> databaseSize() throws EtcdException, InterruptedException {
+        // Other readers wait for this measurement, so it must not wait for the budget itself.
+        return database.read(withPriority(Priority.IMMEDIATE));
     }
 
     /** Reads the user's permissions again and returns whether the readable keys have changed. */

@@ -68,6 +68,9 @@ public final class ChangeStream implements WatchStream {
      */
     private static final int BACKLOG_EVENTS = 5_000;
 
+    /** How many progress requests may go unanswered before {@link #requestProgress} stops sending them. */
+    private static final int MAX_UNANSWERED = 3;
+
     /** Measures the traffic of a stream. */
     public interface Limit {
         /**
@@ -98,6 +101,8 @@ public final class ChangeStream implements WatchStream {
     private Limit limit = (_, _, _) -> true;
     private long receivedProgress;
     private volatile long deliveredProgress;
+    private int progressRequests;
+    private long polledProgress;
 
     /** The number of revisions received so far in the current watch response, counted across its fragments. */
     private int batchRevisions;
@@ -133,17 +138,29 @@ public final class ChangeStream implements WatchStream {
         limit = next;
     }
 
-    /** Asks the member to advance {@link #progressRevision}. May be called by any thread. */
-    public void requestProgress() {
-        watch.requestProgress();
+    /**
+     * Advances {@link #progressRevision}. Where progress notifications prove nothing or do not arrive, this reads the
+     * member's revision instead: {@code etcd grpc-proxy} rejects the request, and old releases of it panic. Blocks. One
+     * thread may call this while another reads the stream.
+     */
+    public void requestProgress() throws EtcdException, InterruptedException {
+        if (progressRequests == 0 && !RangeWatch.hasOrderedProgress(calls)) {
+            progressRequests = MAX_UNANSWERED;
+        }
+        if (deliveredProgress > 0 || progressRequests < MAX_UNANSWERED) {
+            progressRequests = Math.min(progressRequests + 1, MAX_UNANSWERED);
+            watch.requestProgress();
+        } else {
+            polledProgress = calls.currentRevision();
+        }
     }
 
     /**
-     * The revision of the last progress notification whose preceding events were all delivered; 0 if there is none. May
-     * be called by any thread.
+     * The revision of the last progress notification whose preceding events were all delivered, or else the member's
+     * revision, whose events may still be on their way; 0 at first. Call it on the thread that requests progress.
      */
     public long progressRevision() {
-        return deliveredProgress;
+        return deliveredProgress > 0 ? deliveredProgress : polledProgress;
     }
 
     /** Passes the responses to the {@link #limit} and discards them, until the stream ends. Sends no request. */

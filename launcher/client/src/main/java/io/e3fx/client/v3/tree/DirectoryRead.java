@@ -202,7 +202,7 @@ final class DirectoryRead {
             long skipped = unread - page.getCount();
             boolean isWorthSkipping =
                     limit < MAX_PAGE && (unread == 0 || skipped * READ_TO_COUNT_COST >= page.getCount());
-            limit = endsInSubdirectory && isWorthSkipping ? FIRST_PAGE : Math.min(limit * 10, MAX_PAGE);
+            limit = endsInSubdirectory && isWorthSkipping ? FIRST_PAGE : Math.min(limit * 16, MAX_PAGE);
             if (endsInSubdirectory && !isWorthSkipping) {
                 // Stop requesting values. The larger pages will include keys inside subdirectories, whose values are
                 // not needed.

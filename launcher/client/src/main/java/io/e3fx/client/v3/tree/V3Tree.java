@@ -160,12 +160,18 @@ public final class V3Tree extends V3Keys implements KeyAccess {
         return directories.contains(path) || top.equals(Optional.of(path)) ? path.asOwnKey() : path;
     }
 
+    /**
+     * Whether a watch on this path can be resumed after its last event. A user with several readable ranges has a watch
+     * for each, so one may have been further ahead, and resuming from there would skip events of the others.
+     */
+    public boolean isResumable(TreePath path) throws EtcdException, InterruptedException {
+        return calls.readableOf(ByteRange.of(path.range())).size() < 2;
+    }
+
     @Override
     public ChangeStream follow(TreePath path, long since) throws EtcdException, InterruptedException {
         List<ByteRange> readable = calls.readableOf(ByteRange.of(path.range()));
-        if (since > 0 && readable.size() > 1) {
-            // A watch on several ranges cannot be resumed. Each range is watched independently, so one range may have
-            // been further ahead, and resuming from there would skip events of the others.
+        if (since > 0 && !isResumable(path)) {
             throw GrpcErrors.rejected(
                     Reason.COMPACTED,
                     "A watch on multiple ranges cannot be resumed",

@@ -11,6 +11,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.tree.V3Tree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -143,6 +144,18 @@ class PagingTest {
 
         assertScansAllKeys(store, true);
         assertThat(store.walkedKeys).isLessThan(25 * 600_000L);
+    }
+
+    @Test
+    void readersOfOneClientShareTheCountOfAllKeys() throws Exception {
+        SimulatedStore store = new SimulatedStore().add(40_000, numbered("/k/"), SMALL);
+        V3Tree keys = store.keys();
+
+        for (int thousand = 10; thousand < 20; thousand++) {
+            var _ = keys.scan(Scan.withValues(Bytes.of("/k/00" + thousand)), _ -> {});
+        }
+
+        assertThat(store.walkedKeys).isLessThan(2 * 40_000L);
     }
 
     private static void assertScansAllKeys(SimulatedStore store, boolean wantsValues) throws Exception {

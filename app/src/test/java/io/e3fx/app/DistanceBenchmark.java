@@ -141,7 +141,8 @@ class DistanceBenchmark {
                 app.open(etcd);
                 FarTasks tasks = new FarTasks(app.driver, app::time);
                 Map<String, Double> rows = new LinkedHashMap<>();
-                rows.put("counts of the visible directories", tasks.countVisibleDirectories(KEYS_PER_DIRECTORY));
+                rows.put("a screen of directories in `/fleet`", tasks.listDirectories());
+                rows.put("then their counts", tasks.countVisibleDirectories(KEYS_PER_DIRECTORY));
                 rows.put("preview of deleting `/services`", tasks.previewDelete(SERVICES * scale));
                 rows.put("preview of copying `/services`", tasks.previewCopy(SERVICES * scale));
                 rows.put("first rows of Leases", tasks.showLeases());

@@ -45,17 +45,28 @@ final class FarTasks {
         return "/services/instance%04d".formatted(number);
     }
 
-    /** Expands {@code /fleet}, until its directories fill the tree and show their counts. */
-    double countVisibleDirectories(int keysPerDirectory) {
+    /** Expands {@code /fleet}, until its directories fill the tree. */
+    double listDirectories() {
         await("the directory", () -> driver.isInTree("/fleet"));
-        LinesPane tree = driver.robot().lookup("#key-tree").query();
+        return roundTrips(
+                "the rows",
+                () -> driver.workspace().keys().open(TreePath.of("/fleet")),
+                () -> rows().getLast().contains("kind"));
+    }
+
+    /** Waits until the directories that {@link #listDirectories} has just shown have their counts. */
+    double countVisibleDirectories(int keysPerDirectory) {
         String count = String.format(Locale.ROOT, " %,d keys", keysPerDirectory);
-        return roundTrips("the counts", () -> driver.workspace().keys().open(TreePath.of("/fleet")), () -> {
-            List<? extends Node> cells = tree.cells();
-            List<String> rows = cells.stream().map(Node::getAccessibleText).toList();
-            return rows.getLast().contains("kind")
-                    && rows.stream().filter(row -> row.contains("kind")).allMatch(row -> row.contains(count));
-        });
+        return roundTrips(
+                "the counts",
+                () -> {},
+                () -> rows().stream().filter(row -> row.contains("kind")).allMatch(row -> row.contains(count)));
+    }
+
+    private List<String> rows() {
+        LinesPane tree = driver.robot().lookup("#key-tree").query();
+        List<? extends Node> cells = tree.cells();
+        return cells.stream().map(Node::getAccessibleText).toList();
     }
 
     /** Opens Leases, until every visible row shows its key. */

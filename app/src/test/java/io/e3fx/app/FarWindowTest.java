@@ -31,7 +31,8 @@ class FarWindowTest extends KitWindow {
                 .gather(Gatherers.windowFixed(PUTS_PER_TXN))
                 .forEach(puts -> cluster.commit(new V3Request.Txn(List.of(), puts, List.of())));
 
-        assertThat(connectFromAfar().countVisibleDirectories(KEYS_PER_DIRECTORY))
+        FarTasks tasks = connectFromAfar();
+        assertThat(tasks.listDirectories() + tasks.countVisibleDirectories(KEYS_PER_DIRECTORY))
                 .isLessThanOrEqualTo(12);
     }
 

@@ -260,7 +260,7 @@ class RequestsPaneTest extends KitWindow {
         assertThat(response.getResponsesList())
                 .extracting(op -> op.getResponseRange().getKvsCount())
                 .containsExactly(31, 1);
-        assertThat(CommandCalls.truncatedAt(twice, response)).hasValue(31);
+        assertThat(CommandCalls.truncatedAt(twice, response)).containsExactly(31, 1);
     }
 
     @Test

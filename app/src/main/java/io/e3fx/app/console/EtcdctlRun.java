@@ -167,7 +167,10 @@ record EtcdctlRun(
             }
             try {
                 A response = (need().isEmpty() ? calls.send(method.asRead(), request) : write(method, request)).value();
-                CommandCalls.truncatedAt(request, response).ifPresent(keys -> remarks.add(text("limited", keys)));
+                List<Integer> cut = CommandCalls.truncatedAt(request, response);
+                if (!cut.isEmpty()) {
+                    remarks.add(cut.size() == 1 ? text("limited", cut.getFirst()) : text("limitedRanges", cut.size()));
+                }
                 return response;
             } catch (TooLargeException large) {
                 throw new ClientException(

@@ -133,6 +133,8 @@ public final class Keyspaces implements AutoCloseable {
         try (ClusterClient client = Clients.open(access, access.options().withListener(log))) {
             KeyCounter counter = new KeyCounter(client, access.start(), clock);
             useEndpoints(client);
+            // Only a response proves that the cluster serves this API. A failure after this one is an outage.
+            var _ = client.newestIndex(access.start().range());
             update(api, counter);
             while (!opened.containsKey(api)) {
                 access.scheduler().sleep(TICK);

@@ -19,6 +19,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.MemberFlags;
+import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.Writes;
 import java.time.Duration;
@@ -65,6 +66,20 @@ class KeyspacesTest {
         advancePolls(POLL_V3);
 
         assertThat(requests("/v2/keys")).isEqualTo(3);
+        assertThat(counts.serves(ApiVersion.V2)).isFalse();
+    }
+
+    @Test
+    void apiThatHasNeverRespondedIsNotOffered() throws Exception {
+        TestCluster cluster = kit.cluster();
+        ConnectionSettings access = ConnectionSettings.of(cluster.endpoints())
+                .withEnvironment(kit.environment())
+                .with(ApiVersion.V3);
+        cluster.traffic().refuseNext(request -> request.target().startsWith("/v2/keys"));
+
+        open(keyspaces(), access);
+        advancePolls(POLL_V3);
+
         assertThat(counts.serves(ApiVersion.V2)).isFalse();
     }
 

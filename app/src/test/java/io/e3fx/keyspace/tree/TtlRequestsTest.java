@@ -8,6 +8,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.messages.TxnRequest;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,7 +29,12 @@ class TtlRequestsTest {
         List<String> paths = IntStream.range(0, 1000).mapToObj(i -> "/" + i).toList();
         keys.putMany(paths.size(), paths::get, "v");
         assertThat(probe(paths).mayExist()).as("an unread key may expire").isTrue();
-        assertThat(keys.takeReads()).hasSize(ExpiringKeys.MAX_PROBED_PATHS);
+        assertThat(keys.traffic().takeRequests().stream()
+                        .flatMap(request -> request.message().stream())
+                        .filter(TxnRequest.class::isInstance)
+                        .flatMap(txn -> ((TxnRequest) txn).getSuccessList().stream())
+                        .filter(op -> op.getRequestRange().getRangeEnd().isEmpty()))
+                .hasSize(ExpiringKeys.MAX_PROBED_PATHS);
         assertThat(probe(paths.subList(0, ExpiringKeys.MAX_PROBED_PATHS)).mayExist())
                 .isFalse();
     }

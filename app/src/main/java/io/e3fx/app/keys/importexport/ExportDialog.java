@@ -17,6 +17,7 @@ import io.e3fx.files.SaveTarget;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
+import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.UserFiles;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,11 +134,14 @@ final class ExportDialog extends RequestDialog {
         action().setDisable(true);
         format.setDisable(state instanceof State.Writing);
         switch (state) {
-            case State.Reading(int count, long total) ->
+            case State.Reading(int count, long total) -> {
+                losses.show(Losses.NONE);
+                preview.setText("");
                 summary.setText(
                         total >= count && total > 0
                                 ? texts.get("export.readingOf", count, total)
                                 : texts.get("export.reading", count));
+            }
             case State.Preparing _ -> summary.setText(texts.get("export.preparing"));
             case State.Writing(int written, int count) -> summary.setText(texts.get("export.writing", written, count));
             case State.Ready ready -> {

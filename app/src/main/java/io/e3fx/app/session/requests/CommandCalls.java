@@ -29,7 +29,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -188,24 +187,23 @@ public record CommandCalls(V3Calls calls) {
                         && (range.getLimit() <= 0 || range.getLimit() > PageSize.FIRST_KEYS));
     }
 
-    /** If {@link #send} has truncated a range of the request, returns the number of keys that it has returned. */
-    public static OptionalInt truncatedAt(Message request, Message response) {
+    /** Returns the number of keys that were read from each range of the request that {@link #send} has truncated. */
+    public static List<Integer> truncatedAt(Message request, Message response) {
         if (request instanceof TxnRequest txn && response instanceof TxnResponse result) {
             List<RequestOp> branch = result.getSucceeded() ? txn.getSuccessList() : txn.getFailureList();
             return IntStream.range(0, Math.min(branch.size(), result.getResponsesCount()))
-                    .flatMap(i ->
-                            truncatedAt(
-                                    branch.get(i).getRequestRange(),
-                                    result.getResponses(i).getResponseRange())
-                                    .stream())
-                    .findFirst();
+                    .mapToObj(i -> truncatedAt(
+                            branch.get(i).getRequestRange(),
+                            result.getResponses(i).getResponseRange()))
+                    .flatMap(List::stream)
+                    .toList();
         }
         return request instanceof RangeRequest range
                         && response instanceof RangeResponse page
                         && page.getMore()
                         && page.getKvsCount() != range.getLimit()
-                ? OptionalInt.of(page.getKvsCount())
-                : OptionalInt.empty();
+                ? List.of(page.getKvsCount())
+                : List.of();
     }
 
     private long count(RangeRequest.Builder range) throws EtcdException, InterruptedException {

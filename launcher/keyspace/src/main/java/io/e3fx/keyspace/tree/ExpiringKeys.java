@@ -37,7 +37,10 @@ public record ExpiringKeys(Optional<KeyNode> first, boolean hasUnread) {
         for (int i = 0; i < count; i++) {
             Optional<KeyNode> expiring = nodes.get(i).filter(KeyNode::expires);
             if (expiring.isPresent()) {
-                return new ExpiringKeys(expiring, i + 1 < paths.size());
+                // A prefetched key lacks its TTL, which the dialog shows.
+                Optional<KeyNode> withTtl =
+                        expiring.get().remainingTtl().isPresent() ? expiring : keys.findInTree(probed.get(i));
+                return new ExpiringKeys(withTtl.filter(KeyNode::expires).or(() -> expiring), i + 1 < paths.size());
             }
         }
         return new ExpiringKeys(Optional.empty(), count < paths.size());

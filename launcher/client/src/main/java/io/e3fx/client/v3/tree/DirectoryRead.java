@@ -175,7 +175,8 @@ final class DirectoryRead {
         ByteString first = Pairs.bytes(listing.firstKey());
         ByteString next = ByteRange.ORDER.compare(first, range.from()) > 0 ? first : range.from();
         ByteRange window = range;
-        int limit = FIRST_PAGE;
+        // One key proves that a directory exists.
+        int limit = listing.equals(Listing.NONE) ? 1 : FIRST_PAGE;
         long unread = 0;
         while (range.contains(next) && !listing.isFull()) {
             ByteString from = next;

@@ -1,12 +1,15 @@
 package io.e3fx.testkit;
 
+import io.e3fx.client.EtcdError;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.v2.V2Error;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -49,6 +52,14 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
 
     private static final VirtualThreadSchedulerMXBean CARRIERS =
             ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+
+    static {
+        // Load both implementations of EtcdError now, because of JDK-8389310. If the second one were loaded during a
+        // request, a waiting virtual thread could enter a catch block that was compiled for only the first one, and
+        // would throw IncompatibleClassChangeError.
+        var _ = EtcdError.readOnly();
+        var _ = new V2Error(400, 0, "", Optional.empty(), OptionalLong.empty());
+    }
 
     private record Timer(long dueNanos, long sequence, Runnable action) {}
 

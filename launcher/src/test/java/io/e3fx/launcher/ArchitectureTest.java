@@ -27,7 +27,7 @@ class ArchitectureTest {
             cli: bench cli.cluster cli.command cli.completion cli.diagnostics cli.etcdctl cli.etcdctl.v2 \
                 cli.etcdctl.v3 cli.members cli.terminal cli.transfer cluster..
             cli.cluster: cli.command cli.eject cli.terminal cluster.. transfer
-            cli.command: cli.terminal cluster..
+            cli.command: cli.etcdctl cli.terminal cluster..
             cli.completion: cli.eject
             cli.diagnostics: bench cli.command cli.terminal cluster.. experiment health usage
             cli.eject: cluster..

@@ -76,6 +76,32 @@ class CtlGrpcIT {
         assertThat(ctl("put other b")).isEqualTo(new CommandRun(1, "", "Error: etcdserver: permission denied\n"));
     }
 
+    @Test
+    void otherCommandsTakeTheConnectionOptionsOfEtcdctl() throws Exception {
+        environment.put("ETCDCTL_CACERT", pem("ca"));
+        startEtcd("https", "--cert-file=" + pem("server"), "--key-file=" + pem("server-key"));
+        String flags = " --endpoints=:" + ports.getFirst() + " --insecure-skip-tls-verify --user=root";
+        String bench = "bench --load=put --connections=1 --rounds=1 --time=10ms";
+        assertThat(run(bench + flags + ":ignored").status()).isZero();
+        for (String command : List.of("put a b", "user add root:se:cret", "auth enable")) {
+            assertThat(ctl(command).status()).as(command).isZero();
+        }
+        environment.remove("ETCDCTL_CACERT");
+        environment.put("ETCDCTL_PASSWORD", "stale");
+        Path file = folder.resolve("keys.json");
+
+        for (String command : List.of("export " + file, "import " + file, "du", bench)) {
+            CommandRun run = run(command + flags + " --password=se:cret");
+            assertThat(run.status()).as(command + run.err()).isZero();
+        }
+        assertThat(run("du" + flags + ":se:cret").status()).isZero();
+        assertThat(run("du" + flags).err()).contains("password");
+        environment.remove("ETCDCTL_PASSWORD");
+        assertThat(CommandRun.onTerminal(environment, "se:cret\n", ("du --json" + flags).split(" "))
+                        .out())
+                .startsWith("{");
+    }
+
     /** Uses a separate process, so that names resolve from a hosts file and JVM warnings are visible. */
     @Test
     void writeSkipsEndpointWithUnknownHost() throws Exception {
@@ -118,7 +144,11 @@ class CtlGrpcIT {
     }
 
     private CommandRun ctl(String arguments) {
-        return CommandRun.of(environment, ("ctl " + arguments).split(" "));
+        return run("ctl " + arguments);
+    }
+
+    private CommandRun run(String arguments) {
+        return CommandRun.of(environment, arguments.split(" "));
     }
 
     private static String pem(String name) {

@@ -47,14 +47,18 @@ public record Endpoint(URI uri) {
         return parse(text, false);
     }
 
-    /** Parses a URL. The scheme defaults to https if TLS is configured, otherwise to http. */
+    /**
+     * Parses a URL. The scheme defaults to https if TLS is configured, otherwise to http. A port without a host, such
+     * as {@code :2379}, is on this machine, as in etcdctl.
+     */
     public static Endpoint parse(String text, boolean hasTls) {
         String url = text.strip();
         if (url.isEmpty()) {
             throw new IllegalArgumentException("URL is empty");
         }
+        String withScheme = url.contains("://") ? url : (hasTls ? "https://" : "http://") + url;
         try {
-            return new Endpoint(new URI(url.contains("://") ? url : (hasTls ? "https://" : "http://") + url));
+            return new Endpoint(new URI(withScheme.replaceFirst("://(:[0-9]+/?)$", "://127.0.0.1$1")));
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException("invalid URL: " + url, e);
         }

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.diagnostics;
 
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.ClientOptions;
+import io.e3fx.client.ClientLimits;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
@@ -13,13 +13,13 @@ import io.e3fx.launcher.bench.Rounds;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ConnectionFlags;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.launcher.cli.command.OneCluster;
+import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.TimeSpanOption;
-import io.e3fx.launcher.cluster.ClusterStatus;
-import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -74,11 +74,8 @@ public final class BenchCommand implements Callable<Integer> {
     @Mixin
     private final JsonOption json = new JsonOption();
 
-    @Option(
-            names = "--endpoints",
-            paramLabel = "URL[,URL]",
-            description = "Client URLs of the members to benchmark instead of a local cluster.")
-    private Optional<String> endpoints = Optional.empty();
+    @Mixin
+    private final ConnectionFlags connection;
 
     @Option(
             names = "--compare",
@@ -128,9 +125,8 @@ public final class BenchCommand implements Callable<Integer> {
 
     public BenchCommand(CommandContext context) {
         this.context = context;
+        this.connection = new ConnectionFlags(context, ClientLimits.defaults().responseTimeout());
     }
-
-    private record Target(List<Endpoint> members, ClientOptions options) {}
 
     /** One row of the report, with a result for each cluster. */
     private record Measured(Load load, int connections, List<BenchResult> clusters) {
@@ -146,8 +142,10 @@ public final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
         Rounds wanted = validatedRounds();
-        List<Target> targets = new ArrayList<>(List.of(firstTarget()));
-        compared.ifPresent(urls -> targets.add(parseTarget("--compare", urls)));
+        List<Target> targets = new ArrayList<>(List.of(connection.resolve(cluster.name())));
+        if (compared.isPresent()) {
+            targets.add(connection.remote("--compare", compared.get()));
+        }
         for (Target each : targets) {
             confirm(each.members());
         }
@@ -192,29 +190,6 @@ public final class BenchCommand implements Callable<Integer> {
 
     private ParameterException usageError(String message) {
         return new ParameterException(spec.commandLine(), message);
-    }
-
-    private Target parseTarget(String option, String urls) {
-        try {
-            return new Target(Endpoint.parseList(urls), ClientOptions.defaults());
-        } catch (IllegalArgumentException e) {
-            throw usageError(option + ": " + e.getMessage());
-        }
-    }
-
-    private Target firstTarget() throws CommandFailure, ClusterException, IOException {
-        if (endpoints.isPresent()) {
-            if (cluster.name().isPresent()) {
-                throw usageError("specify either a local cluster or --endpoints, not both");
-            }
-            return parseTarget("--endpoints", endpoints.get());
-        }
-        KnownCluster known = context.existingCluster(cluster.name());
-        ClusterStatus status = known.readStatus();
-        if (!status.isRunning()) {
-            throw CommandFailure.notRunning(known);
-        }
-        return new Target(status.layout().endpoints(), status.layout().access().options());
     }
 
     /** Prompts before putting load on a remote cluster, which may be in production use. */

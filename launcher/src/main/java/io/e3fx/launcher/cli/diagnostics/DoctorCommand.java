@@ -1,19 +1,21 @@
 package io.e3fx.launcher.cli.diagnostics;
 
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.tls.Validity;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ConnectionFlags;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
-import io.e3fx.launcher.cli.command.LoginOptions;
+import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
+import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MachineFinding;
 import io.e3fx.launcher.cluster.doctor.MachineCheck;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +26,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code e3fx doctor}: checks the requirements of a local cluster, or the health of any cluster. */
@@ -60,10 +61,7 @@ public final class DoctorCommand implements Callable<Integer> {
     private final JsonOption json = new JsonOption();
 
     @Mixin
-    private final LoginOptions login;
-
-    @Option(names = "--endpoints", paramLabel = "URL[,URL]", description = "Client URLs of a cluster to examine.")
-    private Optional<String> endpoints = Optional.empty();
+    private final ConnectionFlags connection;
 
     @Option(
             names = "--metrics-url",
@@ -85,13 +83,13 @@ public final class DoctorCommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     public DoctorCommand(CommandContext context) {
-        this.login = new LoginOptions(context);
+        this.connection = new ConnectionFlags(context, Duration.ofSeconds(5));
         this.context = context;
     }
 
     @Override
-    public Integer call() throws CommandFailure, IOException, InterruptedException {
-        List<MachineFinding> findings = endpoints.isPresent() ? examine(endpoints.get()) : checkMachine();
+    public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
+        List<MachineFinding> findings = connection.endpoints().isPresent() ? examine() : checkMachine();
         if (json.isEnabled()) {
             context.print(List.of(
                     JsonOption.text(findings.stream().map(DoctorCommand::json).toList())));
@@ -105,37 +103,32 @@ public final class DoctorCommand implements Callable<Integer> {
     private List<MachineFinding> checkMachine() throws CommandFailure, InterruptedException {
         for (var option : spec.commandLine().getParseResult().matchedOptions()) {
             if (!List.of("--json", "--cluster").contains(option.longestName())) {
-                throw invalid(option.longestName() + " requires --endpoints");
+                throw connection.invalid(option.longestName() + " requires --endpoints");
             }
         }
-        return new MachineCheck(context.cluster(cluster.name())).findings();
+        KnownCluster local = context.cluster(cluster.name());
+        connection.warnOfOtherCluster(local);
+        return new MachineCheck(local).findings();
     }
 
-    private List<MachineFinding> examine(String urls) throws IOException, InterruptedException {
-        if (cluster.name().isPresent()) {
-            throw invalid("specify either a local cluster or --endpoints");
-        }
+    private List<MachineFinding> examine() throws CommandFailure, ClusterException, IOException, InterruptedException {
         if (window.toSeconds() < 5 || window.compareTo(Duration.ofHours(1)) > 0) {
-            throw invalid("--window must be between 5s and 1h");
+            throw connection.invalid("--window must be between 5s and 1h");
         }
-        List<Endpoint> members;
         Optional<Endpoint> metrics;
         try {
-            members = Endpoint.parseList(urls, login.tlsFiles().isConfigured());
             metrics = metricsUrl.map(url -> Endpoint.parse(url.replaceFirst("(?<!/)/metrics$", "")));
         } catch (IllegalArgumentException e) {
-            throw invalid(String.valueOf(e.getMessage()));
+            throw connection.invalid(String.valueOf(e.getMessage()));
         }
-        ClientOptions options = login.clientOptions(members, Duration.ofSeconds(5));
-        Optional<Validity> certificate = login.tlsFiles().clientCertificate("").map(Validity::of);
+        Target target = connection.resolve(cluster.name());
+        Optional<Validity> certificate =
+                connection.tlsFiles().clientCertificate("").map(Validity::of);
         if (context.console().isTerminal()) {
             context.console().err().println("Observing the cluster for " + window.toSeconds() + " s...");
         }
-        return new HealthReport(options, metrics, certificate).examine(members, window, checksConsistency);
-    }
-
-    private ParameterException invalid(String message) {
-        return new ParameterException(spec.commandLine(), message);
+        return new HealthReport(target.options(), metrics, certificate)
+                .examine(target.members(), window, checksConsistency);
     }
 
     private static List<String> lines(List<MachineFinding> findings, AnsiColours colours) {

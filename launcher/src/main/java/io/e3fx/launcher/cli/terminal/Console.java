@@ -97,6 +97,11 @@ public final class Console {
      * @throws IOException if no password can be read
      */
     public String readPassword(String prompt) throws IOException {
+        return readPassword(prompt, out);
+    }
+
+    /** Reads a password likewise. Without a terminal, the prompt goes to {@code fallback}. */
+    public String readPassword(String prompt, PrintStream fallback) throws IOException {
         java.io.Console terminal = ofProcess ? System.console() : null;
         if (terminal != null && terminal.isTerminal()) {
             char[] password = terminal.readPassword("%s", prompt);
@@ -108,7 +113,7 @@ public final class Console {
         // Java provides no Console if the output is redirected. Standard input may still be a terminal, so disable its
         // echo with stty.
         try (TerminalEcho echo = ofProcess ? TerminalEcho.off() : TerminalEcho.unchanged()) {
-            PrintStream shown = echo.isOff() ? err : out;
+            PrintStream shown = echo.isOff() ? err : fallback;
             shown.print(prompt);
             shown.flush();
             String line = readLine();

@@ -30,7 +30,7 @@ class BenchCommandTest {
                     --rounds 0                         | the number of rounds and their duration must be positive
                     --time 0s                          | the number of rounds and their duration must be positive
                     --endpoints ftp://127.0.0.1        | --endpoints: URL scheme must be http or https
-                    demo --endpoints http://127.0.0.1  | specify either a local cluster or --endpoints, not both
+                    demo --endpoints http://127.0.0.1  | specify only one of a local cluster and --endpoints
                     """)
     void reportsInvalidArguments(String arguments, String message) {
         CommandRun runResult = CommandRun.of(home, ("bench " + arguments).split(" "));

@@ -1,0 +1,233 @@
+package io.e3fx.launcher.cli.command;
+
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.members.Hosts;
+import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Environment;
+import io.e3fx.launcher.cli.command.TargetOptions.Target;
+import io.e3fx.launcher.cli.etcdctl.ConnectionSettings;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
+import io.e3fx.launcher.cluster.spec.TimeSpan;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * etcdctl's connection options, for the commands that use a local cluster or any other. Each option defaults to its
+ * {@code ETCDCTL_*} variable, except {@code --endpoints}: a variable never changes which cluster a command uses.
+ */
+@Command
+public final class ConnectionFlags {
+    private static final String ENDPOINTS = "--endpoints";
+    private static final String DIAL_TIMEOUT = "--dial-timeout";
+    private static final String COMMAND_TIMEOUT = "--command-timeout";
+
+    private final CommandContext context;
+    private final Duration defaultTimeout;
+    private final ConnectionSettings settings = new ConnectionSettings(this::value);
+    private CommandSpec command = CommandSpec.create();
+    private @Nullable String typedPassword;
+
+    /** Creates the options of a command whose requests time out after {@code defaultTimeout}. */
+    public ConnectionFlags(CommandContext context, Duration defaultTimeout) {
+        this.context = context;
+        this.defaultTimeout = defaultTimeout;
+    }
+
+    @Spec
+    void defineOptions(CommandSpec own) {
+        command = own;
+        add("URL[,URL]", "Client URLs of the members to use instead of a local cluster.", ENDPOINTS);
+        add(
+                "USER[:PASSWORD]",
+                "User to authenticate as; prompts if the password is omitted (default: $ETCDCTL_USER).",
+                "--user");
+        add("PASSWORD", "Password for --user (default: $ETCDCTL_PASSWORD).", "--password");
+        add("FILE", "CA certificates in PEM format (default: $ETCDCTL_CACERT, or the system's CAs).", "--cacert");
+        add("FILE", "Client certificate in PEM format (default: $ETCDCTL_CERT).", "--cert");
+        add("FILE", "Private key of the client certificate in PEM format (default: $ETCDCTL_KEY).", "--key");
+        add("", "Do not verify the members' certificates; for testing only.", "--insecure-skip-tls-verify");
+        add("", "With =false, use TLS for addresses without a scheme.", "--insecure-transport");
+        String dial = TimeSpan.format(ClientLimits.defaults().connectTimeout());
+        add("TIME", "Timeout for establishing a connection (default: " + dial + ").", DIAL_TIMEOUT);
+        add(
+                "TIME",
+                "Timeout of each request (default: " + TimeSpan.format(defaultTimeout) + ").",
+                COMMAND_TIMEOUT,
+                "--timeout");
+    }
+
+    private void add(String label, String description, String... names) {
+        OptionSpec.Builder option = OptionSpec.builder(names).description(description);
+        command.addOption((label.isEmpty()
+                        ? option.type(Boolean.class)
+                        : option.type(String.class).paramLabel(label))
+                .build());
+    }
+
+    public Optional<String> endpoints() {
+        return typed(ENDPOINTS);
+    }
+
+    /** Returns the cluster at {@code --endpoints}, or else the local one, which must be running. Sends no request. */
+    public Target resolve(Optional<String> cluster) throws CommandFailure, ClusterException, IOException {
+        ClientLimits limits = limits();
+        if (endpoints().isPresent()) {
+            if (cluster.isPresent()) {
+                throw invalid("specify only one of a local cluster and --endpoints");
+            }
+            Target target = remote(ENDPOINTS, endpoints().get());
+            otherEndpoints(target.members())
+                    .ifPresent(other -> context.warn(other + " is ignored, because --endpoints overrides it"));
+            return target;
+        }
+        warnOfOtherCluster(context.cluster(cluster));
+        KnownCluster known = context.existingCluster(cluster);
+        ClusterStatus status = known.readStatus();
+        if (!status.isRunning()) {
+            throw CommandFailure.notRunning(known);
+        }
+        // A local cluster's own certificates and password take precedence over the variables, which may belong to
+        // another cluster.
+        LocalAccess own = status.layout().access();
+        TlsFiles files =
+                own.security().tls() ? new ConnectionSettings(this::typed).tlsFiles(own.tlsFiles()) : tlsFiles();
+        Optional<Credentials> login =
+                own.security().auth() && typed("--user").isEmpty() ? own.credentials() : credentials();
+        return target("cluster '" + known.name() + "'", status.layout().endpoints(), limits, files, login);
+    }
+
+    /** Returns the cluster at the addresses in an option. Reads the TLS files, and prompts for a missing password. */
+    public Target remote(String option, String urls) throws IOException {
+        TlsFiles files = tlsFiles();
+        List<Endpoint> members;
+        try {
+            members = settings.endpoints(urls);
+        } catch (IllegalArgumentException e) {
+            throw invalid(option + ": " + e.getMessage());
+        }
+        return target(urls, members, limits(), files, credentials());
+    }
+
+    /** Warns if {@code ETCDCTL_ENDPOINTS} names none of the members of the local cluster that the command uses. */
+    public void warnOfOtherCluster(KnownCluster local) {
+        otherEndpoints(local.exists() ? local.endpoints() : List.of())
+                .ifPresent(other -> context.warn(other + " is ignored: this command uses the local cluster '"
+                        + local.name() + "' unless you pass --endpoints"));
+    }
+
+    /** Describes {@code ETCDCTL_ENDPOINTS}, if it is set and has no address in common with {@code used}. */
+    private Optional<String> otherEndpoints(List<Endpoint> used) {
+        Optional<String> urls = variable(ENDPOINTS);
+        if (urls.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Endpoint> named;
+        try {
+            named = Endpoint.parseList(urls.get());
+        } catch (IllegalArgumentException _) {
+            // An invalid URL may contain a password, so it is not printed.
+            return Optional.of("ETCDCTL_ENDPOINTS");
+        }
+        if (named.stream().anyMatch(one -> used.stream().anyMatch(member -> Hosts.isSame(one, member)))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                named.stream().map(Endpoint::authority).collect(Collectors.joining(",", "ETCDCTL_ENDPOINTS (", ")")));
+    }
+
+    private static Target target(
+            String name, List<Endpoint> members, ClientLimits limits, TlsFiles files, Optional<Credentials> login)
+            throws IOException {
+        ClientOptions options = ClientOptions.defaults()
+                .withEnvironment(Environment.SYSTEM.forConnection())
+                .withLimits(limits);
+        if (files.isNeededFor(members)) {
+            options = options.withTls(files.context()).withCertificateUser(files.commonName(""));
+        }
+        return new Target(name, members, login.isPresent() ? options.withCredentials(login.get()) : options);
+    }
+
+    public TlsFiles tlsFiles() {
+        try {
+            return settings.tlsFiles();
+        } catch (IllegalArgumentException e) {
+            throw invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<Credentials> credentials() throws IOException {
+        return settings.credentials(() -> {
+            if (typedPassword == null) {
+                typedPassword = context.console()
+                        .readPassword("Password: ", context.console().err());
+            }
+            return typedPassword;
+        });
+    }
+
+    /** Rejects invalid timeouts, also if the command will not connect. */
+    void validate() {
+        var _ = limits();
+    }
+
+    private ClientLimits limits() {
+        ClientLimits defaults = ClientLimits.defaults();
+        return defaults.withTimeouts(
+                timeout(DIAL_TIMEOUT, defaults.connectTimeout()), timeout(COMMAND_TIMEOUT, defaultTimeout));
+    }
+
+    private Duration timeout(String option, Duration usual) {
+        String source = typed(option).isPresent() ? option : variableName(option);
+        try {
+            Duration time = value(option).map(TimeSpan::parse).orElse(usual);
+            if (!time.isPositive()) {
+                throw invalid(source + " must be positive");
+            }
+            return time;
+        } catch (IllegalArgumentException e) {
+            throw invalid(source + ": " + e.getMessage());
+        }
+    }
+
+    private Optional<String> value(String option) {
+        // ETCDCTL_PASSWORD may belong to another login, so it yields to USER:PASSWORD.
+        if (option.equals("--password") && value("--user").orElse("").contains(":")) {
+            return typed(option);
+        }
+        return typed(option).or(() -> variable(option));
+    }
+
+    private Optional<String> typed(String option) {
+        Object value = command.findOption(option).getValue();
+        return Optional.ofNullable(value).map(Object::toString);
+    }
+
+    private Optional<String> variable(String option) {
+        return Optional.ofNullable(context.environment().get(variableName(option)))
+                .filter(text -> !text.isBlank());
+    }
+
+    private static String variableName(String option) {
+        return "ETCDCTL_" + option.substring(2).replace('-', '_').toUpperCase(Locale.ROOT);
+    }
+
+    public ParameterException invalid(String message) {
+        return new ParameterException(command.commandLine(), message);
+    }
+}

@@ -1,0 +1,74 @@
+package io.e3fx.launcher.cli.etcdctl;
+
+import io.e3fx.client.Credentials;
+import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The meaning of etcdctl's TLS and login flags, for every command that takes them.
+ *
+ * @param flags returns the value of a flag such as {@code --cacert}, from the command line or else from its variable
+ */
+public record ConnectionSettings(Function<String, Optional<String>> flags) {
+
+    /** Asks the user for a password. */
+    @FunctionalInterface
+    public interface PasswordPrompt {
+        String read() throws IOException;
+    }
+
+    /** Returns the TLS settings, with the files of {@code fallback} for the flags that are not set. */
+    public TlsFiles tlsFiles(TlsFiles fallback) {
+        return new TlsFiles(
+                text("--cacert").map(Path::of).or(fallback::trustedCa),
+                text("--cert").map(Path::of).or(fallback::certificate),
+                text("--key").map(Path::of).or(fallback::key),
+                isEnabled("--insecure-skip-tls-verify").orElse(false) ? TlsFiles.Check.OFF : TlsFiles.Check.ON);
+    }
+
+    public TlsFiles tlsFiles() {
+        return tlsFiles(TlsFiles.none());
+    }
+
+    /**
+     * Parses comma-separated addresses. One without a scheme uses https if any flag asks for TLS.
+     *
+     * @throws IllegalArgumentException with a message for the user
+     */
+    public List<Endpoint> endpoints(String urls) {
+        return Endpoint.parseList(
+                urls,
+                tlsFiles().isConfigured() || !isEnabled("--insecure-transport").orElse(true));
+    }
+
+    /** Returns the login, if there is a user. With {@code --password}, a colon is part of the user's name. */
+    public Optional<Credentials> credentials(PasswordPrompt prompt) throws IOException {
+        Optional<String> user = text("--user");
+        if (user.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> password = text("--password");
+        String[] parts = user.get().split(":", 2);
+        if (password.isEmpty() && parts.length == 2) {
+            return Optional.of(new Credentials(parts[0], parts[1]));
+        }
+        return Optional.of(new Credentials(user.get(), password.isPresent() ? password.get() : prompt.read()));
+    }
+
+    private Optional<Boolean> isEnabled(String flag) {
+        return text(flag).map(value -> switch (value) {
+            case "1", "t", "T", "true", "TRUE", "True" -> true;
+            case "0", "f", "F", "false", "FALSE", "False" -> false;
+            default -> throw new IllegalArgumentException(flag + " must be true or false, not '" + value + "'");
+        });
+    }
+
+    private Optional<String> text(String flag) {
+        return flags.apply(flag).filter(value -> !value.isBlank());
+    }
+}

@@ -29,6 +29,7 @@ final class CsvFile {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final String BASE64 = "base64";
+    private static final List<String> COLUMNS = List.of("key", "value", "ttl", "encoding");
 
     /**
      * The supported cell separators. If the header row has a space after its comma or semicolon, the space is part of
@@ -49,7 +50,7 @@ final class CsvFile {
 
     /** Writes the table after a byte-order mark, without which spreadsheets do not detect UTF-8. */
     static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
-        out.append(BYTE_ORDER_MARK).append("key,value,ttl,encoding\n");
+        out.append(BYTE_ORDER_MARK).append(String.join(",", COLUMNS)).append('\n');
         for (FileEntry entry : entries) {
             boolean isBase64 = !entry.value().isText()
                     || CONTROL_CHARACTER.matcher(entry.value().text()).find();
@@ -96,6 +97,9 @@ final class CsvFile {
             }
             if (!areColumns(names)) {
                 throw new InvalidFileException(Fault.NO_COLUMNS);
+            }
+            if (names.equals(COLUMNS)) {
+                entries.beginFlat();
             }
         } catch (CsvParseException _) {
             throw new InvalidFileException(Fault.UNCLOSED, handler.buildRecord().line());

@@ -48,6 +48,20 @@ final class EntryCollector {
         entries.add(entry);
     }
 
+    /** Notes that the file starts like a flat export. */
+    void beginFlat() {
+        naming = Naming.FLAT;
+    }
+
+    /** Notes an object or mapping below the top of a nested file. */
+    void beginDirectory(String name) {
+        if (name.isEmpty()) {
+            naming = Naming.BELOW_EMPTY_NAME;
+        } else if (naming == Naming.FLAT) {
+            naming = Naming.RELATIVE;
+        }
+    }
+
     void addLoss(Loss loss, String name) {
         losses.add(loss, name);
     }

@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -30,12 +29,6 @@ public final class ExportAdapter {
      * directory's first entry. Used only to sort the entries of nested formats.
      */
     private final List<Level> levels = new ArrayList<>();
-
-    /**
-     * The position of the first key that starts with a separator. Such keys belong to the directory with the empty
-     * name. Its position must be remembered, because it is the only directory whose keys may not arrive consecutively.
-     */
-    private OptionalInt firstWithLeadingSeparator = OptionalInt.empty();
 
     private int count;
 
@@ -161,20 +154,15 @@ public final class ExportAdapter {
      * Returns a sort key that keeps each directory's entries together, with directories in order of first appearance.
      */
     private Bytes nestedSortKey(String name) {
-        String[] names = separatorPattern.split(name, -1);
+        String[] names = NestedWriter.split(name, separator);
         ByteBuffer order = ByteBuffer.allocate(Integer.BYTES * names.length);
         for (int depth = 0; depth < names.length - 1; depth++) {
             if (depth == levels.size() || !levels.get(depth).name().equals(names[depth])) {
                 levels.subList(depth, levels.size()).clear();
-                levels.add(new Level(names[depth], depth == 0 && names[0].isEmpty() ? leadingPosition() : count));
+                levels.add(new Level(names[depth], count));
             }
             order.putInt(levels.get(depth).position());
         }
         return Bytes.of(order.putInt(count).array());
-    }
-
-    private int leadingPosition() {
-        firstWithLeadingSeparator = OptionalInt.of(firstWithLeadingSeparator.orElse(count));
-        return firstWithLeadingSeparator.getAsInt();
     }
 }

@@ -198,7 +198,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
                 continue;
             }
             if (key.startsWith(prefix)) {
-                named.accept(item.entry().withName(key.slice(prefix.size(), key.size())));
+                named.accept(item.entry().withName(Placement.name(key, prefix, separator)));
             } else {
                 unnamed.accept(key);
             }

@@ -14,6 +14,10 @@ public record FileContents(List<FileEntry> entries, Naming naming, Losses losses
     public enum Naming {
         /** Names are relative to a directory. */
         RELATIVE,
+        /** Relative names, in a flat layout that an export of release 1.0 may have written. */
+        FLAT,
+        /** Relative names, some below an empty name at the top, as in a nested export of release 1.0. */
+        BELOW_EMPTY_NAME,
         /** Each name in the file is a complete key. */
         WHOLE
     }

@@ -113,7 +113,7 @@ final class JsonFile {
     }
 
     private static void readKeys(JsonParser in, char separator, EntryCollector entries) throws InvalidFileException {
-
+        entries.beginFlat();
         while (in.nextValue() != JsonToken.END_OBJECT) {
             readValue(in, in.currentName(), separator, entries);
         }
@@ -123,6 +123,7 @@ final class JsonFile {
             throws InvalidFileException {
         switch (in.currentToken()) {
             case START_OBJECT -> {
+                entries.beginDirectory(name);
                 boolean isEmpty = true;
                 while (in.nextToken() == JsonToken.PROPERTY_NAME) {
                     isEmpty = false;

@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Turns the entries of a file into keys of a cluster. Immutable.
@@ -50,17 +48,18 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      *
      * @param top the destination directory
      */
-    public Wanted wanted(FileContents contents, Bytes prefix, TreePath top, Instant now) {
-        Bytes start = contents.naming() == FileContents.Naming.WHOLE
-                ? prefixForWholeKeys(contents.entries()::stream, prefix, top)
-                : prefix;
+    public Wanted wanted(FileContents contents, Bytes prefix, TreePath top, Instant now) throws InvalidFileException {
         Losses.Collector losses = new Losses.Collector();
+        Placement placement = Placement.of(contents.naming(), contents.entries(), prefix, separator, losses);
+        Set<Bytes> names = new HashSet<>();
         List<KeyRow> keys = new ArrayList<>();
         Set<TreePath> directories = new HashSet<>();
         for (FileEntry entry : contents.entries()) {
-            Bytes name = start.concat(entry.name());
+            Bytes name = placement.key(entry.name());
             if (name.isEmpty()) {
                 losses.add(Loss.NAME, entry.name().toString());
+            } else if (!names.add(name)) {
+                throw new InvalidFileException(InvalidFileException.Fault.DUPLICATE_KEY, name.toString(), 0);
             } else {
                 TreePath path = TreePath.of(name, separator);
                 path.ancestors().stream()
@@ -72,15 +71,15 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
         }
         keys.replaceAll(key ->
                 directories.contains(key.path()) ? key.withPath(key.path().asOwnKey()) : key);
-        return new Wanted(Subtree.of(keys), mayOmit(contents, start, top), losses.losses());
+        return new Wanted(Subtree.of(keys), mayOmit(contents, placement, top), losses.losses());
     }
 
-    private Predicate<TreePath> mayOmit(FileContents contents, Bytes start, TreePath top) {
+    private Predicate<TreePath> mayOmit(FileContents contents, Placement placement, TreePath top) {
         Losses losses = contents.losses();
         List<TreePath> skipped = new ArrayList<>();
         for (Loss loss : List.of(Loss.NO_VALUE, Loss.LIST)) {
             List<String> names = losses.names().getOrDefault(loss, List.of());
-            names.forEach(name -> skipped.add(TreePath.of(start.concat(Bytes.of(name)), separator)));
+            names.forEach(name -> skipped.add(TreePath.of(placement.key(Bytes.of(name)), separator)));
             if (names.size() < losses.count(loss)) {
                 skipped.add(top);
             }
@@ -88,28 +87,9 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
         // If the file's names are relative to a directory "/a/", the file always omits the key "/a", which has no
         // relative name.
         return key -> losses.names().containsKey(Loss.PARTIAL)
-                || (contents.naming() == FileContents.Naming.RELATIVE
+                || (contents.naming() != FileContents.Naming.WHOLE
                         && key.bytes().equals(top.bytes()))
                 || skipped.stream().anyMatch(key::isAtOrBelow);
-    }
-
-    /**
-     * Returns the prefix to prepend to a file's absolute keys. If all keys are already in the directory {@code top},
-     * the result leaves their names unchanged. Otherwise it moves them into {@code top}, without doubling the
-     * separator.
-     */
-    Bytes prefixForWholeKeys(Supplier<Stream<FileEntry>> entries, Bytes prefix, TreePath top) {
-        boolean areInside = top.isRoot()
-                || entries.get()
-                        .allMatch(entry -> TreePath.of(entry.name(), separator).isAtOrBelow(top));
-        return areInside ? Bytes.EMPTY : withoutDoubledSeparator(entries.get(), prefix);
-    }
-
-    /** Removes the prefix's trailing separator if every entry's name starts with a separator. */
-    Bytes withoutDoubledSeparator(Stream<FileEntry> entries, Bytes prefix) {
-        return !prefix.isEmpty() && entries.allMatch(entry -> entry.name().indexOf(separator, 0) == 0)
-                ? prefix.slice(0, prefix.size() - 1)
-                : prefix;
     }
 
     static KeyEntry entry(Key key, FileEntry entry, Instant now) {

@@ -39,6 +39,15 @@ public enum Loss {
      * characters.
      */
     QUOTES,
+    /** The key gets a doubled separator after the prefix, because the file looks like an export of release 1.0. */
+    DOUBLED_SEPARATOR,
+    /**
+     * All names are below an empty name, which release 1.0 wrote both for whole keys and for a doubled separator. They
+     * are read as whole keys. The only name of this loss is the prefix that would double the separator.
+     */
+    EMPTY_TOP,
+    /** A whole key keeps its name, because it is already inside the directory into which other keys are moved. */
+    ALREADY_INSIDE,
     /** The file has no keys. */
     NO_KEYS,
     /** Git or Finder metadata is skipped. */

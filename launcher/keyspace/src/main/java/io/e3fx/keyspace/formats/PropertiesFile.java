@@ -59,6 +59,7 @@ final class PropertiesFile {
      */
     static void read(BufferedReader text, EntryCollector entries) throws InvalidFileException {
 
+        entries.beginFlat();
         StringBuilder entry = new StringBuilder();
         int number = 0;
         int first = 0;

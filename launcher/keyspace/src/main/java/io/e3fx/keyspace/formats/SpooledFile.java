@@ -25,9 +25,10 @@ public final class SpooledFile implements AutoCloseable {
     private static final int MAX_BATCH_KEYS = 4096;
     private static final int MAX_BATCH_BYTES = 4 << 20;
 
+    /** The entries, each with its key as the sort key. */
     private final Spool spool = new Spool();
+
     private final char separator;
-    private final Bytes start;
     private final Losses losses;
     private long keyCount;
 
@@ -39,15 +40,24 @@ public final class SpooledFile implements AutoCloseable {
     /** Reads a file or a folder, and places its keys in the directory that the user typed. Blocks. */
     public SpooledFile(Path path, String directory, char separator) throws InvalidFileException {
         this.separator = separator;
-        KeyNaming naming = new KeyNaming(false, separator);
-        Bytes prefix = naming.prefix(directory);
-        EntryCollector found = new EntryCollector(Optional.of(spool));
-        try {
+        Losses.Collector warnings = new Losses.Collector();
+        try (Spool named = new Spool()) {
+            EntryCollector found = new EntryCollector(Optional.of(named));
             read(path, found);
-            start = found.contents().naming() == FileContents.Naming.WHOLE
-                    ? naming.prefixForWholeKeys(this::entries, prefix, naming.top(prefix))
-                    : naming.withoutDoubledSeparator(entries(), prefix);
-            checkNames(found);
+            Placement placement = Placement.of(
+                    found.contents().naming(),
+                    () -> StreamSupport.stream(named.spliterator(), false)
+                            .map(Spool.Item::entry)
+                            .iterator(),
+                    new KeyNaming(false, separator).prefix(directory),
+                    separator,
+                    warnings);
+            for (Spool.Item item : named) {
+                spool.add(
+                        placement.key(item.sortKey()), item.rank(), item.entry().withName(Bytes.EMPTY));
+            }
+            checkKeys(warnings);
+            losses = found.contents().losses().plus(warnings.losses());
         } catch (UncheckedIOException e) {
             close();
             throw new InvalidFileException(Fault.UNREADABLE, path, String.valueOf(e.getMessage()));
@@ -55,7 +65,6 @@ public final class SpooledFile implements AutoCloseable {
             close();
             throw e;
         }
-        losses = found.contents().losses();
     }
 
     private void read(Path path, EntryCollector found) throws InvalidFileException {
@@ -79,7 +88,7 @@ public final class SpooledFile implements AutoCloseable {
         return file.isFile() ? List.of(file.length(), file.lastModified()) : List.of();
     }
 
-    private void checkNames(EntryCollector found) throws InvalidFileException {
+    private void checkKeys(Losses.Collector warnings) throws InvalidFileException {
         Bytes previous = null;
         for (Spool.Item item : spool) {
             if (item.sortKey().equals(previous)) {
@@ -87,19 +96,15 @@ public final class SpooledFile implements AutoCloseable {
                         Fault.DUPLICATE_KEY, item.sortKey().toString(), (int) item.rank());
             }
             previous = item.sortKey();
-            if (previous.isEmpty() && start.isEmpty()) {
-                found.addLoss(Loss.NAME, previous.toString());
+            if (previous.isEmpty()) {
+                warnings.add(Loss.NAME, previous.toString());
             } else {
                 keyCount++;
             }
         }
         if (previous == null) {
-            found.addLoss(Loss.NO_KEYS, "");
+            warnings.add(Loss.NO_KEYS, "");
         }
-    }
-
-    private Stream<FileEntry> entries() {
-        return StreamSupport.stream(spool.spliterator(), false).map(Spool.Item::entry);
     }
 
     /** Returns the number of keys in all batches. */
@@ -124,8 +129,9 @@ public final class SpooledFile implements AutoCloseable {
     private List<KeyEntry> nextBatch(Iterator<Spool.Item> items, Instant now) {
         List<KeyEntry> batch = new ArrayList<>();
         for (long bytes = 0; items.hasNext() && batch.size() < MAX_BATCH_KEYS && bytes < MAX_BATCH_BYTES; ) {
-            FileEntry entry = items.next().entry();
-            Bytes key = start.concat(entry.name());
+            Spool.Item item = items.next();
+            FileEntry entry = item.entry();
+            Bytes key = item.sortKey();
             if (!key.isEmpty()) {
                 batch.add(KeyNaming.entry(new Key(key), entry, now));
                 bytes += entry.value().size();

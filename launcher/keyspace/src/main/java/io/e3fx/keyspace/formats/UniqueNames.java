@@ -64,7 +64,7 @@ final class UniqueNames implements AutoCloseable {
      * @param isUnchanged whether this is the key's original name
      */
     void claim(String name, boolean isUnchanged) {
-        int end = format.isTree() ? name.indexOf(separator) : -1;
+        int end = format.isTree() ? NestedWriter.firstSplit(name, separator) : -1;
         for (; end >= 0; end = name.indexOf(separator, end + 1)) {
             if (!previous.regionMatches(0, name, 0, end + 1)) {
                 add(name.substring(0, end), 0, Bytes.EMPTY);

@@ -30,7 +30,7 @@ final class YamlFile {
 
     /** Matches names that need no quotes. Excludes YAML keywords. */
     private static final Pattern PLAIN_NAME =
-            Pattern.compile("(?!(?i:true|false|yes|no|on|off|null|y|n)$)[A-Za-z][\\w./-]{0,100}");
+            Pattern.compile("(?!(?i:true|false|yes|no|on|off|null|y|n)$)[A-Za-z/][\\w./-]{0,100}");
 
     /**
      * Matches a line that can safely be written in a YAML block scalar. A line with trailing whitespace does not match,

@@ -147,6 +147,7 @@ final class YamlReader {
             if (parser.checkEvent(Event.ID.MappingEnd)) {
                 entries.addLoss(Loss.EMPTY_DIRECTORY, prefix + key.getValue());
             }
+            entries.beginDirectory(prefix + key.getValue());
             stream(prefix + key.getValue() + separator, depth + 1);
         }
         parser.next();
@@ -177,7 +178,10 @@ final class YamlReader {
         String name = prefix + member.name();
         switch (member.value()) {
             case MappingNode inside when inside.getValue().isEmpty() -> entries.addLoss(Loss.EMPTY_DIRECTORY, name);
-            case MappingNode inside -> read(inside, name + separator, depth + 1);
+            case MappingNode inside -> {
+                entries.beginDirectory(name);
+                read(inside, name + separator, depth + 1);
+            }
             case ScalarNode value when value.getTag().equals(Tag.NULL) -> entries.addLoss(Loss.NO_VALUE, name);
             case ScalarNode value
             when value.getTag().equals(Tag.BINARY) ->

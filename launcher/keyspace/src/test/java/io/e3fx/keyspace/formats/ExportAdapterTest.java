@@ -69,18 +69,17 @@ class ExportAdapterTest {
             assertThat(ExportAdapter.adapt(source, FileFormat.YAML, '/').preview())
                     .isEqualTo("""
                     "!a": "v"
-                    ? ""
-                    : k10: "v"
-                      k1: "v"
-                      a:
-                        x: "v"
-                        s:
-                          z: "v"
-                      a_: "v"
-                      a-b:
-                        "y": "v"
+                    /k10: "v"
+                    /k1: "v"
                     foo: "v"
                     zz:
+                      "y": "v"
+                    /a:
+                      x: "v"
+                      s:
+                        z: "v"
+                    /a_: "v"
+                    /a-b:
                       "y": "v"
                     """);
         }

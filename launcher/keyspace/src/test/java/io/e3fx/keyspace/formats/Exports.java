@@ -5,6 +5,7 @@ import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Builds exports from given entries. */
@@ -24,6 +25,15 @@ final class Exports {
                 TreePath key = TreePath.of(directory.prefix().concat(entry.name()), separator);
                 source.entry(new KeyRow(key, Optional.of(entry.value()), Optional.empty(), entry.ttl(), 1, 1));
             }
+            return ExportAdapter.adapt(source, format, separator);
+        }
+    }
+
+    /** Builds the export of a prefix, as the command does. The keys must be sorted. */
+    static Export below(Bytes prefix, Map<Bytes, Bytes> keys, FileFormat format, char separator) {
+        try (ExportSource source = ExportSource.below(prefix, separator)) {
+            keys.forEach((key, value) -> source.entry(new KeyRow(
+                    TreePath.of(key, separator), Optional.of(value), Optional.empty(), Optional.empty(), 1, 1)));
             return ExportAdapter.adapt(source, format, separator);
         }
     }

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -29,6 +31,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RoundTripTest {
 
     private static final int RUNS = 400;
+
+    private static final List<String> PREFIXES = List.of("", "", "/", "/d", "/d/", "/d//", "d", "//d/e");
 
     /** Strings with a special meaning in one of the formats, a shell, a spreadsheet or an editor. */
     private static final List<String> AWKWARD = List.of(
@@ -204,6 +208,37 @@ class RoundTripTest {
         }
     }
 
+    /** The app and the command must both arrive at the keys that were exported, unless the export reports a loss. */
+    @ParameterizedTest
+    @EnumSource
+    void importWithTheExportedPrefixGivesTheSameKeys(FileFormat format, @TempDir Path home) throws Exception {
+        int exactCount = 0;
+        for (int seed = 0; seed < RUNS; seed++) {
+            char separator = separator(seed);
+            Random random = new Random(~seed);
+            String directory = PREFIXES.get(random.nextInt(PREFIXES.size())).replace('/', separator);
+            Bytes prefix = new KeyNaming(false, separator).prefix(directory);
+            Map<Bytes, Bytes> keys = new TreeMap<>();
+            for (FileEntry entry : entries(seed)) {
+                String leading = String.valueOf(separator).repeat(Math.max(0, random.nextInt(6) - 3));
+                keys.put(prefix.concat(Bytes.of(leading)).concat(entry.name()), entry.value());
+            }
+            keys.remove(Bytes.EMPTY);
+            Path file = home.resolve(seed + "." + format.extension());
+            try (Export export = Exports.below(prefix, keys, format, separator)) {
+                if (keys.isEmpty() || !export.losses().equals(Losses.NONE)) {
+                    continue;
+                }
+                export.write(file, _ -> {});
+            }
+            exactCount++;
+            assertThat(Imports.of(file, directory, separator))
+                    .as("seed %d, directory %s", seed, directory)
+                    .isEqualTo(keys);
+        }
+        assertThat(exactCount).isGreaterThanOrEqualTo(5);
+    }
+
     @Test
     void roundTripsThroughFolder(@TempDir Path home) throws Exception {
         for (int seed = 0; seed < RUNS / 4; seed++) {
@@ -251,10 +286,13 @@ class RoundTripTest {
                 .as("seed %d", seed)
                 .extracting(FileEntry::value)
                 .isSubsetOf(entries.stream().map(FileEntry::value).toList());
-        Bytes prefix = format == FileFormat.ETCDCTL ? Bytes.of(separator(seed) + "d" + separator(seed)) : Bytes.EMPTY;
+        Bytes prefix = Bytes.of(separator(seed) + "d" + separator(seed));
+        UnaryOperator<Bytes> named =
+                key -> format == FileFormat.ETCDCTL ? key : Placement.name(key, prefix, separator(seed));
         assertThat(entries)
                 .as("seed %d", seed)
-                .filteredOn(entry -> !exported.entries().contains(entry.withName(prefix.concat(entry.name()))))
+                .filteredOn(
+                        entry -> !exported.entries().contains(entry.withName(named.apply(prefix.concat(entry.name())))))
                 .hasSize(omitted + exported.losses().count(Loss.RENAMED));
     }
 

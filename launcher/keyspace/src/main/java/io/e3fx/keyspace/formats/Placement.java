@@ -1,0 +1,76 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.formats.FileContents.Naming;
+
+/**
+ * The rule that turns a name in a file and a prefix into a key, and {@linkplain #name its inverse}. Immutable.
+ *
+ * <p>The key is the prefix followed by the name. If the name starts with a separator, that one and the prefix's last
+ * count as one. A whole key that is already inside the directory keeps its name.
+ *
+ * @param prefix empty, or a directory and its separator
+ * @param doublesSeparator whether the prefix keeps its last separator in any case, as exports of release 1.0 need
+ */
+record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSeparator) {
+
+    /** Returns the placement of a file's names, and reports the keys that the user may not expect. */
+    static Placement of(
+            Naming naming, Iterable<FileEntry> entries, Bytes prefix, char separator, Losses.Collector warnings) {
+        Placement usual = new Placement(prefix, separator, naming, false);
+        if (prefix.isEmpty() || naming == Naming.RELATIVE) {
+            return usual;
+        }
+        boolean hasPlain = false;
+        boolean hasSpecial = false;
+        for (FileEntry entry : entries) {
+            hasPlain |= !usual.isSpecial(entry.name());
+            hasSpecial |= usual.isSpecial(entry.name());
+        }
+        if (!hasPlain && naming == Naming.BELOW_EMPTY_NAME && prefix.size() > 1) {
+            warnings.add(
+                    Loss.EMPTY_TOP,
+                    prefix.concat(Bytes.of(String.valueOf(separator))).toString());
+        }
+        if (!hasPlain || !hasSpecial) {
+            return usual;
+        }
+        Placement placement = new Placement(prefix, separator, naming, naming != Naming.WHOLE);
+        for (FileEntry entry : entries) {
+            if (usual.isSpecial(entry.name())) {
+                warnings.add(
+                        naming == Naming.WHOLE ? Loss.ALREADY_INSIDE : Loss.DOUBLED_SEPARATOR,
+                        placement.key(entry.name()).toString());
+            }
+        }
+        return placement;
+    }
+
+    /**
+     * Whether the name is a whole key inside the directory, or may be release 1.0's name for a key with a doubled
+     * separator after the prefix. In a flat file, two separators show that {@link #name} wrote it.
+     */
+    private boolean isSpecial(Bytes name) {
+        return naming == Naming.WHOLE
+                ? isInside(name)
+                : name.has(0, separator) && !(naming == Naming.FLAT && name.has(1, separator));
+    }
+
+    private boolean isInside(Bytes key) {
+        return TreePath.of(key, separator).isAtOrBelow(TreePath.ofPrefix(prefix));
+    }
+
+    Bytes key(Bytes name) {
+        if (prefix.isEmpty() || (naming == Naming.WHOLE && isInside(name))) {
+            return name;
+        }
+        return prefix.concat(name.has(0, separator) && !doublesSeparator ? name.slice(1, name.size()) : name);
+    }
+
+    /** Returns the name that an export gives a key that starts with the prefix. */
+    static Bytes name(Bytes key, Bytes prefix, char separator) {
+        boolean isDoubled = !prefix.isEmpty() && key.has(prefix.size(), separator);
+        return key.slice(prefix.size() - (isDoubled ? 1 : 0), key.size());
+    }
+}

@@ -1,0 +1,38 @@
+package io.e3fx.keyspace.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.KeyEntry;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Reads a file both as the app and as the command do. */
+final class Imports {
+    private Imports() {}
+
+    /** Returns the keys and values, after checking that the app and the command agree. */
+    static Map<Bytes, Bytes> of(Path file, String directory, char separator) throws InvalidFileException {
+        Map<Bytes, Bytes> command = new TreeMap<>();
+        try (SpooledFile keys = new SpooledFile(file, directory, separator)) {
+            keys.batches(Instant.EPOCH).forEach(batch -> add(batch, command));
+        }
+        KeyNaming naming = new KeyNaming(false, separator);
+        Bytes prefix = naming.prefix(directory);
+        Map<Bytes, Bytes> app = new TreeMap<>();
+        add(
+                naming.wanted(KeyFiles.read(file, separator), prefix, naming.top(prefix), Instant.EPOCH)
+                        .subtree()
+                        .entries(),
+                app);
+        assertThat(app).as("the app's keys for %s in %s", file, directory).isEqualTo(command);
+        return command;
+    }
+
+    private static void add(List<KeyEntry> entries, Map<Bytes, Bytes> keys) {
+        entries.forEach(entry -> keys.put(entry.key().bytes(), entry.value().orElseThrow()));
+    }
+}

@@ -1,0 +1,8 @@
+? ""
+: services:
+    port: "1"
+    db:
+      host: "1"
+    ? ""
+    : greeter:
+        a: "1"

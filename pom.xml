@@ -38,6 +38,7 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <atlantafx.version>2.1.0</atlantafx.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <controlsfx.version>11.2.4</controlsfx.version>
     <errorprone.version>2.52.0</errorprone.version>
     <jackson.version>3.2.4</jackson.version>
@@ -133,6 +134,7 @@
       <dependency><groupId>io.github.mkpaz</groupId><artifactId>atlantafx-base</artifactId><version>${atlantafx.version}</version></dependency>
       <dependency><groupId>org.controlsfx</groupId><artifactId>controlsfx</artifactId><version>${controlsfx.version}</version></dependency>
       <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>${javadiffutils.version}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency><groupId>com.github.javakeyring</groupId><artifactId>java-keyring</artifactId><version>${javakeyring.version}</version></dependency>
       <dependency><groupId>com.github.weisj</groupId><artifactId>jsvg</artifactId><version>${jsvg.version}</version></dependency>

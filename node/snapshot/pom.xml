@@ -14,5 +14,6 @@
   <dependencies>
     <dependency><groupId>io.e3fx</groupId><artifactId>base</artifactId></dependency>
     <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
   </dependencies>
 </project>

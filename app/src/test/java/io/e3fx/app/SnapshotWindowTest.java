@@ -132,7 +132,8 @@ class SnapshotWindowTest extends KitWindow {
         byte[] saved = Files.readAllBytes(backup);
         expectError(Files.write(home.resolve("cut.db"), Arrays.copyOf(saved, 3 * 4096)), "is truncated");
         expectError(Files.writeString(home.resolve("text"), "text\n".repeat(5000)), "not an etcd snapshot");
-        expectError(home, "no readable member/snap/db");
+        expectError(home, "several snapshots: backup.db, cut.db");
+        expectError(Files.createDirectory(home.resolve("empty")), "has no snapshot");
 
         Path data = home.resolve("data");
         Files.write(

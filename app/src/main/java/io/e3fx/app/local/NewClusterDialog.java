@@ -100,6 +100,7 @@ public final class NewClusterDialog extends RequestDialog {
         snapshotField = new PathField("new-cluster-from", texts);
         snapshotField.textField().setText(snapshot.map(Path::toString).orElse(""));
         snapshotField.addChooser("snapshot.open.file", () -> snapshotField.openFile(owner));
+        snapshotField.addChooser("snapshot.open.directory", () -> snapshotField.openFolder(owner));
         append(
                 field(texts.get("newCluster.name"), name),
                 field(texts.get("newCluster.members"), sizes),

@@ -68,17 +68,11 @@ final class DatabaseFile implements Closeable {
     /** Opens a file for reading; {@code progress} receives the fraction that has been decompressed. */
     static DatabaseFile open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
         if (!Files.readAttributes(path, BasicFileAttributes.class).isRegularFile()) {
-            throw SnapshotException.foreign(
-                    Files.isDirectory(path)
-                            ? "the directory has no readable member/snap/db"
-                            : "it is not a regular file");
-        }
-        if (!Files.isReadable(path)) {
-            throw new AccessDeniedException(path.toString());
+            throw SnapshotException.foreign("it is not a regular file");
         }
         String head = new String(head(path), ISO_8859_1);
         if (!Unpacking.isPacked(head)) {
-            return new DatabaseFile(path, null);
+            return openUnpacked(path);
         }
         var unpacking = new Unpacking(progress);
         try {
@@ -89,7 +83,15 @@ final class DatabaseFile implements Closeable {
         }
     }
 
-    private static byte[] head(Path path) throws IOException {
+    /** Opens a file that is not an archive. */
+    static DatabaseFile openUnpacked(Path path) throws IOException {
+        return new DatabaseFile(path, null);
+    }
+
+    static byte[] head(Path path) throws IOException {
+        if (!Files.isReadable(path)) {
+            throw new AccessDeniedException(path.toString());
+        }
         try (InputStream in = new FileInputStream(path.toFile())) {
             return in.readNBytes(HEAD_BYTES);
         }

@@ -1,8 +1,10 @@
 package io.e3fx.snapshot;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
 
-/** A file cannot be read as a snapshot. The message names the cause, but not the file. */
+/** A file cannot be read as a snapshot. The message names the cause, but not the opened path. */
 public final class SnapshotException extends IOException {
     public enum Reason {
         /** The file is not an etcd snapshot. */
@@ -11,6 +13,10 @@ public final class SnapshotException extends IOException {
         E3FX_SAVE,
         /** The file is an archive that the user has to extract. */
         ARCHIVE,
+        /** The folder has no snapshot, or too many files to search. */
+        NOT_FOUND,
+        /** The folder or archive has several snapshots. */
+        AMBIGUOUS,
         TRUNCATED,
         CORRUPT,
         /** The file was modified after it was opened. */
@@ -19,11 +25,33 @@ public final class SnapshotException extends IOException {
         TOO_LARGE
     }
 
+    private static final int MAX_NAMES = 5;
+
     private final Reason reason;
+    private final String candidates;
 
     SnapshotException(Reason reason, String message) {
+        this(reason, message, "");
+    }
+
+    private SnapshotException(Reason reason, String message, String candidates) {
         super(message);
         this.reason = reason;
+        this.candidates = candidates;
+    }
+
+    static SnapshotException ambiguous(List<String> names) {
+        String list = names.stream()
+                        .sorted()
+                        .limit(MAX_NAMES)
+                        .map(name -> name.replaceAll("\\p{Cc}", "?"))
+                        .collect(Collectors.joining(", "))
+                + (names.size() > MAX_NAMES ? ", ..." : "");
+        return new SnapshotException(
+                Reason.AMBIGUOUS,
+                "it contains several snapshots (" + list
+                        + "); specify one of them, after extracting it if it is in an archive",
+                list);
     }
 
     static SnapshotException foreign(String detail) {
@@ -44,5 +72,10 @@ public final class SnapshotException extends IOException {
 
     public Reason reason() {
         return reason;
+    }
+
+    /** The first names of the snapshots if the reason is {@link Reason#AMBIGUOUS}, and otherwise empty. */
+    public String candidates() {
+        return candidates;
     }
 }

@@ -18,7 +18,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.function.DoubleConsumer;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -50,7 +49,8 @@ public final class SnapshotFile implements Closeable {
         Map<String, Page> buckets = reader.buckets();
         Page keyBucket = buckets.get(Buckets.KEY);
         if (keyBucket == null || !buckets.containsKey(Buckets.META)) {
-            throw SnapshotException.foreign("it is a bbolt database of another program");
+            throw SnapshotException.foreign(
+                    "it is a bbolt database without v3 keys, from \"etcdctl backup\" or another program");
         }
         this.keys = keyBucket;
         Map<String, List<Pair>> rows = new HashMap<>();
@@ -77,7 +77,7 @@ public final class SnapshotFile implements Closeable {
     /**
      * Opens a file and verifies its SHA-256, if it has one. The file may be gzipped, or in a zip or tar archive.
      *
-     * @param path the file, or any folder of etcd's data directory
+     * @param path the file, a folder that contains it, or any folder of etcd's data directory
      * @throws SnapshotException if the file is truncated, corrupt or not a snapshot
      */
     public static SnapshotFile open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
@@ -135,14 +135,13 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /** Returns the database file if {@code path} is any folder of an etcd data directory, otherwise {@code path}. */
-    public static Path locate(Path path) {
-        boolean isWal = path.toAbsolutePath().normalize().endsWith("wal");
-        return Stream.of("member/snap/db", "snap/db", isWal ? "../snap/db" : "db")
-                .map(path::resolve)
-                .filter(Files::isRegularFile)
-                .findFirst()
-                .orElse(path);
+    /**
+     * Returns the snapshot, database or archive that is read for {@code path}: the path itself, unless it is a folder.
+     *
+     * @throws SnapshotException if the folder has no snapshot, or several
+     */
+    public static Path locate(Path path) throws IOException, InterruptedException {
+        return Files.isDirectory(path) ? BackupFolder.locate(path) : path;
     }
 
     public SnapshotInfo info() {

@@ -10,11 +10,12 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.DoubleConsumer;
 import java.util.regex.Matcher;
@@ -28,8 +29,8 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unpacks the one database in a gzip, zip or tar file, and its WAL, into a private temporary folder. The database is
- * recognized by its content. No path or link from the archive is created, so nothing is written outside that folder.
+ * Unpacks the database that {@link SnapshotChoice} selects in a gzip, zip or tar file, and its WAL, into a private
+ * temporary folder. No path or link from the archive is created, so nothing is written outside that folder.
  */
 final class Unpacking {
     /** The maximum unpacked size of an archive, including the files that are skipped. */
@@ -38,20 +39,19 @@ final class Unpacking {
     /** How much unused space a database file may have after its last page. etcd preallocates such space. */
     private static final long MAX_PREALLOCATED_BYTES = 1L << 30;
 
+    private static final String UNPACKED = "candidate";
     private static final String GZIP = "\u001f\u008b";
     private static final String ZIP = "PK\3\4";
+    private static final int TAR_MAGIC_OFFSET = 257;
     private static final Pattern WAL = Pattern.compile("(.*/|)wal/(" + WalReader.NAME + ")");
-
-    /**
-     * Matches the paths of the temporary databases that etcd writes while it receives a snapshot or defragments. Such
-     * files in an archive are skipped.
-     */
-    private static final Pattern LEFTOVER =
-            Pattern.compile("(.*/)?snap/(\\p{XDigit}{16}\\.snap\\.db|(db\\.)?tmp[.\\d]*)");
 
     private final Path folder;
     private final DoubleConsumer progress;
-    private @Nullable String databaseName;
+    private final SnapshotChoice choice = new SnapshotChoice();
+
+    /** The unpacked databases that may be selected, by their paths within the archive. */
+    private final Map<String, Path> databases = new HashMap<>();
+
     private boolean isDeleted;
 
     /**
@@ -61,6 +61,7 @@ final class Unpacking {
     private @Nullable String walOwner;
 
     private long totalBytes;
+    private int keptCount;
 
     Unpacking(DoubleConsumer progress) throws IOException {
         this.folder = Files.createTempDirectory("e3fx-snapshot-");
@@ -68,7 +69,11 @@ final class Unpacking {
     }
 
     static boolean isPacked(String head) {
-        return head.startsWith(GZIP) || head.startsWith(ZIP) || TarReader.isTar(head);
+        return head.startsWith(GZIP) || head.startsWith(ZIP) || isTar(head);
+    }
+
+    private static boolean isTar(String head) {
+        return head.startsWith("ustar\0", TAR_MAGIC_OFFSET) || head.startsWith("ustar  \0", TAR_MAGIC_OFFSET);
     }
 
     /** Unpacks a file that starts with {@code head}, and returns the path of the database. */
@@ -85,13 +90,12 @@ final class Unpacking {
         } catch (ZipException e) {
             throw SnapshotException.corrupt("its " + kind + " data is invalid (" + e.getMessage() + ")");
         }
-        if (databaseName == null) {
-            throw SnapshotException.archive("it is an archive without an uncompressed etcd database");
-        }
+        String databaseName = choice.selected()
+                .orElseThrow(() -> SnapshotException.archive("it is an archive without an uncompressed etcd database"));
         if (!databaseName.equals(walOwner)) {
             delete(folder.resolve("wal").toFile());
         }
-        return folder.resolve("snap/db");
+        return Files.move(Objects.requireNonNull(databases.get(databaseName)), folder.resolve("snap/db"));
     }
 
     private void readZip(Path file) throws IOException, InterruptedException {
@@ -120,22 +124,23 @@ final class Unpacking {
         try (InputStream raw = new FileInputStream(file.toFile());
                 var in = new BufferedInputStream(isGzip ? new GZIPInputStream(raw, DatabaseFile.BUFFER_BYTES) : raw)) {
             byte[] head = peek(in, DatabaseFile.HEAD_BYTES);
-            if (TarReader.isTar(new String(head, ISO_8859_1))) {
-                var tar = new TarReader(in);
-                for (Optional<TarReader.Entry> entry = tar.next(); entry.isPresent(); entry = tar.next()) {
-                    readEntry(entry.get().name(), entry.get().bytes(), in);
+            if (isTar(new String(head, ISO_8859_1))) {
+                var tar = new TarEntries(in);
+                for (Optional<TarEntries.Entry> next = tar.next(); next.isPresent(); next = tar.next()) {
+                    TarEntries.Entry entry = next.get();
+                    readEntry(entry.name(), entry.bytes(), new BufferedInputStream(entry.content()));
                 }
                 // Read to the end of the stream, where gzip verifies its checksum.
                 var _ = copy(in, MAX_BYTES - totalBytes, OutputStream.nullOutputStream(), _ -> {});
             } else {
                 long bytes = DatabaseFile.meta(head).databaseBytes();
                 reserve(bytes);
-                databaseName = "db";
                 var _ = copy(
                         in,
                         Math.min(MAX_BYTES, bytes + MAX_PREALLOCATED_BYTES),
-                        create("snap", "db", bytes),
+                        create("snap", UNPACKED, bytes),
                         done -> progress.accept(Math.min(1, done / bytes)));
+                addDatabase("db");
             }
             if (in.read() >= 0) {
                 throw SnapshotException.corrupt("there are extra bytes at its end");
@@ -145,16 +150,11 @@ final class Unpacking {
 
     private void readEntry(String name, long bytes, BufferedInputStream in) throws IOException, InterruptedException {
         reserve(bytes);
-        ByteBuffer head =
-                ByteBuffer.wrap(peek(in, (int) Math.min(bytes, BoltMeta.BYTES))).order(ByteOrder.LITTLE_ENDIAN);
         Matcher wal = WAL.matcher(name);
         long copied;
-        if (BoltMeta.hasMagic(head) && !LEFTOVER.matcher(name).matches()) {
-            if (databaseName != null) {
-                throw SnapshotException.archive("it is an archive of several databases");
-            }
-            databaseName = name;
-            copied = copy(in, bytes, create("snap", "db", bytes), done -> progress.accept(done / bytes));
+        if (SnapshotChoice.isCandidate(name, peek(in, (int) Math.min(bytes, BoltMeta.BYTES)))) {
+            copied = copy(in, bytes, create("snap", UNPACKED, bytes), done -> progress.accept(done / bytes));
+            addDatabase(name);
         } else if (wal.matches()) {
             String owner = wal.group(1) + "snap/db";
             walOwner = walOwner == null || walOwner.equals(owner) ? owner : "";
@@ -164,6 +164,14 @@ final class Unpacking {
         }
         if (copied < bytes) {
             throw new EOFException();
+        }
+    }
+
+    /** Keeps the database that has just been unpacked if it may be selected. Otherwise the next one overwrites it. */
+    private void addDatabase(String name) throws IOException, InterruptedException {
+        Path unpacked = folder.resolve("snap").resolve(UNPACKED);
+        if (choice.add(name, unpacked)) {
+            databases.put(name, Files.move(unpacked, unpacked.resolveSibling("db" + ++keptCount)));
         }
     }
 

@@ -8,7 +8,6 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.icons.Icon;
 import io.e3fx.snapshot.SnapshotException;
-import io.e3fx.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,16 +105,15 @@ public final class OpenSnapshotDialog extends RequestDialog {
 
     /** Opens the file. Returns the error message, if any. */
     private Optional<String> read(Path file, CompletableFuture<SnapshotSession> opened) throws InterruptedException {
-        if (!Files.isRegularFile(SnapshotFile.locate(file))) {
-            return Optional.of(
-                    texts.get(Files.isDirectory(file) ? "snapshot.error.directory" : "snapshot.error.missing"));
+        if (!Files.exists(file)) {
+            return Optional.of(texts.get("snapshot.error.missing"));
         }
         try {
             opened.complete(
                     SnapshotSession.open(file, separator, background.scheduler(), share -> completedFraction = share));
             return Optional.empty();
         } catch (SnapshotException e) {
-            return Optional.of(texts.get("snapshot.error." + e.reason()));
+            return Optional.of(texts.get("snapshot.error." + e.reason(), e.candidates()));
         } catch (IOException e) {
             return Optional.of(texts.get("snapshot.error.unreadable", String.valueOf(e.getMessage())));
         }

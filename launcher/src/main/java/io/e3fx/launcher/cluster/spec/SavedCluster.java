@@ -21,7 +21,7 @@ import java.util.Optional;
  * save}. A file from {@code e3fx save} starts with a magic string and a format version and ends with a SHA-256 hash;
  * only members parse the content in between. Immutable.
  *
- * @param file the file, or an etcd data directory
+ * @param file the file, a folder that contains an etcd snapshot, or an etcd data directory
  */
 public record SavedCluster(Path file) {
 
@@ -99,9 +99,10 @@ public record SavedCluster(Path file) {
      *
      * @throws ClusterException with a message for the user
      */
-    public void copyTo(Path target) throws ClusterException {
+    public void copyTo(Path target) throws ClusterException, InterruptedException {
         try {
-            AtomicFile.writeSecret(target, out -> Files.copy(SnapshotFile.locate(file), out));
+            Path source = SnapshotFile.locate(file);
+            AtomicFile.writeSecret(target, out -> Files.copy(source, out));
         } catch (IOException e) {
             throw new ClusterException("cannot write " + target + ": " + ClusterException.reason(e), e);
         }

@@ -1,0 +1,102 @@
+package io.e3fx.snapshot;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.e3fx.snapshot.SnapshotException.Reason;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+
+/** Finds the snapshot in a folder, by the rule of {@link SnapshotChoice}. */
+final class BackupFolder {
+    /** A folder with more files and subfolders is not a backup, and is not searched. */
+    static final int MAX_ENTRIES = 10_000;
+
+    private BackupFolder() {}
+
+    /**
+     * Returns the folder's database or, if it has none with keys, its only archive. A file that cannot be read is an error,
+     * because it might be the newest snapshot.
+     */
+    static Path locate(Path folder) throws IOException, InterruptedException {
+        Optional<Path> member = memberDatabase(folder);
+        if (member.isPresent() && !SnapshotChoice.lacksKeys(member.get())) {
+            return member.get();
+        }
+        var choice = new SnapshotChoice();
+        List<String> archives = new ArrayList<>();
+        Set<Object> seen = new HashSet<>();
+        for (Path file : files(folder)) {
+            DatabaseFile.checkInterrupted();
+            Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+            if (!seen.add(Objects.requireNonNullElse(key, file.toRealPath()))) {
+                continue;
+            }
+            String name = portable(folder.relativize(file));
+            byte[] head = DatabaseFile.head(file);
+            if (SnapshotChoice.isCandidate(portable(file.toAbsolutePath().normalize()), head)) {
+                var _ = choice.add(name, file);
+            } else if (Unpacking.isPacked(new String(head, ISO_8859_1))) {
+                archives.add(name);
+            }
+        }
+        Optional<Path> database = choice.selected().map(folder::resolve).or(() -> member);
+        if (database.isPresent() && (archives.isEmpty() || !SnapshotChoice.lacksKeys(database.get()))) {
+            return database.get();
+        }
+        return switch (archives.size()) {
+            case 0 ->
+                throw new SnapshotException(Reason.NOT_FOUND, "the directory has no etcd snapshot or member/snap/db");
+            case 1 -> folder.resolve(archives.getFirst());
+            default -> throw SnapshotException.ambiguous(archives);
+        };
+    }
+
+    /** Returns the database if the folder is any folder of a data directory. Such a folder need not be searched. */
+    private static Optional<Path> memberDatabase(Path folder) {
+        boolean isWal = folder.toAbsolutePath().normalize().endsWith("wal");
+        return SnapshotChoice.MEMBER_DATABASES.stream()
+                .map(name -> folder.resolve(isWal && name.equals("db") ? "../snap/db" : name))
+                .filter(Files::isRegularFile)
+                .findFirst();
+    }
+
+    /** Returns the files below the folder, in order. Follows links to files, but not to folders. */
+    private static List<Path> files(Path folder) throws IOException {
+        List<Path> files = new ArrayList<>();
+        Queue<Path> folders = new ArrayDeque<>(List.of(folder));
+        for (int count = 0; !folders.isEmpty(); ) {
+            try (DirectoryStream<Path> children = Files.newDirectoryStream(folders.remove())) {
+                for (Path child : children) {
+                    if (++count > MAX_ENTRIES) {
+                        throw new SnapshotException(
+                                Reason.NOT_FOUND,
+                                "the directory has more than " + MAX_ENTRIES + " files; specify the snapshot file");
+                    }
+                    if (Files.isRegularFile(child)) {
+                        files.add(child);
+                    } else if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS) && !child.endsWith("lost+found")) {
+                        folders.add(child);
+                    }
+                }
+            }
+        }
+        return files.stream().sorted().toList();
+    }
+
+    private static String portable(Path path) {
+        return path.toString().replace(File.separatorChar, '/');
+    }
+}

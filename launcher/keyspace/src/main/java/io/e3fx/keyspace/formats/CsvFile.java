@@ -13,10 +13,12 @@ import java.io.Writer;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,6 +32,20 @@ final class CsvFile {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final String BASE64 = "base64";
     private static final List<String> COLUMNS = List.of("key", "value", "ttl", "encoding");
+
+    /** The header of DBX's export. It escapes no formulas, and ends its rows with CRLF whatever its values contain. */
+    private static final String DBX_HEADER = "Key,Value,Value Encoding,Revision,Version,Lease";
+
+    /** Matches DBX's spelling of a binary key. */
+    private static final Pattern DBX_BINARY_KEY = Pattern.compile("\\[base64:([A-Za-z0-9+/=]++)]");
+
+    private static final int MAX_HEADER_LENGTH = 1 << 20;
+
+    /** The buffer holds a cell and the next read. */
+    private static final int MAX_BUFFER_SIZE = FileLimits.MAX_ENTRY_BYTES + (64 << 10);
+
+    /** A longer number is no TTL, and would take quadratic time to parse. */
+    private static final int MAX_TTL_LENGTH = 50;
 
     /**
      * The supported cell separators. If the header row has a space after its comma or semicolon, the space is part of
@@ -78,43 +94,50 @@ final class CsvFile {
     }
 
     /**
-     * Reads a table whose header has at least the columns {@code key} and {@code value}. Ignores rows above the header.
+     * Reads a table whose header has at least the columns {@code key} and {@code value}. Reports the columns that it
+     * ignores, and the rows above the header.
      */
     static void read(TextFile text, EntryCollector entries) throws IOException, InvalidFileException {
-        String separator = separator(text).orElseThrow(() -> new InvalidFileException(Fault.NO_COLUMNS));
-        RowHandler handler = new RowHandler(separator.length() > 1);
-        try (CsvReader<Row> table = table(text.open("\n\n"), separator, handler)) {
-            List<String> names = List.of();
+        Header header = header(text).orElseThrow(() -> new InvalidFileException(Fault.NO_COLUMNS));
+        boolean isDbx = header.line().equals(DBX_HEADER);
+        RowHandler handler = new RowHandler(header.separator().length() > 1);
+        try (CsvReader<Row> table = table(text.open("\n\n", isDbx), header.separator(), handler)) {
+            Columns columns = null;
             for (Iterator<Row> rows = table.iterator(); rows.hasNext(); ) {
                 Row row = rows.next();
                 if (!rows.hasNext()) {
                     requireClosed(row);
-                } else if (areColumns(names)) {
-                    read(names, row, entries);
-                } else {
-                    names = row.cells().stream().map(CsvFile::column).toList();
+                } else if (columns != null) {
+                    read(columns, row, entries);
+                } else if (areColumns(row.cells().stream().map(CsvFile::column).toList())) {
+                    columns = new Columns(row, isDbx);
+                } else if (!row.isBlank() && !row.cell(0).startsWith("sep=")) {
+                    entries.addLoss(Loss.ABOVE_HEADER, String.valueOf(row.line()));
                 }
             }
-            if (!areColumns(names)) {
+            if (columns == null) {
                 throw new InvalidFileException(Fault.NO_COLUMNS);
             }
-            if (names.equals(COLUMNS)) {
-                entries.beginFlat();
-            }
-        } catch (CsvParseException _) {
-            throw new InvalidFileException(Fault.UNCLOSED, handler.buildRecord().line());
+            columns.finish(entries);
+        } catch (CsvParseException e) {
+            throw handler.fault(e);
         }
     }
 
-    static boolean hasHeader(TextFile text) throws IOException {
-        return separator(text).isPresent();
+    static boolean hasHeader(TextFile text) throws IOException, InvalidFileException {
+        return header(text).isPresent();
     }
 
-    /** Finds the header row and returns the cell separator that it uses; empty if the file has no header row. */
-    private static Optional<String> separator(TextFile text) throws IOException {
+    private record Header(String line, String separator) {}
+
+    /** Finds the header row and the cell separator that it uses; empty if the file has no header row. */
+    private static Optional<Header> header(TextFile text) throws IOException, InvalidFileException {
+        text.requireBoundedLines();
         try (BufferedReader in = text.open()) {
             return in.lines()
-                    .flatMap(line -> SEPARATORS.stream().filter(separator -> isHeader(line, separator)))
+                    .filter(line -> line.length() <= MAX_HEADER_LENGTH)
+                    .flatMap(line -> SEPARATORS.stream().map(separator -> new Header(line, separator)))
+                    .filter(header -> isHeader(header.line(), header.separator()))
                     .findFirst();
         }
     }
@@ -133,39 +156,100 @@ final class CsvFile {
         return names.contains("key") && names.contains("value");
     }
 
-    private static void read(List<String> names, Row row, EntryCollector entries) throws InvalidFileException {
+    /** The positions of a table's columns; -1 for one that it lacks. */
+    private static final class Columns {
+        final Row header;
+        final boolean isDbx;
+        final List<String> names;
+        final int key;
+        final int value;
+        final int ttl;
+        final int encoding;
+        final int lease;
 
-        String name = text(row.cell(names.indexOf("key")));
-        boolean isQuotedKey = row.isQuotedKey(names.indexOf("key"));
-        if (!isQuotedKey && row.cells().stream().allMatch(String::isBlank)) {
-            return;
+        /** The columns that have a name, or a cell that is not blank. */
+        final BitSet filled = new BitSet();
+
+        Columns(Row header, boolean isDbx) {
+            this.header = header;
+            this.isDbx = isDbx;
+            names = header.cells().stream().map(CsvFile::column).toList();
+            key = names.indexOf("key");
+            value = names.indexOf("value");
+            ttl = names.indexOf("ttl");
+            encoding = names.indexOf(names.contains("encoding") ? "encoding" : "value encoding");
+            lease = isDbx ? names.indexOf("lease") : -1;
+            note(header);
         }
-        int count = row.cells().size();
-        boolean hasMore = count > names.size()
-                && !row.cells().subList(names.size(), count).stream().allMatch(String::isBlank);
-        if ((name.isEmpty() && !isQuotedKey) || hasMore || count <= names.indexOf("value")) {
-            throw new InvalidFileException(Fault.CELLS, row.line());
+
+        void note(Row row) {
+            for (int i = 0; i < row.cells().size(); i++) {
+                if (!row.cell(i).isBlank()) {
+                    filled.set(i);
+                }
+            }
         }
-        Bytes value = value(row, text(row.cell(names.indexOf("value"))), row.cell(names.indexOf("encoding")));
-        entries.add(
-                new FileEntry(
-                        Bytes.of(name),
-                        value,
-                        parseTtl(row, row.cell(names.indexOf("ttl")).strip())),
-                row.line());
+
+        void finish(EntryCollector entries) {
+            filled.stream()
+                    .filter(i -> !List.of(key, value, ttl, encoding, lease).contains(i))
+                    .mapToObj(i -> header.cell(i).isBlank()
+                            ? "#" + (i + 1)
+                            : header.cell(i).strip())
+                    .forEach(name -> entries.addLoss(Loss.COLUMN, name));
+            if (isDbx) {
+                entries.endDump(0, false);
+            } else if (names.equals(COLUMNS)) {
+                entries.beginFlat();
+            }
+        }
     }
 
-    private static Bytes value(Row row, String cell, String encoding) throws InvalidFileException {
+    private static void read(Columns columns, Row row, EntryCollector entries) throws InvalidFileException {
+        boolean isQuotedKey = row.isQuotedKey(columns.key);
+        if (!isQuotedKey && row.isBlank()) {
+            return;
+        }
+        columns.note(row);
+        if ((row.cell(columns.key).isEmpty() && !isQuotedKey)
+                || columns.filled.length() > columns.names.size()
+                || row.cells().size() <= columns.value) {
+            throw new InvalidFileException(Fault.CELLS, row.line());
+        }
+        String key = row.cell(columns.key);
+        String value = row.cell(columns.value);
+        Bytes name = columns.isDbx ? dbxKey(key, row.line()) : Bytes.of(text(key));
+        entries.add(
+                new FileEntry(
+                        name,
+                        decode(columns.isDbx ? value : text(value), row.cell(columns.encoding), row.line()),
+                        parseTtl(row.cell(columns.ttl).strip(), row.line())),
+                row.line());
+        if (!List.of("", "0").contains(row.cell(columns.lease))) {
+            entries.addLoss(Loss.TTL, name.toString());
+        }
+    }
+
+    private static Bytes dbxKey(String cell, int line) throws InvalidFileException {
+        Matcher binary = DBX_BINARY_KEY.matcher(cell);
+        return binary.matches() ? JsonFile.base64(binary.group(1), line) : Bytes.of(cell);
+    }
+
+    /** Decodes text in the encoding that the file names for it. */
+    static Bytes decode(String text, String encoding, int line) throws InvalidFileException {
         return switch (column(encoding)) {
-            case BASE64 -> JsonFile.base64(cell, row.line());
-            case "", "text", "utf-8", "utf8" -> Bytes.of(cell);
-            default -> throw new InvalidFileException(Fault.VALUE_ENCODING, row.line(), encoding);
+            case BASE64 -> JsonFile.base64(text, line);
+            case "", "text", "utf-8", "utf8" -> Bytes.of(text);
+            default -> throw new InvalidFileException(Fault.VALUE_ENCODING, line, encoding);
         };
     }
 
-    private static Optional<Duration> parseTtl(Row row, String cell) throws InvalidFileException {
+    static Optional<Duration> parseTtl(String cell, int line) throws InvalidFileException {
         if (cell.isEmpty()) {
             return Optional.empty();
+        }
+        if (cell.length() > MAX_TTL_LENGTH) {
+            throw new InvalidFileException(Fault.TTL, line, cell.substring(0, MAX_TTL_LENGTH) + "\u2026");
         }
         try {
             // Parse the TTL as a decimal, because spreadsheets may write 60 as 60.0 or 6E+01.
@@ -176,11 +260,15 @@ final class CsvFile {
         } catch (ArithmeticException | NumberFormatException _) {
             // The invalid TTL is reported below.
         }
-        throw new InvalidFileException(Fault.TTL, row.line(), cell);
+        throw new InvalidFileException(Fault.TTL, line, cell);
     }
 
     /** A table row, which may span several lines of text. */
     private record Row(int line, List<String> cells, List<Integer> quotedColumns) {
+        boolean isBlank() {
+            return cells.stream().allMatch(String::isBlank);
+        }
+
         String cell(int column) {
             return column >= 0 && column < cells.size() ? cells.get(column) : "";
         }
@@ -203,7 +291,7 @@ final class CsvFile {
                 .skipEmptyLines(false)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .maxBufferSize(Integer.MAX_VALUE)
+                .maxBufferSize(MAX_BUFFER_SIZE)
                 .build(handler, text);
     }
 
@@ -225,12 +313,30 @@ final class CsvFile {
         private final List<String> cells = new ArrayList<>();
         private final List<Integer> quotedColumns = new ArrayList<>();
 
+        private long rowLength;
+
         RowHandler(boolean isSpaced) {
             this.isSpaced = isSpaced;
         }
 
+        /** Explains why parsing has stopped in the current row. */
+        InvalidFileException fault(CsvParseException failure) {
+            int line = (int) getStartingLineNumber();
+            if (cells.size() > FileLimits.MAX_COLUMNS) {
+                return new InvalidFileException(Fault.TOO_WIDE, line, FileLimits.MAX_COLUMNS);
+            }
+            boolean isBufferFull = String.valueOf(failure.getCause()).contains("maximum buffer size");
+            return isBufferFull || rowLength > FileLimits.MAX_ENTRY_BYTES
+                    ? FileLimits.entryTooLarge(line)
+                    : new InvalidFileException(Fault.UNCLOSED, line);
+        }
+
         @Override
         protected void handleField(int index, char[] buffer, int offset, int length, boolean isQuoted) {
+            rowLength += length;
+            if (rowLength > FileLimits.MAX_ENTRY_BYTES || cells.size() > FileLimits.MAX_COLUMNS) {
+                throw new CsvParseException("oversized row");
+            }
             String cell = new String(buffer, offset, length);
             cells.add(isSpaced && index > 0 && !isQuoted && cell.startsWith(" ") ? cell.substring(1) : cell);
             if (isQuoted) {
@@ -241,6 +347,7 @@ final class CsvFile {
         @Override
         protected Row buildRecord() {
             Row row = new Row((int) getStartingLineNumber(), List.copyOf(cells), List.copyOf(quotedColumns));
+            rowLength = 0;
             cells.clear();
             quotedColumns.clear();
             return row;

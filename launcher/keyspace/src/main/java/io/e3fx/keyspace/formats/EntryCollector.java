@@ -13,18 +13,34 @@ import java.util.Set;
 final class EntryCollector {
 
     private final Optional<Spool> spool;
+    private final ListMode lists;
     private final List<FileEntry> entries = new ArrayList<>();
     private final Set<Bytes> names = new HashSet<>();
     private final Losses.Collector losses = new Losses.Collector();
     private Naming naming = Naming.RELATIVE;
     private int count;
+    private long totalBytes;
+    private long maxTotalBytes = FileLimits.MAX_TOTAL_BYTES;
+
+    /** The first name, as long as every name is the base64 of a path. */
+    private Optional<Bytes> encodedName = Optional.empty();
 
     /**
      * Creates a collector that writes entries to the spool, if one is given. Otherwise it keeps them in memory, rejects
      * duplicate names and enforces {@code FileLimits}.
      */
-    EntryCollector(Optional<Spool> spool) {
+    EntryCollector(Optional<Spool> spool, ListMode lists) {
         this.spool = spool;
+        this.lists = lists;
+    }
+
+    ListMode lists() {
+        return lists;
+    }
+
+    /** Notes the length of a file that entries come from. Spooled entries may be larger in proportion to it. */
+    void beginFile(long length) {
+        maxTotalBytes += isBounded() ? 0 : FileLimits.MAX_EXPANSION * length;
     }
 
     /** Whether {@link FileLimits} apply. */
@@ -34,7 +50,13 @@ final class EntryCollector {
 
     /** Adds an entry that starts on the given line. The line is 0 for an entry that was read from a folder. */
     void add(FileEntry entry, int line) throws InvalidFileException {
-        count++;
+        long size = (long) entry.name().size() + entry.value().size();
+        FileLimits.requireEntry(size, line);
+        charge(size);
+        if (count++ == 0) {
+            encodedName = Optional.of(entry.name());
+        }
+        encodedName = encodedName.filter(_ -> Base64Evidence.isEncodedPath(entry.name()));
         if (spool.isPresent()) {
             spool.get().add(entry.name(), line, entry);
             return;
@@ -62,24 +84,40 @@ final class EntryCollector {
         }
     }
 
+    /** Reports content that yields no entry. Its name counts against the limit, because building it took time. */
+    void skip(Loss loss, String name) throws InvalidFileException {
+        charge(name.length());
+        addLoss(loss, name);
+    }
+
+    private void charge(long bytes) throws InvalidFileException {
+        totalBytes += bytes;
+        if (totalBytes > maxTotalBytes) {
+            throw new InvalidFileException(Fault.TOTAL_TOO_LARGE, maxTotalBytes >> 20);
+        }
+    }
+
     void addLoss(Loss loss, String name) {
         losses.add(loss, name);
     }
 
     /**
-     * Finishes a file that holds a v3 range response, and marks the entry names as absolute keys.
+     * Finishes another tool's dump, and marks the entry names as absolute keys.
      *
-     * @param rangeCount the response's {@code count} field; if the file has fewer keys, it is reported as partial
+     * @param rangeCount a range response's {@code count}; if the file has fewer keys, it is reported as partial
+     * @param hasMore a range response's {@code more}
      */
-    void endRange(int rangeCount) {
+    void endDump(int rangeCount, boolean hasMore) {
         naming = Naming.WHOLE;
-        if (rangeCount > count) {
-            losses.add(Loss.PARTIAL, List.of(String.valueOf(count)), rangeCount);
+        if (rangeCount > count || hasMore) {
+            losses.add(Loss.PARTIAL, List.of(String.valueOf(count)), rangeCount > count ? rangeCount : 0);
         }
     }
 
     /** The result, without the entries that went to the spool. */
     FileContents contents() {
-        return new FileContents(entries, naming, losses.losses());
+        Losses.Collector all = new Losses.Collector(losses.losses());
+        encodedName.ifPresent(name -> all.add(Loss.BASE64, name.text()));
+        return new FileContents(entries, naming, all.losses());
     }
 }

@@ -46,7 +46,7 @@ final class EnvFile {
 
     static void read(Reader in, EntryCollector entries) throws IOException, InvalidFileException {
         int line = 1;
-        for (StringBuilder text = new StringBuilder(); appendLine(in, text); text.setLength(0)) {
+        for (StringBuilder text = new StringBuilder(); appendLine(in, text, line); text.setLength(0)) {
             String content = text.toString().strip();
             if (!content.isEmpty() && !content.startsWith("#")) {
                 readVariable(in, text, line, entries);
@@ -89,7 +89,7 @@ final class EnvFile {
     private static int findClosingQuote(Reader in, StringBuilder lines, int open, int line)
             throws IOException, InvalidFileException {
         char quote = lines.charAt(open);
-        for (int i = open + 1; i < lines.length() || (i < UserFiles.MAX_BYTES && appendLine(in, lines)); i++) {
+        for (int i = open + 1; i < lines.length() || appendLine(in, lines, line); i++) {
             char c = lines.charAt(i);
             if (c == quote) {
                 return i;
@@ -111,10 +111,11 @@ final class EnvFile {
     }
 
     /** Appends a line with its LF; a CR is an ordinary character. Returns false at the end of the file. */
-    private static boolean appendLine(Reader in, StringBuilder text) throws IOException {
+    private static boolean appendLine(Reader in, StringBuilder text, int line)
+            throws IOException, InvalidFileException {
         int length = text.length();
         for (int c = in.read(); c >= 0; c = c == '\n' ? -1 : in.read()) {
-            text.append((char) c);
+            FileLimits.requireEntry(text.append((char) c).length(), line);
         }
         return text.length() > length;
     }

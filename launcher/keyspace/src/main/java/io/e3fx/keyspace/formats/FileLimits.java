@@ -1,15 +1,48 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Formats;
 
 /** Size limits for imports. */
 public final class FileLimits {
 
-    /** The maximum length of a JSON or YAML file. The syntax check has the same limit. */
+    /** The maximum length of a JSON or YAML file whose keys are held in memory. */
     static final int MAX_CHARACTERS = Formats.MAX_CHARACTERS;
 
     /** The maximum number of keys in a file, and also in a plan. */
     public static final int MAX_KEYS = 10_000;
 
+    /**
+     * The maximum size of a key with its value, and of the text that spells them. It is the largest request size that
+     * etcd recommends, and every parser handles it within a heap of 256 MiB.
+     */
+    static final int MAX_ENTRY_BYTES = 10 << 20;
+
+    /** The maximum size of all keys and values that are held in memory. */
+    static final int MAX_TOTAL_BYTES = 32 << 20;
+
+    /**
+     * How many times larger than their file spooled keys and values may be, beyond {@link #MAX_TOTAL_BYTES}. Nested
+     * names and YAML aliases could otherwise fill the disk.
+     */
+    static final int MAX_EXPANSION = 100;
+
+    /** The maximum number of cells in a CSV row, as in Excel. */
+    static final int MAX_COLUMNS = 16_384;
+
+    /** The maximum number of YAML nodes that are held in memory for aliases. */
+    static final int MAX_ANCHORED_NODES = 200_000;
+
     private FileLimits() {}
+
+    /** Rejects an entry of this many bytes or characters, if it exceeds {@link #MAX_ENTRY_BYTES}. */
+    static void requireEntry(long size, int line) throws InvalidFileException {
+        if (size > MAX_ENTRY_BYTES) {
+            throw entryTooLarge(line);
+        }
+    }
+
+    static InvalidFileException entryTooLarge(int line) {
+        return new InvalidFileException(Fault.ENTRY_TOO_LARGE, line, MAX_ENTRY_BYTES >> 20);
+    }
 }

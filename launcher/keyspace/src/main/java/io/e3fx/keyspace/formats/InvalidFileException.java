@@ -21,6 +21,16 @@ public final class InvalidFileException extends Exception {
         TOO_LARGE,
         /** The text is too long. Message argument: the limit in characters. */
         TOO_LONG,
+        /** A key with its value is too large. Message arguments: the line number and the limit in MiB. */
+        ENTRY_TOO_LARGE,
+        /** The keys and values together are too large. Message argument: the limit in MiB. */
+        TOTAL_TOO_LARGE,
+        /** A row has too many cells. Message arguments: the line number and the limit. */
+        TOO_WIDE,
+        /** YAML anchors or aliases expand too far. Message argument: the limit in nodes. */
+        ALIASES,
+        /** A folder contains a device, a pipe or a link to a folder. Message argument: the path. */
+        NOT_REGULAR,
         /** There are too many keys. Message argument: the maximum number of keys. */
         TOO_MANY,
         /** The keys are nested too deeply. Message argument: the maximum depth. */
@@ -33,8 +43,22 @@ public final class InvalidFileException extends Exception {
         UNKNOWN,
         /** The file is a v2 API response, which cannot be imported. */
         V2_RESPONSE,
-        /** The file is the output of {@code consul kv export}, which is not supported. */
-        CONSUL,
+        /** The file is etcdctl's output with {@code -w fields} or {@code -w protobuf}. */
+        ETCDCTL_OUTPUT,
+        /** The file is a DBX export of an unknown version. Message argument: the version. */
+        DBX_VERSION,
+        /** A dump has no values. */
+        KEYS_ONLY,
+        /** A dump's keys may or may not be base64. Message argument: the line number. */
+        UNCLEAR_KEYS,
+        /** A dump's values may or may not be base64. Message argument: the line number. */
+        UNCLEAR_VALUES,
+        /** A dump was decoded with replacement characters. Message argument: the line number. */
+        LOST_BYTES,
+        /** A field of a dump's entry is an object or an array. Message argument: the line number. */
+        NOT_STRING,
+        /** A dump's entries are inside an unknown envelope. Message argument: the line number. */
+        NESTED_DUMP,
         /** The file has a syntax error. Message arguments: the line number, the column and the parser's message. */
         SYNTAX,
         /** A quote is not closed, or text follows the closing quote. Message argument: the line number. */

@@ -7,19 +7,24 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * The kind of a JSON document, detected from its whole structure.
+ * The kind of a JSON file, detected from its whole structure.
  *
- * <p>e3fx's nested and flat exports contain only objects and strings. The other kinds also contain an array, a number
- * or a boolean, which sets them apart. The exception is an empty response of the JSON gateway, which is recognized by
- * its header fields.
+ * <p>e3fx's nested and flat exports are one indented object that contains only objects and strings. The other kinds
+ * also contain an array, a number or a boolean, or have an object per line, which sets them apart. The exception is a
+ * response of the JSON gateway without keys, which is recognized by its header fields.
  */
 enum JsonShape {
     /** A JSON object whose field names are etcd keys. */
     KEYS,
-    /** A v3 range response, as etcdctl and the JSON gateway print it. */
-    ETCDCTL,
+    /** A range response with only the fields that e3fx exports. */
+    EXPORT,
+    /** One or more v3 range responses, as etcdctl and the JSON gateway print them. */
+    RANGE,
+    /** An export of DBX, a database client. */
+    DBX,
+    /** Objects with a key and a value, in an array or one after another. */
+    ENTRIES,
     V2_RESPONSE,
-    CONSUL,
     /** A scalar, or an array that matches none of the other shapes. */
     OTHER;
 
@@ -28,56 +33,117 @@ enum JsonShape {
     /** Detection stops at this many distinct paths, because only a {@link #KEYS} document has so many. */
     private static final int MAX_PATHS = 1_000;
 
-    private static final Pattern ETCDCTL_PATH = Pattern.compile("(/header|/kvs/\\*)?:object|/kvs:array"
-            + "|/(count|more|header/(cluster_id|member_id|revision|raft_term)"
-            + "|kvs/\\*/(key|value|lease|version|create_revision|mod_revision)):(string|literal)");
+    /** Longer field names are truncated, because no shape depends on them. */
+    private static final int MAX_NAME_LENGTH = 100;
+
+    private static final Set<String> EXPORT_PATHS = Set.of(
+            ":object", "/kvs:array", "/kvs/*:object", "/kvs/*/key:string", "/kvs/*/value:string", "/count:literal");
+
+    private static final Pattern RANGE_PATH = Pattern.compile("(/header|/kvs/\\*)?:object|/kvs:(array|null)|/kvs/\\*/.*"
+            + "|/(count|more|header(/(cluster_id|member_id|revision|raft_term))?):null"
+            + "|/(count|more|header/(cluster_id|member_id|revision|raft_term)):(string|literal)");
+
+    private static final Pattern ENTRY_PATH = Pattern.compile(
+            "(?i):object|/(key|value|(key_)?encoding|ttl|lease|version|create_revision|mod_revision):\\w+");
 
     private static final Pattern V2_PATH = Pattern.compile(":object|/action:string|/(node|prevNode)(:object|/.*)");
 
     private static final Set<String> GATEWAY_HEADER =
             Set.of("/header/cluster_id:string", "/header/member_id:string", "/header/revision:string");
 
-    /** Detects the shape of a document, which must be valid JSON. */
-    static JsonShape of(JsonParser in) {
-        Set<String> paths = new HashSet<>();
-        in.nextToken();
-        collect(in, "", 0, paths);
-        if (paths.stream().allMatch(ETCDCTL_PATH.asMatchPredicate())
-                && (paths.contains("/kvs:array")
-                        || paths.contains("/header/revision:literal")
-                        || paths.containsAll(GATEWAY_HEADER))) {
-            return ETCDCTL;
-        }
-        if (paths.stream().allMatch(V2_PATH.asMatchPredicate())
-                && paths.contains("/action:string")
-                && (paths.contains("/node/dir:literal") || paths.contains("/node/modifiedIndex:literal"))) {
-            return V2_RESPONSE;
-        }
-        if (paths.containsAll(Set.of(":array", "/*/key:string", "/*/flags:literal"))) {
-            return CONSUL;
-        }
-        return paths.contains(":object") ? KEYS : OTHER;
-    }
+    /** The structure of a file. Confined to one thread. */
+    static final class Outline {
 
-    /**
-     * Adds a {@code PATH:TYPE} string, such as {@code /kvs:array}, to {@code paths} for the current value and for each
-     * of its descendants.
-     */
-    private static void collect(JsonParser in, String path, int depth, Set<String> paths) {
-        JsonToken token = in.currentToken();
-        paths.add(path
-                + switch (token) {
-                    case START_OBJECT -> ":object";
-                    case START_ARRAY -> ":array";
-                    case VALUE_STRING -> ":string";
-                    default -> ":literal";
-                });
-        if (!token.isStructStart() || depth == MAX_DEPTH) {
-            in.skipChildren();
-            return;
+        /** A {@code PATH:TYPE} string, such as {@code /kvs:array}, for each value. */
+        private final Set<String> paths = new HashSet<>();
+
+        private int rootCount;
+        private boolean isOneLine;
+        private boolean isDbx;
+
+        void read(JsonParser in) {
+            while (paths.size() < MAX_PATHS && in.nextToken() != null) {
+                int line = JsonReader.line(in);
+                collect(in, "", 0);
+                isOneLine = JsonReader.line(in) == line;
+                rootCount++;
+            }
         }
-        while (paths.size() < MAX_PATHS && !in.nextValue().isStructEnd()) {
-            collect(in, path + '/' + (token == JsonToken.START_ARRAY ? "*" : in.currentName()), depth + 1, paths);
+
+        JsonShape shape() {
+            if (isDbx && paths.contains("/entries:array") && hasOnlyObjects()) {
+                return DBX;
+            }
+            if (paths.equals(EXPORT_PATHS)) {
+                return EXPORT;
+            }
+            if (isRange()) {
+                return RANGE;
+            }
+            if (allMatch(V2_PATH)
+                    && paths.contains("/action:string")
+                    && (paths.contains("/node/dir:literal") || paths.contains("/node/modifiedIndex:literal"))) {
+                return V2_RESPONSE;
+            }
+            if (paths.equals(Set.of(":array")) || has("/\\*/key:\\w+") || isEntrySequence()) {
+                return ENTRIES;
+            }
+            return hasOnlyObjects() ? KEYS : OTHER;
+        }
+
+        private boolean isRange() {
+            return allMatch(RANGE_PATH)
+                    && (has("/kvs/\\*/key:\\w+")
+                            || (paths.contains("/kvs:array") && !has("/kvs/\\*:\\w+"))
+                            || paths.contains("/header/revision:literal")
+                            || paths.containsAll(GATEWAY_HEADER));
+        }
+
+        private boolean isEntrySequence() {
+            return has("/key:\\w+")
+                    && (rootCount > 1
+                            || has("/mod_revision:literal")
+                            || (isOneLine && has("/value:\\w+") && allMatch(ENTRY_PATH)));
+        }
+
+        private boolean hasOnlyObjects() {
+            return paths.contains(":object") && !has(":(array|string|literal|null)");
+        }
+
+        private boolean allMatch(Pattern pattern) {
+            return paths.stream().allMatch(pattern.asMatchPredicate());
+        }
+
+        private boolean has(String regex) {
+            return paths.stream()
+                    .anyMatch(Pattern.compile(regex, Pattern.CASE_INSENSITIVE).asMatchPredicate());
+        }
+
+        private void collect(JsonParser in, String path, int depth) {
+            JsonToken token = in.currentToken();
+            paths.add(path
+                    + switch (token) {
+                        case START_OBJECT -> ":object";
+                        case START_ARRAY -> ":array";
+                        case VALUE_STRING -> ":string";
+                        case VALUE_NULL -> ":null";
+                        default -> ":literal";
+                    });
+            isDbx |= path.equals("/format") && in.getString().equals("dbx-etcd-bundle");
+            if (!token.isStructStart() || depth == MAX_DEPTH) {
+                in.skipChildren();
+                return;
+            }
+            while (paths.size() < MAX_PATHS && !in.nextValue().isStructEnd()) {
+                collect(in, path + '/' + (token == JsonToken.START_ARRAY ? "*" : segment(in.currentName())), depth + 1);
+            }
+        }
+
+        /** Keeps a field's name from being mistaken for an array item or for a nested field. */
+        private static String segment(String name) {
+            return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH))
+                    .replace('/', '?')
+                    .replace('*', '?');
         }
     }
 }

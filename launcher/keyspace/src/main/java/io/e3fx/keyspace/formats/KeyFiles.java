@@ -2,27 +2,37 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
-import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.Formats;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads keys from files and folders. Blocks on disk I/O. Stateless. */
 public final class KeyFiles {
 
+    /** Matches the response header with which etcdctl's {@code fields} and {@code protobuf} formats start. */
+    private static final Pattern ETCDCTL_OUTPUT = Pattern.compile("\"ClusterID\" : \\w|\\n[\\x04-\\x3F]\\x08");
+
     private KeyFiles() {}
 
-    /** Reads a file, or all files in a folder. */
+    /** Reads a file, or all files in a folder. The items of a list become keys. */
     public static FileContents read(Path path, char separator) throws InvalidFileException {
-        EntryCollector entries = new EntryCollector(Optional.empty());
+        return read(path, separator, ListMode.KEYS);
+    }
+
+    /** Reads a file, or all files in a folder. */
+    public static FileContents read(Path path, char separator, ListMode lists) throws InvalidFileException {
+        EntryCollector entries = new EntryCollector(Optional.empty(), lists);
         read(path, separator, entries);
         return entries.contents();
     }
@@ -41,7 +51,7 @@ public final class KeyFiles {
     }
 
     public static FileContents read(String fileName, byte[] bytes, char separator) throws InvalidFileException {
-        EntryCollector entries = new EntryCollector(Optional.empty());
+        EntryCollector entries = new EntryCollector(Optional.empty(), ListMode.KEYS);
         read(Path.of(fileName), () -> new ByteArrayInputStream(bytes), separator, entries);
         return entries.contents();
     }
@@ -49,20 +59,33 @@ public final class KeyFiles {
     private static void read(Path file, TextFile.Source source, char separator, EntryCollector entries)
             throws InvalidFileException {
         try {
+            rejectEtcdctlOutput(source);
             TextFile text = new TextFile(source);
-            try (BufferedReader in = text.open()) {
-                switch (format(file.getFileName().toString(), text)) {
-                    case YAML ->
-                        YamlReader.read(in, checked(Format.YAML, text, entries).length(), separator, entries);
-                    case PROPERTIES -> PropertiesFile.read(in, entries);
-                    case CSV -> CsvFile.read(text, entries);
-                    case ENV -> EnvFile.read(in, entries);
-                    case NESTED_JSON, FLAT_JSON, ETCDCTL, FOLDER ->
-                        JsonFile.read(checked(Format.JSON, text, entries), separator, entries);
+            entries.beginFile(text.length());
+            switch (format(file.getFileName().toString(), text)) {
+                case YAML -> YamlReader.read(checked(text, entries), separator, entries);
+                case PROPERTIES -> PropertiesFile.read(text, entries);
+                case CSV -> CsvFile.read(text, entries);
+                case ENV -> {
+                    try (BufferedReader in = text.open()) {
+                        EnvFile.read(in, entries);
+                    }
                 }
+                case NESTED_JSON, FLAT_JSON, ETCDCTL, FOLDER ->
+                    JsonReader.read(checked(text, entries), separator, entries);
             }
         } catch (IOException e) {
             throw UserFiles.unreadable(file, e);
+        }
+    }
+
+    private static void rejectEtcdctlOutput(TextFile.Source source) throws IOException, InvalidFileException {
+        try (InputStream in = source.open()) {
+            if (ETCDCTL_OUTPUT
+                    .matcher(new String(in.readNBytes(16), StandardCharsets.ISO_8859_1))
+                    .lookingAt()) {
+                throw new InvalidFileException(Fault.ETCDCTL_OUTPUT);
+            }
         }
     }
 
@@ -70,7 +93,7 @@ public final class KeyFiles {
     private static FileFormat format(String fileName, TextFile text) throws IOException, InvalidFileException {
         String name = fileName.toLowerCase(Locale.ROOT);
         Optional<FileFormat> named = FileFormat.ofName(name);
-        if (named.isPresent() || text.startsWith('{')) {
+        if (named.isPresent() || text.startsWith('{') || startsWithArrayOfObjects(text)) {
             return named.orElse(FileFormat.NESTED_JSON);
         }
         // Accept a .txt file that has a CSV header, because spreadsheets save UTF-16 tables with that extension.
@@ -80,11 +103,17 @@ public final class KeyFiles {
         throw new InvalidFileException(Fault.UNKNOWN, fileName);
     }
 
-    private static TextFile checked(Format format, TextFile text, EntryCollector entries) throws InvalidFileException {
+    private static boolean startsWithArrayOfObjects(TextFile text) throws IOException {
+        try (BufferedReader in = text.open()) {
+            CharBuffer start = CharBuffer.allocate(100);
+            return in.read(start) > 0 && start.flip().toString().matches("(?s)\\s*\\[\\s*[{\\]].*");
+        }
+    }
+
+    private static TextFile checked(TextFile text, EntryCollector entries) throws InvalidFileException {
         if (entries.isBounded() && text.length() > FileLimits.MAX_CHARACTERS) {
             throw new InvalidFileException(Fault.TOO_LONG, FileLimits.MAX_CHARACTERS);
         }
-        UserFiles.require(Formats.checkStream(format, text::open));
         return text;
     }
 
@@ -93,16 +122,30 @@ public final class KeyFiles {
         if (prefix.chars().filter(c -> c == separator).count() > Formats.MAX_DEPTH) {
             throw new InvalidFileException(Fault.TOO_DEEP, Formats.MAX_DEPTH);
         }
-        for (Path file : list(folder, entries.isBounded() ? 2 * FileLimits.MAX_KEYS : Integer.MAX_VALUE)) {
+        List<Path> files = list(folder, entries.isBounded() ? 2 * FileLimits.MAX_KEYS : Integer.MAX_VALUE);
+        if (files.isEmpty() && !prefix.isEmpty()) {
+            entries.addLoss(Loss.EMPTY_DIRECTORY, prefix.substring(0, prefix.length() - 1));
+        }
+        for (Path file : UserFiles.withoutVolumeData(files)) {
             String name = prefix + file.getFileName();
             if (UserFiles.isMetadata(file.getFileName().toString())) {
                 entries.addLoss(Loss.METADATA, name);
-            } else if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+            } else if (UserFiles.isFolder(file)) {
                 readFolder(file, name + separator, separator, entries);
             } else {
-                entries.add(new FileEntry(Bytes.of(name), Bytes.of(UserFiles.bytes(file))), 0);
+                readValue(file, Bytes.of(name), entries);
             }
         }
+    }
+
+    private static void readValue(Path file, Bytes name, EntryCollector entries) throws InvalidFileException {
+        // Reading a pipe would block.
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new InvalidFileException(Fault.NOT_REGULAR, file);
+        }
+        byte[] value = UserFiles.bytes(file, FileLimits.MAX_ENTRY_BYTES - name.size());
+        entries.beginFile((long) name.size() + value.length);
+        entries.add(new FileEntry(name, Bytes.of(value)), 0);
     }
 
     private static List<Path> list(Path folder, int maxFiles) throws InvalidFileException {

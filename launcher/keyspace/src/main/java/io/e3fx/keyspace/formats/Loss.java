@@ -23,8 +23,20 @@ public enum Loss {
     OWN_VALUE,
     /** An entry in the file is skipped, because it has a name but no value. */
     NO_VALUE,
-    /** A list in the file is skipped, because its elements have no names to use as keys. */
+    /** A list in the file is skipped, as the user has asked. */
     LIST,
+    /** A list in the file yields no key, because it has no items. */
+    EMPTY_LIST,
+    /** A YAML value is imported without its application-specific tag. */
+    TAG,
+    /** A column of a table is ignored. */
+    COLUMN,
+    /** A row above a table's header is ignored. The name of this loss is the line number. */
+    ABOVE_HEADER,
+    /** A field of a dump's entries is ignored. */
+    FIELD,
+    /** The names are imported as they are, although each is the base64 of a path. The first one is listed. */
+    BASE64,
     /** An entry in the file is skipped, because its key would be empty. */
     NAME,
     /** A range of keys is omitted, because the user may not read it. */
@@ -50,12 +62,13 @@ public enum Loss {
     ALREADY_INSIDE,
     /** The file has no keys. */
     NO_KEYS,
-    /** Git or Finder metadata is skipped. */
+    /** Metadata of Git, the Finder or a Kubernetes volume is skipped. */
     METADATA,
     /**
      * The file is a truncated range response, so it lacks some of the range's keys.
      *
-     * <p>{@link Losses} stores this loss differently from others. Its count is the number of keys in the whole range.
+     * <p>{@link Losses} stores this loss differently from others. Its count is the number of keys in the whole range,
+     * or 0 if that is unknown.
      * Its list of names has one element: the number of keys in the file.
      */
     PARTIAL

@@ -57,7 +57,14 @@ final class PropertiesFile {
      * Reads a properties file into {@code entries}. Each entry is parsed separately, because {@link Properties} would
      * report neither line numbers nor duplicate keys for a whole file.
      */
-    static void read(BufferedReader text, EntryCollector entries) throws InvalidFileException {
+    static void read(TextFile text, EntryCollector entries) throws IOException, InvalidFileException {
+        text.requireBoundedLines();
+        try (BufferedReader in = text.open()) {
+            read(in, entries);
+        }
+    }
+
+    private static void read(BufferedReader text, EntryCollector entries) throws InvalidFileException {
 
         entries.beginFlat();
         StringBuilder entry = new StringBuilder();
@@ -70,6 +77,7 @@ final class PropertiesFile {
                 continue;
             }
             first = entry.isEmpty() ? number : first;
+            FileLimits.requireEntry((long) entry.length() + line.length(), first);
             entry.append(line).append('\n');
             if (!isContinued(line) || !lines.hasNext()) {
                 load(entry.toString(), first, entries);

@@ -39,10 +39,15 @@ public final class SpooledFile implements AutoCloseable {
 
     /** Reads a file or a folder, and places its keys in the directory that the user typed. Blocks. */
     public SpooledFile(Path path, String directory, char separator) throws InvalidFileException {
+        this(path, directory, separator, ListMode.KEYS);
+    }
+
+    /** Reads a file or a folder, with a choice of what its lists become. Blocks. */
+    public SpooledFile(Path path, String directory, char separator, ListMode lists) throws InvalidFileException {
         this.separator = separator;
         Losses.Collector warnings = new Losses.Collector();
         try (Spool named = new Spool()) {
-            EntryCollector found = new EntryCollector(Optional.of(named));
+            EntryCollector found = new EntryCollector(Optional.of(named), lists);
             read(path, found);
             Placement placement = Placement.of(
                     found.contents().naming(),
@@ -134,7 +139,7 @@ public final class SpooledFile implements AutoCloseable {
             Bytes key = item.sortKey();
             if (!key.isEmpty()) {
                 batch.add(KeyNaming.entry(new Key(key), entry, now));
-                bytes += entry.value().size();
+                bytes += key.size() + entry.value().size();
             }
         }
         return batch;

@@ -31,6 +31,11 @@ final class TextFile {
     private final Charset charset;
     private long length;
     private int line = 1;
+    private long lineLength;
+
+    /** The first line that exceeds the limit for an entry; 0 if there is none. */
+    private int oversizedLine;
+
     private char previous;
     private char firstVisible = ' ';
     private boolean hasByteOrderMark;
@@ -68,6 +73,10 @@ final class TextFile {
         } else if (Character.isWhitespace(firstVisible)) {
             firstVisible = c;
         }
+        lineLength = c == '\n' || c == '\r' ? 0 : lineLength + 1;
+        if (lineLength > FileLimits.MAX_ENTRY_BYTES && oversizedLine == 0) {
+            oversizedLine = line;
+        }
         boolean isBareLf = c == '\n' && previous != '\r';
         line += isBareLf || c == '\r' ? 1 : 0;
         hasLf |= c == '\n';
@@ -79,23 +88,34 @@ final class TextFile {
         return length;
     }
 
+    /** Rejects the text if a line is too long to be an entry, and so to be read into memory. */
+    void requireBoundedLines() throws InvalidFileException {
+        if (oversizedLine > 0) {
+            throw FileLimits.entryTooLarge(oversizedLine);
+        }
+    }
+
     /** Whether {@code c} is the text's first non-whitespace character. */
     boolean startsWith(char c) {
         return firstVisible == c;
     }
 
     BufferedReader open() {
-        return open("");
+        return open("", false);
     }
 
-    /** Opens a reader for the text with {@code suffix} appended. The suffix must not contain a CR. */
-    BufferedReader open(String suffix) {
+    /**
+     * Opens a reader for the text with {@code suffix} appended. The suffix must not contain a CR.
+     *
+     * @param keepsCr whether line endings stay as they are even if all of them have a CR
+     */
+    BufferedReader open(String suffix, boolean keepsCr) {
         try {
             Reader in = new InputStreamReader(
                     new SequenceInputStream(source.open(), new ByteArrayInputStream(suffix.getBytes(charset))),
                     charset);
             var _ = in.skip(hasByteOrderMark ? 1 : 0);
-            return new BufferedReader(hasBareLf ? in : new LfReader(in));
+            return new BufferedReader(hasBareLf || keepsCr ? in : new LfReader(in));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

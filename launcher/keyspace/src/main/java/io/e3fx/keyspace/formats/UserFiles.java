@@ -11,6 +11,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Reads the files that a user supplies. Methods with a {@code Path} parameter may block. Stateless. */
 public final class UserFiles {
@@ -28,6 +31,12 @@ public final class UserFiles {
     private static final String DEVICE =
             "(?i)^(con|prn|aux|nul|conin\\$|conout\\$|(com|lpt)[0-9\u00b9\u00b2\u00b3])(?= *(\\.|$))";
 
+    /** The link to the current files of a mounted ConfigMap or Secret. Each key is a link that leads through it. */
+    private static final String VOLUME_LINK = "..data";
+
+    /** Matches the folder in which the kubelet keeps one version of those files. */
+    private static final Pattern VOLUME_VERSION = Pattern.compile("\\.\\.\\d{4}(_\\d\\d){5}\\.\\d+");
+
     private UserFiles() {}
 
     /** Converts a name to a file name that is valid on every operating system. */
@@ -44,17 +53,45 @@ public final class UserFiles {
         return name.endsWith(".") || name.endsWith(" ") ? name + "_" : name;
     }
 
-    /** Whether a file or folder of this name belongs to Git or the Finder, so that a folder import skips it. */
+    /** Whether a file or folder of this name belongs to Git, the Finder or the kubelet, so that imports skip it. */
     public static boolean isMetadata(String fileName) {
-        return fileName.equals(".git") || fileName.equals(".DS_Store");
+        return fileName.equals(".git")
+                || fileName.equals(".DS_Store")
+                || VOLUME_VERSION.matcher(fileName).matches();
+    }
+
+    /** Removes a mounted ConfigMap's internal entries from a folder's listing. The other entries lead to their data. */
+    public static List<Path> withoutVolumeData(List<Path> listing) {
+        Predicate<Path> isVersion =
+                file -> VOLUME_VERSION.matcher(file.getFileName().toString()).matches();
+        Predicate<Path> isLink = file -> file.endsWith(VOLUME_LINK);
+        return listing.stream().anyMatch(isVersion) && listing.stream().anyMatch(isLink)
+                ? listing.stream().filter(isVersion.or(isLink).negate()).toList()
+                : listing;
+    }
+
+    /** Whether an import descends into the file. It follows no link to a folder, except a mounted ConfigMap's. */
+    public static boolean isFolder(Path file) {
+        try {
+            return Files.isDirectory(file)
+                    && (!Files.isSymbolicLink(file)
+                            || Files.readSymbolicLink(file)
+                                    .equals(Path.of(VOLUME_LINK).resolve(file.getFileName())));
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** Reads a file of at most {@link #MAX_BYTES}. */
     public static byte[] bytes(Path file) throws InvalidFileException {
+        return bytes(file, MAX_BYTES);
+    }
+
+    static byte[] bytes(Path file, int maxBytes) throws InvalidFileException {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw new InvalidFileException(Fault.TOO_LARGE, file, MAX_BYTES);
+            byte[] bytes = in.readNBytes(maxBytes + 1);
+            if (bytes.length > maxBytes) {
+                throw new InvalidFileException(Fault.TOO_LARGE, file, maxBytes);
             }
             return bytes;
         } catch (IOException e) {
@@ -90,18 +127,17 @@ public final class UserFiles {
 
     /** Checks the syntax of JSON or YAML text. An error has the same message as in the value editor. */
     public static void checkSyntax(Format format, String text) throws InvalidFileException {
-        require(Formats.check(format, text));
-    }
-
-    static void require(FormatCheck check) throws InvalidFileException {
-        switch (check) {
+        switch (Formats.check(format, text)) {
             case FormatCheck.Valid _ -> {}
-            case FormatCheck.Invalid(int line, int column, String message) ->
-                throw new InvalidFileException(Fault.SYNTAX, line, column, message);
+            case FormatCheck.Invalid invalid -> throw syntaxError(invalid);
             case FormatCheck.Unchecked(FormatCheck.Reason reason) ->
                 throw reason == FormatCheck.Reason.TOO_DEEP
                         ? new InvalidFileException(Fault.TOO_DEEP, Formats.MAX_DEPTH)
                         : new InvalidFileException(Fault.TOO_LONG, Formats.MAX_CHARACTERS);
         }
+    }
+
+    static InvalidFileException syntaxError(FormatCheck.Invalid invalid) {
+        return new InvalidFileException(Fault.SYNTAX, invalid.line(), invalid.column(), invalid.message());
     }
 }

@@ -4,6 +4,8 @@ import java.io.Reader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import tools.jackson.core.JacksonException;
 
 /**
  * Validates, reformats and tokenizes values. The work is bounded for any input, but large values are slow, so do not
@@ -41,9 +43,14 @@ public final class Formats {
                 .orElseGet(() -> new FormatCheck.Unchecked(FormatCheck.Reason.NO_RULES));
     }
 
-    /** Validates JSON or YAML of any length. Closes the readers that it obtains. */
-    public static FormatCheck checkStream(Format format, Supplier<Reader> text) {
-        return format == Format.JSON ? Json.check(text.get()) : Yaml.check(text);
+    /** Describes a JSON parser's error as {@link #check} does. */
+    public static FormatCheck.Invalid invalid(JacksonException failure) {
+        return Json.invalid(failure);
+    }
+
+    /** Describes a YAML parser's error in the text as {@link #check} does. Closes a reader that it obtains. */
+    public static FormatCheck.Invalid invalid(YamlEngineException failure, Supplier<Reader> text) {
+        return Yaml.invalid(failure, text);
     }
 
     /** Pretty-prints the value, preserving comments and the exact spelling of names, strings and numbers. */

@@ -1,7 +1,5 @@
 package io.e3fx.keyspace.syntax;
 
-import java.io.Reader;
-import java.io.StringReader;
 import java.util.Objects;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -26,11 +24,7 @@ final class Json implements FormatRules {
 
     @Override
     public FormatCheck check(String value) {
-        return check(new StringReader(value));
-    }
-
-    static FormatCheck check(Reader text) {
-        try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text)) {
+        try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), value)) {
             int depth = 0;
             int roots = 0;
             for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {
@@ -44,12 +38,14 @@ final class Json implements FormatRules {
             }
             return roots == 1 ? new FormatCheck.Valid() : new FormatCheck.Invalid(1, 1, "Expected a value");
         } catch (JacksonException failure) {
-            int line = failure.getLocation() == null ? 1 : failure.getLocation().getLineNr();
-            int column =
-                    failure.getLocation() == null ? 1 : failure.getLocation().getColumnNr();
-            return new FormatCheck.Invalid(
-                    Math.max(1, line), Math.max(1, column), message(failure.getOriginalMessage()));
+            return invalid(failure);
         }
+    }
+
+    static FormatCheck.Invalid invalid(JacksonException failure) {
+        int line = failure.getLocation() == null ? 1 : failure.getLocation().getLineNr();
+        int column = failure.getLocation() == null ? 1 : failure.getLocation().getColumnNr();
+        return new FormatCheck.Invalid(Math.max(1, line), Math.max(1, column), message(failure.getOriginalMessage()));
     }
 
     /** Strips Jackson's hints for programmers from an error message. */

@@ -67,14 +67,10 @@ final class Yaml implements FormatRules {
 
     @Override
     public FormatCheck check(String value) {
-        return check(() -> new StringReader(value));
-    }
-
-    static FormatCheck check(Supplier<Reader> text) {
-        try (Reader in = text.get()) {
+        try {
             Set<String> anchors = new HashSet<>();
             int depth = 0;
-            for (Event event : parse(in, false)) {
+            for (Event event : parse(new StringReader(value), false)) {
                 Optional<FormatCheck> problem = anchorProblem(event, anchors);
                 if (problem.isPresent()) {
                     return problem.get();
@@ -85,7 +81,13 @@ final class Yaml implements FormatRules {
                 }
             }
             return new FormatCheck.Valid();
-        } catch (MarkedYamlEngineException failure) {
+        } catch (YamlEngineException failure) {
+            return invalid(failure, () -> new StringReader(value));
+        }
+    }
+
+    static FormatCheck.Invalid invalid(YamlEngineException error, Supplier<Reader> text) {
+        if (error instanceof MarkedYamlEngineException failure) {
             String problem = String.valueOf(failure.getProblem());
             // The parser notices a missing colon or closing quote only several lines later. For these errors, report
             // where the unfinished token starts (the context mark).
@@ -96,14 +98,13 @@ final class Yaml implements FormatRules {
                             mark.getColumn() + 1,
                             isUnfinished ? problem + " " + failure.getContext() : problem))
                     .orElseGet(() -> new FormatCheck.Invalid(1, 1, problem));
-        } catch (ReaderException failure) {
-            return locate(failure, text.get());
-        } catch (YamlEngineException | IOException failure) {
-            return new FormatCheck.Invalid(1, 1, String.valueOf(failure.getMessage()));
         }
+        return error instanceof ReaderException failure
+                ? locate(failure, text.get())
+                : new FormatCheck.Invalid(1, 1, String.valueOf(error.getMessage()));
     }
 
-    private static FormatCheck locate(ReaderException failure, Reader text) {
+    private static FormatCheck.Invalid locate(ReaderException failure, Reader text) {
         try (LineNumberReader in = new LineNumberReader(text)) {
             int index = in.lines()
                     .mapToInt(line -> line.indexOf(failure.getCodePoint()))

@@ -14,7 +14,6 @@ import io.e3fx.keyspace.plan.OperationLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -98,7 +97,7 @@ public final class FileImportPlanner {
             omitted.add(key.bytes().text().substring(1));
             return;
         }
-        if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+        if (!UserFiles.isFolder(file)) {
             switch (LocalFiles.read(file, limits.maxFileBytes())) {
                 case LocalFiles.Content.Text(String text) -> {
                     listing.add(new KeyRow(key, Optional.of(Bytes.of(text)), Optional.empty(), Optional.empty(), 0, 0));
@@ -115,7 +114,10 @@ public final class FileImportPlanner {
         }
         listing.add(new DirectoryNode(key));
         try (Stream<Path> inside = Files.list(file)) {
-            for (Path child : inside.limit(limits.maxFiles() + 1L).sorted().toList()) {
+            // Read enough to exceed the limit even without a volume's internal entries.
+            List<Path> children =
+                    inside.limit(2L * limits.maxFiles() + 1).sorted().toList();
+            for (Path child : UserFiles.withoutVolumeData(children)) {
                 add(child, key.child(child.getFileName().toString()), depth + 1, listing);
             }
         } catch (IOException _) {

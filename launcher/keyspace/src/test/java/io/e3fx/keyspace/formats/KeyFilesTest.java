@@ -152,13 +152,14 @@ class KeyFilesTest {
                         new FileEntry("defaults/port", "0123"),
                         new FileEntry("defaults/on", "yes"),
                         new FileEntry("n", "1e3"),
+                        new FileEntry("list/0", "1"),
+                        new FileEntry("list/1", "2"),
                         new FileEntry("same/port", "0123"),
                         new FileEntry("same/on", "yes"),
                         new FileEntry("quoted", "null"));
         assertThat(read.losses().names())
                 .isEqualTo(Map.of(
                         Loss.NO_VALUE, List.of("none"),
-                        Loss.LIST, List.of("list"),
                         Loss.EMPTY_DIRECTORY, List.of("empty")));
         assertRejected("x.yaml", "a: 1\nb:\n\tc: 1\n", Fault.SYNTAX, 3);
         assertRejected("x.yaml", "- a\n", Fault.NO_NAMES);
@@ -174,11 +175,10 @@ class KeyFilesTest {
         assertRejected("x.yaml", text.toString(), Fault.TOO_MANY, FileLimits.MAX_KEYS);
         assertRejected("x.yaml", "a: &a\n  b: *a\n", Fault.RECURSIVE, 1);
         assertRejected("x.yaml", "x: 1\na: &a\n  <<: *a\n", Fault.RECURSIVE, 2);
-        assertRejected(
-                "x.yaml", text.toString().replace("{x: 1, y: 2}", "{x: ~}"), Fault.TOO_MANY, FileLimits.MAX_KEYS);
+        assertRejected("x.yaml", text.toString().replace("{x: 1, y: 2}", "{x: ~}"), Fault.ALIASES);
         assertRejected("x.yaml", "a: &a\n  !!merge <<: *a\n", Fault.RECURSIVE, 1);
         String merges = text.toString().replaceAll("\\{x: (\\*\\w+), y: \\*\\w+}", "{<<: [$1, $1]}");
-        assertRejected("x.yaml", merges, Fault.TOO_MANY, FileLimits.MAX_KEYS);
+        assertRejected("x.yaml", merges, Fault.ALIASES);
         assertRejected("x.yaml", "{a: ".repeat(201) + "}".repeat(201), Fault.TOO_DEEP, Formats.MAX_DEPTH);
     }
 
@@ -195,7 +195,7 @@ class KeyFilesTest {
                         List.of(new FileEntry("/a/b", "x"), new FileEntry("/c", "")),
                         FileContents.Naming.WHOLE,
                         new Losses(Map.of(Loss.TTL, List.of("/c")), Map.of(Loss.TTL, 1))));
-        assertRejected("x.json", "{\"kvs\":[{\"key\":\"?\"}]}", Fault.BASE64, 1);
+        assertRejected("x.json", "{\"kvs\":[{\"key\":\"L2E=\",\"value\":\"?\"}]}", Fault.UNCLEAR_VALUES, 1);
         assertRejected("x.json", "{\"a\":1,}", Fault.SYNTAX, 1);
         assertRejected("x.json", "{\n\"a\":NaN}", Fault.SYNTAX, 2, 8, "Non-standard token 'NaN'");
         assertRejected("x.json", "[1]", Fault.NO_NAMES);
@@ -294,7 +294,7 @@ class KeyFilesTest {
     void yamlMergeKeysAreApplied() throws Exception {
         assertThat(read("merge.yaml", "default: &d\n  pool: 5\n  host: a\nprod:\n  <<: *d\n  host: b\n")
                         .entries())
-                .containsExactly(
+                .containsExactlyInAnyOrder(
                         new FileEntry("default/pool", "5"),
                         new FileEntry("default/host", "a"),
                         new FileEntry("prod/pool", "5"),
@@ -378,7 +378,7 @@ class KeyFilesTest {
     void readsJsonWithEtcdLikeFieldNamesAsOrdinaryKeys() throws Exception {
         FileContents read = read("own-kvs.json", "{\"name\":\"shop\",\"kvs\":[],\"port\":80}");
         assertThat(read.entries()).containsExactly(new FileEntry("name", "shop"), new FileEntry("port", "80"));
-        assertThat(read.losses().names()).isEqualTo(Map.of(Loss.LIST, List.of("kvs")));
+        assertThat(read.losses().names()).isEqualTo(Map.of(Loss.EMPTY_LIST, List.of("kvs")));
         assertThat(read("x.json", "{\"header\":{\"revision\":\"1\"}}").entries())
                 .containsExactly(new FileEntry("header/revision", "1"));
         assertThat(read("x.json", "{\"action\":\"get\",\"node\":{\"dir\":\"true\"}}")
@@ -392,8 +392,6 @@ class KeyFilesTest {
                 {"action":"get","node":{"key":"/app","dir":true,
                  "nodes":[{"key":"/app/a","value":"1","modifiedIndex":4,"createdIndex":4}],"modifiedIndex":4,"createdIndex":4}}
                 """, Fault.V2_RESPONSE);
-        assertRejected(
-                "consul.json", "[\n{\"key\":\"app/port\",\"flags\":0,\"value\":\"ODA4MA==\"}\n]\n", Fault.CONSUL);
         assertRejected("etcdctl-plain.txt", "/app/a\n1\n/app/b\n2\n", Fault.UNKNOWN, "etcdctl-plain.txt");
     }
 

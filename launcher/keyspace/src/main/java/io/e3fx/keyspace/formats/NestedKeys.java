@@ -1,0 +1,178 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
+import java.io.StringWriter;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+
+/**
+ * Turns the mappings, lists and scalars of a JSON or YAML document into entries, as they are parsed. The document must
+ * be a mapping. Confined to one thread.
+ */
+final class NestedKeys {
+
+    enum Scalar {
+        STRING,
+        /** A boolean, or a number in JSON's syntax. */
+        LITERAL,
+        NULL,
+        /** Base64 that stands for bytes. */
+        BINARY
+    }
+
+    private static final JsonFactory FACTORY = new JsonFactory();
+
+    private final char separator;
+    private final EntryCollector entries;
+    private final Deque<Level> levels = new ArrayDeque<>();
+    private final StringBuilder path = new StringBuilder();
+    private final StringWriter json = new StringWriter();
+
+    /** Writes the current list to {@link #json}; null unless it is stored as one value. */
+    private @Nullable JsonGenerator out;
+
+    /** The number of open lists. */
+    private int listDepth;
+
+    private String name = "";
+    private int line;
+
+    /** An open mapping or list. */
+    private static final class Level {
+        final boolean isList;
+        final int pathLength;
+        int size;
+        boolean hasKey;
+        boolean hasAbsoluteKey;
+        boolean hasValue;
+        boolean hasRevision;
+
+        Level(boolean isList, int pathLength) {
+            this.isList = isList;
+            this.pathLength = pathLength;
+        }
+    }
+
+    NestedKeys(char separator, EntryCollector entries) {
+        this.separator = separator;
+        this.entries = entries;
+    }
+
+    /** Names the next value of the current mapping. */
+    void name(String next, int nameLine) {
+        name = next;
+        line = nameLine;
+        if (out != null) {
+            out.writeName(next);
+        }
+    }
+
+    void start(boolean isList, int startLine) throws InvalidFileException {
+        if (!levels.isEmpty()) {
+            enter(startLine);
+        }
+        if (levels.size() == 1) {
+            entries.beginDirectory(name);
+        }
+        levels.push(new Level(isList, path.length()));
+        if (isList && listDepth++ == 0 && entries.lists() == ListMode.JSON) {
+            json.getBuffer().setLength(0);
+            out = FACTORY.createGenerator(ObjectWriteContext.empty(), json);
+        }
+        if (out != null) {
+            var _ = isList ? out.writeStartArray() : out.writeStartObject();
+        }
+    }
+
+    void end() throws InvalidFileException {
+        Level level = levels.pop();
+        rejectDump(level);
+        path.setLength(level.pathLength);
+        if (out != null) {
+            var _ = level.isList ? out.writeEndArray() : out.writeEndObject();
+        } else if (level.size == 0 && !levels.isEmpty() && isFlattening()) {
+            entries.skip(level.isList ? Loss.EMPTY_LIST : Loss.EMPTY_DIRECTORY, path.toString());
+        }
+        if (!level.isList || --listDepth > 0) {
+            return;
+        }
+        if (out != null) {
+            out.close();
+            out = null;
+            entries.add(new FileEntry(path.toString(), json.toString()), line);
+        } else if (entries.lists() == ListMode.SKIP) {
+            entries.skip(Loss.LIST, path.toString());
+        }
+    }
+
+    void scalar(Scalar kind, String text, int startLine) throws InvalidFileException {
+        enter(startLine);
+        observe(levels.element(), kind, text);
+        if (out != null) {
+            var _ = switch (kind) {
+                case STRING, BINARY -> out.writeString(text);
+                case LITERAL ->
+                    out.writeRawValue(Character.isLetter(text.charAt(0)) ? text.toLowerCase(Locale.ROOT) : text);
+                case NULL -> out.writeNull();
+            };
+        } else if (isFlattening() && kind == Scalar.NULL) {
+            entries.skip(Loss.NO_VALUE, path.toString());
+        } else if (isFlattening()) {
+            Bytes value = kind == Scalar.BINARY ? JsonFile.base64(text, line) : Bytes.of(text);
+            entries.add(new FileEntry(Bytes.of(path.toString()), value), line);
+        }
+    }
+
+    /** Reports a loss in the value that has just started, or in the list that is stored in its place. */
+    void report(Loss loss) throws InvalidFileException {
+        if (isFlattening() || out != null) {
+            entries.skip(loss, path.toString());
+        }
+    }
+
+    private boolean isFlattening() {
+        return listDepth == 0 || entries.lists() == ListMode.KEYS;
+    }
+
+    /** Moves the path to the next value of the current level. */
+    private void enter(int startLine) throws InvalidFileException {
+        Level parent = levels.element();
+        if (parent.isList) {
+            name = String.valueOf(parent.size);
+            line = startLine;
+        }
+        parent.size++;
+        if (isFlattening()) {
+            path.setLength(parent.pathLength);
+            (levels.size() == 1 ? path : path.append(separator)).append(name);
+        }
+        FileLimits.requireEntry(
+                path.length() + (out == null ? 0 : json.getBuffer().length()), line);
+    }
+
+    private void observe(Level mapping, Scalar kind, String text) {
+        DumpEntry.Field field = DumpEntry.Field.of(name);
+        mapping.hasKey |= field == DumpEntry.Field.KEY;
+        mapping.hasAbsoluteKey |= field == DumpEntry.Field.KEY && text.startsWith("/");
+        mapping.hasValue |= field == DumpEntry.Field.VALUE;
+        // An export of keys that have these names holds neither lists nor numbers.
+        mapping.hasRevision |= field == DumpEntry.Field.REVISION && (listDepth > 0 || kind == Scalar.LITERAL);
+    }
+
+    /**
+     * Rejects a key-value of a dump in an unknown envelope, whose fields would otherwise become keys. Without a
+     * revision, it must be in a top-level list: deeper down, such pairs are common in configurations.
+     */
+    private void rejectDump(Level mapping) throws InvalidFileException {
+        boolean isTopLevelItem = levels.size() == 2 && listDepth == 1 && isFlattening();
+        if ((mapping.hasKey && mapping.hasRevision) || (isTopLevelItem && mapping.hasAbsoluteKey && mapping.hasValue)) {
+            throw new InvalidFileException(Fault.NESTED_DUMP, line);
+        }
+    }
+}

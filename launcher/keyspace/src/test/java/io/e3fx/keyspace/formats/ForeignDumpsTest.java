@@ -1,0 +1,166 @@
+package io.e3fx.keyspace.formats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.client.Bytes;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Other tools' dumps are read or rejected, but never misread. The JSON here has single quotes for readability. */
+class ForeignDumpsTest {
+
+    private static final Bytes BINARY = Bytes.of(new byte[] {(byte) 0xff});
+
+    private static FileContents read(String name, String text) throws InvalidFileException {
+        return KeyFiles.read(name, text.replace('\'', '"').getBytes(UTF_8), '/');
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[{'key':'/app/mode','value':'fast'}]",
+                "[{'Key':'/app/mode','Value':'fast'}]",
+                "[{'key':'L2FwcC9tb2Rl','value':'ZmFzdA=='}]",
+                "[{'key':'L2FwcC9tb2Rl','create_revision':2,'mod_revision':2,'version':1,'value':'ZmFzdA=='}]",
+                "{\n'key':'L2FwcC9tb2Rl','mod_revision':2,'value':'ZmFzdA=='\n}",
+                "{'key':'/app/mode','value':'fast'}\n",
+                "{'header':{'revision':2},'kvs':[{'key':'/app/mode','value':'fast'}],'count':1}",
+                "[{'key':'/app/mode','value':'ZmFzdA==','encoding':'base64'}]",
+                "[{'key':'/app/mode','flags':0,'value':'ZmFzdA=='}]",
+                "[{'LockIndex':0,'Key':'/app/mode','Flags':0,'Value':'ZmFzdA==','CreateIndex':1,'ModifyIndex':1}]",
+                "{'format':'dbx-etcd-bundle','version':1,'prefix':'/app','entries':[{'formatHint':'text',"
+                        + "'key':{'encoding':'utf8','data':'/app/mode'},'value':{'encoding':'utf8','data':'fast'}}]}"
+            })
+    void readsTheSameKeyFromEachDump(String text) throws Exception {
+        assertThat(read("dump", text))
+                .isEqualTo(new FileContents(
+                        List.of(new FileEntry("/app/mode", "fast")), FileContents.Naming.WHOLE, Losses.NONE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'key':'L2E=','value':'MQ=='}\n{'key':'L2I=','value':null}\n",
+                "{'kvs':[{'key':'L2E=','value':'MQ=='}],'more':true,'count':2}\n"
+                        + "{'kvs':[{'key':'L2I=','value':''}],'count':1}",
+                "[{'key':'/a','value':1},{'key':'/b','value':''}]"
+            })
+    void readsJsonLinesPagesAndNumbers(String text) throws Exception {
+        FileContents read = read("dump.json", text);
+        assertThat(read.entries()).containsExactly(new FileEntry("/a", "1"), new FileEntry("/b", ""));
+        assertThat(read.losses()).isEqualTo(Losses.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            KEYS_ONLY      | x.json | {'header':{'revision':2},'kvs':[{'key':'L2E=','mod_revision':2}],'count':1}
+            KEYS_ONLY      | x.json | [{'key':'L2E=','value':null}]
+            KEYS_ONLY      | x.json | {'header':{'revision':2},'count':5}
+            KEYS_ONLY      | x.json | {'kvs':[{'key':'L2E=','value':'MQ=='}]} {'kvs':[{'key':'L2I='}]}
+            UNCLEAR_VALUES | x.json | [{'key':'/a','value':'ZmFzdA=='}]
+            UNCLEAR_VALUES | x.json | {'header':{'revision':2},'kvs':[{'key':'L2E=','value':'true'}]}
+            UNCLEAR_VALUES | x.json | {'header':{'revision':2},'kvs':[{'key':'L2E=','value':'a b'}]}
+            UNCLEAR_KEYS   | x.json | {'header':{'revision':2},'kvs':[{'key':'/app/key','value':'fast'}]}
+            UNCLEAR_KEYS   | x.json | [{'key':'L2E=','value':'MQ=='},{'key':'/b','value':'2'}]
+            UNCLEAR_KEYS   | x.json | [{'key':'YWJj','value':'YWJj'}]
+            LOST_BYTES     | x.json | [{'key':'/a','value':'\\ufffd\\ufffde'}]
+            NOT_STRING     | x.json | [{'key':'/a','value':{'port':80}}]
+            NO_NAME        | x.json | [{'key':'/a','value':'1'},{'value':'2'}]
+            SYNTAX         | x.json | {'a':1} {'b':2}
+            V2_RESPONSE    | x.json | [{'key':'/a','dir':true,'nodes':[]},{'key':'/b','value':'1'}]
+            DBX_VERSION    | x.json | {'format':'dbx-etcd-bundle','version':2,'entries':[]}
+            NESTED_DUMP    | x.json | {'Header':{},'Events':[{'kv':{'key':'L2E=','mod_revision':2}}]}
+            NESTED_DUMP    | x.json | {'items':[{'key':'/a','value':'1'}]}
+            NESTED_DUMP    | x.yaml | {kvs: [{key: L2E=, mod_revision: 2, value: MQ==}]}
+            ETCDCTL_OUTPUT | x.yaml | 'ClusterID' : 14841639068965178418
+            """)
+    void rejectsWhatItCannotReadFaithfully(String fault, String name, String text) {
+        assertThatThrownBy(() -> read(name, text)).hasMessage(fault);
+    }
+
+    @Test
+    void rejectsProtobufOutput() {
+        assertThatThrownBy(() -> KeyFiles.read("x.pb", HexFormat.of().parseHex("0a1a08b298eaf1"), '/'))
+                .hasMessage("ETCDCTL_OUTPUT");
+    }
+
+    @Test
+    void ownExportIsBase64EvenIfItLooksLikeText() throws Exception {
+        assertThat(read("x.json", "{'kvs':[{'key':'/app/key','value':'true'}],'count':1}")
+                        .entries())
+                .containsExactly(new FileEntry(Bytes.ofBase64("/app/key"), Bytes.ofBase64("true")));
+    }
+
+    @Test
+    void declaredEncodingsResolveAmbiguity() throws Exception {
+        assertThat(read("x.json", "[{'key':'YWJj','key_encoding':'text','value':'MQ==','encoding':'text','ttl':60}]")
+                        .entries())
+                .containsExactly(new FileEntry(Bytes.of("YWJj"), Bytes.of("MQ=="), Optional.of(Duration.ofMinutes(1))));
+    }
+
+    @Test
+    void readsBinaryKeysAndValuesOfDbx() throws Exception {
+        FileContents bundle = read("x.json", """
+                {'format':'dbx-etcd-bundle','version':1,'entries':[{'metadata':{'lease':'7','modRevision':'3'},
+                 'key':{'encoding':'base64','data':'/w=='},'value':{'encoding':'base64','data':'/w=='}}]}""");
+        assertThat(bundle.entries()).containsExactly(new FileEntry(BINARY, BINARY));
+        assertThat(bundle.losses().names()).containsOnlyKeys(Loss.TTL);
+
+        String table = "Key,Value,Value Encoding,Revision,Version,Lease\r\n"
+                + "[base64:/w==],/w==,base64,3,1,7\r\n/a,\"'=1\r\n2\",utf8,4,1,0";
+        FileContents csv = KeyFiles.read("x.csv", table.getBytes(UTF_8), '/');
+        assertThat(csv.entries()).containsExactly(new FileEntry(BINARY, BINARY), new FileEntry("/a", "'=1\r\n2"));
+        assertThat(csv.naming()).isEqualTo(FileContents.Naming.WHOLE);
+        assertThat(csv.losses().count(Loss.TTL)).isOne();
+    }
+
+    @Test
+    void namesWhatItIgnores() throws Exception {
+        assertThat(read("x.csv", "sep=,\n/sorted,up\n\nkey,Owner,value,,value,\na,me,1,x,2,\n")
+                        .losses()
+                        .names()
+                        .toString())
+                .isEqualTo("{COLUMN=[Owner, #4, value], ABOVE_HEADER=[2]}");
+        assertThat(read("x.json", "[{'key':'a','value':'1','note':[]},{'key':'b','note':1}]")
+                        .losses()
+                        .names()
+                        .toString())
+                .isEqualTo("{NO_VALUE=[b], FIELD=[note]}");
+        assertThat(read("x.json", "{'kvs':[{'key':'L2E=','value':'MQ=='}],'more':true}")
+                        .losses()
+                        .names())
+                .containsOnlyKeys(Loss.PARTIAL);
+        assertThat(read("x.json", "{'L2FwcC9tb2Rl':'ZmFzdA=='}")
+                        .losses()
+                        .names()
+                        .toString())
+                .isEqualTo("{BASE64=[L2FwcC9tb2Rl]}");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege")
+    void readsMountedConfigMap(@TempDir Path folder) throws Exception {
+        Path data = Files.createDirectory(folder.resolve("..2024_05_06_07_08_09.123456789"));
+        Files.writeString(data.resolve("mode"), "fast");
+        Files.writeString(Files.createDirectory(data.resolve("db")).resolve("port"), "5432");
+        Files.createSymbolicLink(folder.resolve("..data"), data.getFileName());
+        Files.createSymbolicLink(folder.resolve("mode"), Path.of("..data/mode"));
+        Files.createSymbolicLink(folder.resolve("db"), Path.of("..data/db"));
+        assertThat(KeyFiles.read(folder, '/'))
+                .isEqualTo(new FileContents(
+                        List.of(new FileEntry("db/port", "5432"), new FileEntry("mode", "fast")), Losses.NONE));
+    }
+}

@@ -10,6 +10,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,9 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
-        driver.expect("the preview", () -> driver.shows("1 new, 2 changed, 1 identical."));
+        driver.expect(
+                "the preview",
+                () -> driver.shows("1 new, 2 changed, 1 identical. The new and changed keys have 27 B in total."));
         driver.expect("the totals", () -> driver.shows("Create 1 key, update 2 keys"));
         assertThat(driver.shows("it is 2")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
@@ -81,7 +84,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("/copy");
         driver.press(KeyCode.ENTER);
-        driver.expect("all are new", () -> driver.shows("2 new."));
+        driver.expect("all are new", () -> driver.showsPartly("2 new."));
         driver.click("#dialog-action");
         driver.expect("the end of the import", () -> driver.showsToast("Created 2 keys."));
         assertThat(cluster.http("GET", "/v2/keys/copy/formula", "")).contains("\"=1+1\"");
@@ -107,6 +110,29 @@ class ImportExportWindowTest extends KitWindow {
         driver.click("#dialog-action");
         assertThat(cluster.http("GET", "/v2/keys/copy/alone", "")).contains("\"errorCode\":100");
         assertThat(cluster.http("GET", "/v2/keys/copy/formula", "")).contains("\"=1+1\"");
+    }
+
+    @Test
+    void importThatWillNotFitTheQuotaWritesOnlyIfTheUserInsists() throws Exception {
+        cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2().withQuotaBytes(100_000));
+        put("plain", "1");
+        Path file = Files.writeString(home.resolve("large.env"), "large=" + "x".repeat(99_000));
+        connect();
+        driver.expect("the key", () -> driver.isInTree("plain"));
+
+        run(AppCommand.IMPORT);
+        driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
+        driver.type(file.toString());
+        driver.press(KeyCode.ENTER);
+        driver.expect("the size", () -> driver.showsPartly("96 KiB in total"));
+        driver.click("#dialog-action");
+        driver.expect("the refusal", () -> driver.showsPartly("its quota is 97 KiB"));
+        assertThat(get("large")).isEmpty();
+
+        driver.click("#dialog-action");
+        driver.expect(
+                "the key has no leading slash, like the other keys",
+                () -> get("large").length() == 99_000);
     }
 
     @Test

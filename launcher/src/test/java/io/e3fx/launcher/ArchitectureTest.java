@@ -37,7 +37,7 @@ class ArchitectureTest {
             cli.etcdctl.v3: cli.etcdctl cli.terminal
             cli.members: cli.command cli.terminal cluster..
             cli.terminal:
-            cli.transfer: cli.command cli.terminal cluster.. transfer
+            cli.transfer: cli.command cli.terminal cluster.. health transfer usage
             cluster: transfer cluster.files cluster.logs cluster.owner cluster.ports cluster.process cluster.spec
             cluster.doctor: cluster cluster.ports cluster.process cluster.spec
             cluster.files: cluster.ports cluster.process cluster.spec

@@ -8,11 +8,14 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.plan.PlanSize;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
+import io.e3fx.launcher.health.MemberFacts;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -154,6 +157,18 @@ public final class Availability {
 
     public boolean isOutOfSpace() {
         return obstacles.get().contains(Obstacle.NOSPACE);
+    }
+
+    /** Returns the member that a write of this size would take past its quota, as of the last poll. */
+    Optional<PlanSize.Overflow> overflow(PlanSize size) {
+        return size.overflow(members.getValue().members().stream()
+                .filter(_ -> cluster.session().maintenance().isPresent())
+                .flatMap(member -> member.status().stream()
+                        .map(status -> status.orQuota(cluster.session()
+                                .facts(member)
+                                .map(MemberFacts::quotaBytes)
+                                .orElse(OptionalLong.empty()))))
+                .toList());
     }
 
     /**

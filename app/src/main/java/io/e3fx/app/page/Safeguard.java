@@ -11,6 +11,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.PlanSize;
 import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import java.util.List;
@@ -147,6 +148,19 @@ public final class Safeguard {
         } else {
             change.run();
         }
+    }
+
+    /** Runs a change of this size. If it will not fit the quota, the user must first insist. */
+    public void beforeWriting(PlanSize size, Runnable change) {
+        availability
+                .overflow(size)
+                .ifPresentOrElse(
+                        overflow -> new Form(host.window(), Icon.WARNING, context.texts(), "overflow")
+                                .destructive()
+                                .paragraph(overflow.describe(context.texts()))
+                                .paragraph(text("overflow.advice"))
+                                .confirm(change),
+                        change);
     }
 
     /** Runs a TTL change, asking for confirmation first if it may detach any of the keys from a lease. */

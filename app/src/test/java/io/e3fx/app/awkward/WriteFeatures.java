@@ -197,7 +197,13 @@ final class WriteFeatures {
                 names.stream().map(name -> name + ",imported\n").collect(Collectors.joining("", "key,value\n", "")));
         check(
                 () -> applyAll(
-                        planner().compareFile(file, new KeyNaming(false, TreePath.SLASH), "/app", Scope.BOTH),
+                        planner()
+                                .compareFile(
+                                        file,
+                                        new KeyNaming(false, TreePath.SLASH),
+                                        "/app",
+                                        Plan.Kind.FROM_FILE,
+                                        Scope.BOTH),
                         Plan.Unreadable::target),
                 after -> {
                     after.keys().keySet().removeIf(name -> name.startsWith("/app/") && cell.isPermitted(name));
@@ -224,7 +230,7 @@ final class WriteFeatures {
             cell.check(
                     cell.fixture().keepsQuorum(),
                     () -> {
-                        FileImport run = new FileImport(spooled, client, () -> false);
+                        FileImport run = new FileImport(spooled, Plan.Kind.FROM_FILE, client, () -> false);
                         run.preview(_ -> {});
                         assertThat(run.apply(_ -> {}, _ -> {})).isTrue();
                     },

@@ -12,6 +12,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
@@ -25,6 +26,7 @@ import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,7 +57,7 @@ class ComparisonPlanTest {
 
     private Differences ofFile(String name, String text, String directory, Scope scope) throws Exception {
         Path file = Files.writeString(home.resolve(name), text);
-        return planner().compareFile(file, naming(), directory, scope);
+        return planner().compareFile(file, naming(), directory, Plan.Kind.FROM_FILE, scope);
     }
 
     private static Map<String, Kind> kinds(Differences differences) {
@@ -126,6 +128,31 @@ class ComparisonPlanTest {
         assertThat(here.paths()).containsExactly("/app", "/app/a", "/app/b", "/app/d");
         assertThat(here.value("/app/a")).contains("2");
         assertThat(here.value("/app/b")).contains("1");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void importKeepsLeasesUnlessTheFileGivesANewValueAndATtl(ApiVersion api) throws Exception {
+        here.use(api);
+        List<String> names = List.of("same", "sameWithTtl", "edited", "editedWithTtl");
+        names.forEach(name -> here.put("/app/" + name, "1", Duration.ofSeconds(600)));
+        List<KeyNode> before = names.stream()
+                .map(name -> here.node("/app/" + name).orElseThrow())
+                .toList();
+        String text = "key,value,ttl\nsame,1,\nsameWithTtl,1,590\nedited,2,\neditedWithTtl,2,30\n";
+
+        Differences differences = ofFile("a.csv", text, "/app", Scope.SOURCE_ONLY);
+        TaskReport report = run(differences.plan().with(OnExisting.OVERWRITE));
+
+        assertThat(report.applied().doneText(Texts.load())).isEqualTo("Updated 2 keys");
+        assertThat(here.node("/app/same").orElseThrow().modRevision())
+                .isEqualTo(before.getFirst().modRevision());
+        KeyNode edited = here.node("/app/edited").orElseThrow();
+        assertThat(edited.lease()).isEqualTo(before.get(2).lease());
+        assertThat(edited.ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(500));
+        assertThat(here.node("/app/editedWithTtl").orElseThrow().ttl().orElseThrow())
+                .isLessThanOrEqualTo(Duration.ofSeconds(30));
+        assertThat(differences.plan().detachedCount()).isEqualTo(api == ApiVersion.V3 ? 1 : 0);
     }
 
     @ParameterizedTest
@@ -205,7 +232,7 @@ class ComparisonPlanTest {
     @Test
     void v3KeyMayAlsoBeDirectory() throws Exception {
         Path file = Files.writeString(home.resolve("a.json"), "{\"d\":\"3\",\"d/e\":\"4\"}");
-        Differences result = planner().compareFile(file, naming(), "", Scope.SOURCE_ONLY);
+        Differences result = planner().compareFile(file, naming(), "", Plan.Kind.FROM_FILE, Scope.SOURCE_ONLY);
         List<KeyEntry> wanted =
                 result.list().stream().map(one -> one.wanted().orElseThrow()).toList();
         assertThat(wanted)

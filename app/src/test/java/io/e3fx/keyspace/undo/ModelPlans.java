@@ -76,7 +76,12 @@ record ModelPlans(User user, Map<String, Entry> shown) {
             csv.append(name).append(',').append(value).append('\n');
         });
         Differences preview = planner()
-                .compareFile(Files.writeString(file, csv), new KeyNaming(false, TreePath.SLASH), directory, scope);
+                .compareFile(
+                        Files.writeString(file, csv),
+                        new KeyNaming(false, TreePath.SLASH),
+                        directory,
+                        Plan.Kind.FROM_FILE,
+                        scope);
         List<String> covered = shown.keySet().stream()
                 .filter(key -> scope == Scope.BOTH && key.startsWith(directory + "/"))
                 .toList();

@@ -114,7 +114,12 @@ abstract class MutationModelIT {
         Path file = Files.writeString(folder.resolve("quotes.csv"), "key,value\ndb,\"{\"host\":\"db1\"}\"\n");
         ModelPlans plans = new ModelPlans(new ModelPlans.User(session, _ -> true), Map.of());
         assertThatThrownBy(() -> plans.planner()
-                        .compareFile(file, new KeyNaming(false, TreePath.SLASH), "/csv", TreePlanner.Scope.SOURCE_ONLY))
+                        .compareFile(
+                                file,
+                                new KeyNaming(false, TreePath.SLASH),
+                                "/csv",
+                                Plan.Kind.FROM_FILE,
+                                TreePlanner.Scope.SOURCE_ONLY))
                 .isInstanceOf(InvalidFileException.class);
     }
 

@@ -5,6 +5,7 @@ import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.keyspace.formats.SpooledFile;
+import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -53,7 +54,8 @@ final class Seeding {
         try (seed;
                 V3Client client =
                         new V3Client(layout.endpoints(), layout.access().options())) {
-            if (!new FileImport(seed, client, () -> !failures.isEmpty() || isCancelled.getAsBoolean())
+            if (!new FileImport(
+                            seed, Plan.Kind.FROM_FILE, client, () -> !failures.isEmpty() || isCancelled.getAsBoolean())
                     .apply(_ -> {}, failures::add)) {
                 throw new ClusterException("the seed is incomplete: "
                         + (failures.isEmpty() ? "the members stopped" : TransferTexts.describe(failures.getFirst())));

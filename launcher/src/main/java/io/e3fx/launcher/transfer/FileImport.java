@@ -42,6 +42,7 @@ import java.util.function.Predicate;
 public final class FileImport {
 
     private final SpooledFile file;
+    private final Plan.Kind kind;
     private final Destination destination;
     private final BooleanSupplier isCancelled;
     private final long revision;
@@ -54,9 +55,15 @@ public final class FileImport {
     /** The number of keys in the plans that the current pass has finished. */
     private long doneCount;
 
-    public FileImport(SpooledFile file, V3Client client, BooleanSupplier isCancelled)
+    /**
+     * Prepares the import.
+     *
+     * @param kind {@code FROM_FILE} to keep leases, or {@code IMPORT} to give every key the TTL in the file
+     */
+    public FileImport(SpooledFile file, Plan.Kind kind, V3Client client, BooleanSupplier isCancelled)
             throws EtcdException, InterruptedException {
         this.file = file;
+        this.kind = kind;
         this.isCancelled = isCancelled;
         revision = client.confirm().etcdIndex().orElse(0);
         KeyAccess keys = client.keys().withRetries(isCancelled);
@@ -90,7 +97,10 @@ public final class FileImport {
             Set<Key> writable = new HashSet<>();
             for (PlanItem<KeyEntry> item : plan.puts()) {
                 item.blocker().ifPresent(failures::add);
-                if (item.existing().filter(key -> key.modRevision() > revision).isPresent()) {
+                if (item.targetState() == PlanItem.TargetState.TAKEN
+                        && item.existing()
+                                .filter(key -> key.modRevision() > revision)
+                                .isPresent()) {
                     failures.add(new TaskFailure.Exists(item.target()));
                 } else {
                     writable.add(item.target());
@@ -129,8 +139,7 @@ public final class FileImport {
             throws EtcdException, InterruptedException {
         Plan plan;
         try {
-            plan = planner.plan(
-                    Plan.Kind.IMPORT, List.of(new PlanSource.Flat(batch)), Plan.Unreadable.NONE, clock.instant());
+            plan = planner.plan(kind, List.of(new PlanSource.Flat(batch)), Plan.Unreadable.NONE, clock.instant());
         } catch (TooLargeException tooLarge) {
             int half = batch.size() / 2;
             if (half == 0) {

@@ -72,13 +72,12 @@ public final class ClusterScan {
         UsageNode root = tally.finish();
         Optional<Space> space = Optional.empty();
         if (status.isPresent()) {
-            OptionalLong reported = status.get().quotaBytes();
             space = Optional.of(Space.ofMember(
                     status.get().bytes(),
                     status.get().bytesInUse(),
                     root.bytes(),
                     prefix.isEmpty() && !isRestricted,
-                    reported.isPresent() ? reported : quotas.read(start.endpoint())));
+                    status.get().quotaBytes()));
         }
         return new Usage(
                 revision,
@@ -91,13 +90,16 @@ public final class ClusterScan {
     }
 
     /**
-     * Reads the member's status. Returns empty if the request is rejected, because some etcd releases allow it only for
+     * Reads the member's status and quota. Returns empty if the request is rejected, because some etcd releases allow it only for
      * root. Also returns empty if the status lacks {@code dbSizeInUse}, as it does before etcd 3.4.
      */
-    private Optional<Maintenance.Status> status(Endpoint member) throws EtcdException, InterruptedException {
+    public Optional<Maintenance.Status> status(Endpoint member) throws EtcdException, InterruptedException {
         try {
-            return Optional.of(client.maintenance().status(member))
-                    .filter(status -> status.bytesInUse() > 0 || status.bytes() == 0);
+            Maintenance.Status status = client.maintenance().status(member);
+            if (status.bytesInUse() == 0 && status.bytes() > 0) {
+                return Optional.empty();
+            }
+            return Optional.of(status.quotaBytes().isPresent() ? status : status.orQuota(quotas.read(member)));
         } catch (RejectedException _) {
             return Optional.empty();
         }

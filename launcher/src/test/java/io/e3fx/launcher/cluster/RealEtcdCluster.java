@@ -71,11 +71,12 @@ public final class RealEtcdCluster implements AutoCloseable {
         return start(folder, MEMBERS);
     }
 
-    /** Starts the given number of members and waits until all are healthy. */
-    public static RealEtcdCluster start(Path folder, int members) throws Exception {
+    /** Starts the given number of members, with additional flags, and waits until all are healthy. */
+    public static RealEtcdCluster start(Path folder, int members, String... flags) throws Exception {
         RealEtcdCluster cluster = new RealEtcdCluster(folder, members);
         try {
             for (int i = 0; i < members; i++) {
+                cluster.command(i).addAll(List.of(flags));
                 cluster.startMember(i);
             }
             ClusterFixture.await("etcd is healthy", ClusterFixture.TIMEOUT, cluster::isHealthy);

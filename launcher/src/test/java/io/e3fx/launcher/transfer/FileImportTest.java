@@ -7,6 +7,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.formats.SpooledFile;
+import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.testkit.TestKit;
@@ -26,7 +27,7 @@ class FileImportTest {
         try (TestKit kit = new TestKit();
                 V3Client client = new V3Client(kit.cluster().endpoints(), kit.options());
                 SpooledFile file = new SpooledFile(path)) {
-            FileImport run = new FileImport(file, client, () -> false);
+            FileImport run = new FileImport(file, Plan.Kind.FROM_FILE, client, () -> false);
             run.preview(plan -> assertThat(plan.tally()).isEqualTo(KeyTally.of(KeyTally.Effect.CREATE, 2)));
             Files.writeString(path, "b=edited\n");
             var _ = client.keys().create(a, Bytes.of("other"), Ttl.NONE);

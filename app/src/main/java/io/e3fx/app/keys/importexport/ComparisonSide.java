@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.page.ShownCluster;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
@@ -29,6 +30,11 @@ interface ComparisonSide {
      * title of the task that applies the differences.
      */
     String subject(String directory);
+
+    /** Returns the destination directory that the dialog suggests. */
+    default String suggestedDirectory(ShownCluster cluster) {
+        return cluster.selectedDirectory().toString();
+    }
 
     /** Whether the source is predetermined, so that the dialog shows the differences without asking for input. */
     default boolean isFixed() {

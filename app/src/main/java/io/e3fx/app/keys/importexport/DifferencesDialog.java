@@ -65,7 +65,7 @@ final class DifferencesDialog extends RequestDialog {
         DifferencesView view =
                 Nodes.grow(new DifferencesView(model, page.session().access().separator(), texts, comparison));
         directory.setId("differences-directory");
-        directory.setText(page.cluster().selectedDirectory().toString());
+        directory.setText(side.suggestedDirectory(page.cluster()));
         includeTargetOnly = page.controls("differences").checkBox("both", scope == Scope.BOTH);
         HBox fields = new HBox(side.fields().toArray(Node[]::new));
         fields.getStyleClass().add("differences-fields");

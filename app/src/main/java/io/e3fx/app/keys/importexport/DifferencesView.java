@@ -20,7 +20,9 @@ import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
+import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.text.Durations;
+import io.e3fx.text.Sizes;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -105,6 +107,9 @@ public final class DifferencesView extends VBox implements AutoCloseable {
 
     /** Omits the source's TTL if the lease column says what the key gets instead. */
     private String wantedPreview(KeyDifference difference) {
+        if (difference.kind() == Kind.SAME) {
+            return preview(difference.current(), true);
+        }
         return preview(difference.wanted(), !isSelectable || difference.lease().isEmpty());
     }
 
@@ -160,12 +165,15 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     private String counts(State.Found found) {
-        return texts.get(
+        long bytes =
+                found.differences().plan().with(OnExisting.OVERWRITE).size().bytes();
+        String counts = texts.get(
                 "differences.counts",
                 Stream.of(Kind.values())
                         .filter(kind -> found.count(kind) > 0)
                         .map(kind -> count(found, kind))
                         .collect(Collectors.joining(texts.get("differences.counts.between"))));
+        return texts.join(counts, bytes > 0 && isSelectable ? texts.get("differences.size", Sizes.text(bytes)) : "");
     }
 
     /**

@@ -267,13 +267,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    /** Applies a plan as a task. On a production cluster, asks the user for confirmation first. */
+    /** Applies a plan as a task. Asks first if the plan will not fit the quota, or the cluster is production. */
     public void run(TaskLabel label, Plan plan, Runnable whenAllDone) {
-        run(
-                label,
-                plan.tally(),
-                keys -> new PlanRun(TreePlanner.destination(keys), plan, LIMITS, context.clock()),
-                whenAllDone);
+        Function<KeyAccess, Job> work =
+                keys -> new PlanRun(TreePlanner.destination(keys), plan, LIMITS, context.clock());
+        page.safeguard().beforeWriting(plan.size(), () -> run(label, plan.tally(), work, whenAllDone));
     }
 
     /** Runs a job as a task and records all its changes as one journal entry. */

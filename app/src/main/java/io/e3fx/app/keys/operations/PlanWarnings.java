@@ -52,8 +52,12 @@ public final class PlanWarnings {
     public static String of(Plan plan, Texts texts) {
         int unrenewed = plan.unrenewedCount();
         int detached = plan.kind().isRestore() ? 0 : plan.detachedCount();
+        long kept = plan.puts().stream().filter(plan::keepsTtl).count();
+        int ignored = plan.ignoredTtlCount();
         return texts.join(
                 unreadable(plan, texts),
+                kept == 0 ? "" : texts.get("plan.keptLeases", kept),
+                ignored == 0 ? "" : texts.get("plan.ignoredTtls", ignored),
                 unrenewed == 0 ? "" : texts.get("plan.unrenewed", unrenewed),
                 RestoredLeaseTexts.warning(plan.leasesNeedingConsent(), texts),
                 detached == 0 ? "" : texts.get("plan.detached", detached));

@@ -59,7 +59,7 @@ final class TransferDialog extends RequestDialog {
                     activity,
                     switch (activity) {
                         case MOVE -> Plan.Kind.MOVE;
-                        case FILES -> Plan.Kind.IMPORT;
+                        case FILES -> Plan.Kind.FROM_FILE;
                         default -> Plan.Kind.COPY;
                     },
                     sources,

@@ -97,6 +97,13 @@ public interface Maintenance {
         public List<Alarm> alarms() {
             return errors.alarms();
         }
+
+        /** Returns this status with a quota from another source, unless the member has reported one. */
+        public Status orQuota(OptionalLong other) {
+            return quotaBytes.isPresent()
+                    ? this
+                    : new Status(version, bytes, bytesInUse, other, isLearner, errors, downgradeTarget);
+        }
     }
 
     /**

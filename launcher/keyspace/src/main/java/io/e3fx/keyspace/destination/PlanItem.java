@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * A key or stored directory of a plan, and the state of its target. Immutable.
  *
- * @param existing the conflicting key at the target, if any
+ * @param existing the key at the target, if any
  * @param blocker why the item is blocked, if it is
  */
 public record PlanItem<S extends Stored>(
@@ -22,8 +22,7 @@ public record PlanItem<S extends Stored>(
         /** An existing directory, into which the source directory is merged. */
         MERGED,
         /**
-         * There is nothing to copy: the target already has the source's value, and the two keys either share a lease or
-         * never expire.
+         * There is nothing to copy: the target already has the source's value, and the plan would not change its expiry.
          */
         SAME,
         /** An existing key; the user decides whether to overwrite it. */

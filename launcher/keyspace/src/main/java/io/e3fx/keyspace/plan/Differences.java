@@ -86,12 +86,7 @@ public record Differences(Plan plan, List<KeyEntry> onlyInTarget, List<KeyEntry>
         };
         Optional<KeyEntry> wanted = Optional.of(item.source());
         return new KeyDifference(
-                item.target(),
-                kind,
-                kind == Kind.SAME ? wanted : item.existing(),
-                wanted,
-                item.blocker(),
-                plan.restoredLease(item));
+                item.target(), kind, item.existing(), wanted, item.blocker(), plan.restoredLease(item));
     }
 
     /** Returns the plan that applies the differences of the given keys. */

@@ -10,7 +10,7 @@ import java.util.Optional;
  * The difference between the current and the desired state of a key. Immutable.
  *
  * @param key the key at the destination
- * @param current the entry at the destination; if the kind is {@code SAME}, the wanted entry stands in for it
+ * @param current the entry at the destination
  * @param wanted the desired entry
  * @param blocker why the key cannot be written, if the kind is {@code BLOCKED}
  * @param lease the lease that a restore gives the key; absent if it neither had nor has one
@@ -34,7 +34,7 @@ public record KeyDifference(
         NEW,
         /**
          * The source and destination keys differ in value or expiry. If either key expires, they count as different
-         * unless they share a lease.
+         * unless they share a lease, or the plan is {@link Plan.Kind#FROM_FILE}.
          */
         CHANGED,
         /** The key exists only at the destination. */

@@ -46,10 +46,15 @@ public record Plan(
         /** Keys get the values that they had at an earlier revision. {@link RestoredLease} decides their leases. */
         RESTORE,
         /**
-         * A copy from another cluster, another API or a file. The source's paths and lease IDs have no meaning at the
-         * destination.
+         * A copy from another cluster, another API or a file, in which every key gets the TTL of its source. The
+         * source's paths and lease IDs have no meaning at the destination.
          */
         IMPORT,
+        /**
+         * An import that keeps existing leases, which files do not record. A key whose value is equal is unchanged. Any
+         * other existing key keeps its lease or TTL, unless the file gives a TTL.
+         */
+        FROM_FILE,
         /** A copy from a snapshot. {@link RestoredLease} decides the leases. */
         FROM_SNAPSHOT;
 
@@ -234,9 +239,39 @@ public record Plan(
 
     /** Counts the existing keys that overwriting would detach from their lease. */
     public int detachedCount() {
-        return countPuts(item -> item.existing()
-                .filter(node -> node.lease() != 0 && !sharesLease(item.source(), node, kind))
-                .isPresent());
+        return countPuts(item -> isWritable(item)
+                && !keepsTtl(item)
+                && item.existing()
+                        .filter(node -> node.lease() != 0 && !sharesLease(item.source(), node, kind))
+                        .isPresent());
+    }
+
+    /** Whether the item overwrites a key that has a lease or a TTL, and leaves that as it is. */
+    public boolean keepsTtl(PlanItem<KeyEntry> item) {
+        return kind == Kind.FROM_FILE
+                && item.targetState() == TargetState.TAKEN
+                && !item.source().expires()
+                && item.existing().filter(KeyEntry::expires).isPresent();
+    }
+
+    /** Counts the keys that do not get the TTL in the file, because their value is equal. */
+    public int ignoredTtlCount() {
+        return countPuts(item -> kind == Kind.FROM_FILE
+                && item.targetState() == TargetState.SAME
+                && item.source().expires());
+    }
+
+    /** Returns the size of the puts that the plan would send. */
+    public PlanSize size() {
+        if (isStopped()) {
+            return PlanSize.NONE;
+        }
+        return puts().stream()
+                .filter(item -> item.targetState() == TargetState.FREE
+                        || (item.targetState() == TargetState.TAKEN && onExisting == OnExisting.OVERWRITE))
+                .map(item -> PlanSize.ofPut(
+                        item.target().bytes().size() + item.source().valueBytes()))
+                .reduce(PlanSize.NONE, PlanSize::plus);
     }
 
     static boolean sharesLease(KeyEntry source, KeyEntry target, Kind kind) {

@@ -104,7 +104,9 @@ public final class PlanRun implements Job {
             Write put = new Write.Put(
                     item.target(),
                     source.value().orElse(Bytes.EMPTY),
-                    ttl(source, now).orElseThrow(),
+                    plan.keepsTtl(item)
+                            ? keptTtl(item.existing().orElseThrow(), now)
+                            : ttl(source, now).orElseThrow(),
                     guard);
             steps.add(new Step(item, isMove ? Group.of(put, source.deleteIfUnchanged()) : Group.of(put)));
         }
@@ -143,7 +145,7 @@ public final class PlanRun implements Job {
                             .ttl());
                 // Use the TTL as it was read, without subtracting the elapsed time, because a client may still be
                 // renewing the source's lease.
-                case IMPORT -> source.ttl().map(left -> new Ttl.Shared(source.lease(), Ttl.of(left)));
+                case IMPORT, FROM_FILE -> source.ttl().map(left -> new Ttl.Shared(source.lease(), Ttl.of(left)));
             };
         }
         if (!source.expires()) {
@@ -151,6 +153,13 @@ public final class PlanRun implements Job {
         }
         Duration left = source.ttl().orElse(Duration.ZERO).minus(Duration.between(plan.readAt(), now));
         return left.isPositive() ? Optional.of(Ttl.of(left)) : Optional.empty();
+    }
+
+    /** The v2 API cannot preserve a TTL, so it gets the time that is left, and at least a second. */
+    private Ttl keptTtl(KeyEntry existing, Instant now) {
+        long elapsed = Duration.between(plan.readAt(), now).toSeconds();
+        return new Ttl.Unchanged(existing.remainingTtl()
+                .map(left -> new Ttl.Seconds(Math.max(1, left.toSeconds() - elapsed))));
     }
 
     private void report(Stored source, Mutation.Step failed, MutationTask task) {

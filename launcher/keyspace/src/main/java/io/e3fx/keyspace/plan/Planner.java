@@ -61,7 +61,8 @@ public final class Planner {
                     return item.existing()
                                     .filter(current -> isAlreadyCopied(item.source(), current, kind))
                                     .isPresent()
-                            ? new PlanItem<>(item.source(), item.target(), TargetState.SAME)
+                            ? new PlanItem<>(
+                                    item.source(), item.target(), TargetState.SAME, item.existing(), Optional.empty())
                             : item;
                 })
                 .toList();
@@ -83,7 +84,9 @@ public final class Planner {
     private static boolean isAlreadyCopied(KeyEntry source, KeyEntry target, Plan.Kind kind) {
         return kind != Plan.Kind.MOVE
                 && source.value().equals(target.value())
-                && ((!source.expires() && !target.expires()) || Plan.sharesLease(source, target, kind));
+                && (kind == Plan.Kind.FROM_FILE
+                        || (!source.expires() && !target.expires())
+                        || Plan.sharesLease(source, target, kind));
     }
 
     private Set<Long> liveLeases(List<PlanItem<KeyEntry>> puts) throws EtcdException, InterruptedException {

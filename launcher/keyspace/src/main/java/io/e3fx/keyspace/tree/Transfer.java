@@ -85,7 +85,7 @@ public record Transfer(Kind kind, List<Route> routes) {
             if (route.source().isRoot() || route.target().isRoot()) {
                 return Optional.of(Fault.ROOT);
             }
-            boolean isOneStore = kind != Kind.IMPORT && kind != Kind.FROM_SNAPSHOT;
+            boolean isOneStore = kind == Kind.MOVE || kind == Kind.COPY || kind == Kind.RESTORE;
             if (isOneStore && route.source().bytes().equals(route.target().bytes())) {
                 return Optional.of(Fault.SAME_PLACE);
             }

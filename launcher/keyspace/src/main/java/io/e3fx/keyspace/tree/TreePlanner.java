@@ -113,10 +113,10 @@ public final class TreePlanner {
     /**
      * Compares a file or a folder of files with this keyspace.
      *
-     * @param directory the destination, as the user typed it. A file of etcdctl output has absolute keys; the directory
-     *     is prepended to them, unless all of them are already inside it.
+     * @param directory the destination, as the user typed it
+     * @param kind {@code FROM_FILE} to keep leases, or {@code IMPORT} to give every key the TTL in the file
      */
-    public Differences compareFile(Path file, KeyNaming naming, String directory, Scope scope)
+    public Differences compareFile(Path file, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)
             throws InvalidFileException, EtcdException, InterruptedException {
         Instant now = clock.instant();
         FileContents contents = KeyFiles.read(file, naming.separator());
@@ -124,7 +124,7 @@ public final class TreePlanner {
         TreePath top = naming.top(prefix);
         KeyNaming.Wanted wanted = naming.wanted(contents, prefix, top, now);
         return compare(
-                Transfer.to(Plan.Kind.IMPORT, top, top),
+                Transfer.to(kind, top, top),
                 wanted.subtree(),
                 wanted.mayOmit(),
                 contents.losses().plus(wanted.losses()),

@@ -5,6 +5,7 @@ import static io.e3fx.launcher.transfer.TransferTexts.ENGLISH;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
@@ -13,6 +14,7 @@ import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanSize;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.cli.command.ClusterArgument;
@@ -25,8 +27,11 @@ import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cli.terminal.ProgressLine;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.health.FactsReader;
 import io.e3fx.launcher.transfer.FileImport;
 import io.e3fx.launcher.transfer.TransferTexts;
+import io.e3fx.launcher.usage.ClusterScan;
+import io.e3fx.text.Sizes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -88,10 +93,27 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--allow-kubernetes", description = "Write even if Kubernetes uses the cluster.")
     private boolean allowsKubernetes;
 
+    @Option(
+            names = "--set-ttls",
+            description = "Give every key the TTL in the file, or none, even if that takes it off its lease.")
+    private boolean setsTtls;
+
+    @Option(names = "--ignore-quota", description = "Write even if the keys will not fit the cluster's space quota.")
+    private boolean ignoresQuota;
+
+    private enum Preparation {
+        PLAN,
+        GUARD,
+        QUOTA
+    }
+
     private final List<TreePath> samples = new ArrayList<>();
     private KeyTally planned = KeyTally.NONE;
     private KeyTally applied = KeyTally.NONE;
+    private PlanSize size = PlanSize.NONE;
+    private List<Maintenance.Status> members = List.of();
     private int unchangedCount;
+    private int ignoredTtlCount;
     private int detachedCount;
     private int failedCount;
 
@@ -108,7 +130,8 @@ public final class ImportCommand implements Callable<Integer> {
                 V3Client client = target.connect();
                 progress) {
             keys.losses().describe(ENGLISH).forEach(context::warn);
-            FileImport run = new FileImport(keys, client, () -> false);
+            FileImport run =
+                    new FileImport(keys, setsTtls ? Plan.Kind.IMPORT : Plan.Kind.FROM_FILE, client, () -> false);
             run.onProgress(done -> progress.show("Checked", done, keys.keyCount()));
             preview(run, client, target);
             if (!isDryRun) {
@@ -135,6 +158,8 @@ public final class ImportCommand implements Callable<Integer> {
         WritableKeys writable = client.accounts().writableKeys();
         Consumer<Plan> check = plan -> {
             planned = planned.plus(plan.tally());
+            size = size.plus(plan.size());
+            ignoredTtlCount += plan.ignoredTtlCount();
             detachedCount += plan.detachedCount();
             samples.add(client.keys().locate(plan.puts().getFirst().target()));
             for (PlanItem<KeyEntry> item : plan.puts()) {
@@ -142,14 +167,14 @@ public final class ImportCommand implements Callable<Integer> {
                 preview(item, writable);
             }
         };
-        // Both take many round trips, so the guard reads its sample while the import is planned.
-        var _ = client.keys().inBulk().map(List.of(false, true), isSample -> {
-            if (isSample) {
-                guard.prepare();
-            } else {
-                run.preview(check);
+        // Each takes several round trips, so they run concurrently.
+        var _ = client.keys().inBulk().map(List.of(Preparation.values()), step -> {
+            switch (step) {
+                case PLAN -> run.preview(check);
+                case GUARD -> guard.prepare();
+                case QUOTA -> members = statuses(client, target);
             }
-            return isSample;
+            return step;
         });
         progress.clear();
         if (failedCount > 0) {
@@ -158,6 +183,11 @@ public final class ImportCommand implements Callable<Integer> {
         context.print(List.of("Plan for " + target.name() + ": "
                 + planned.plannedText(ENGLISH).toLowerCase(Locale.ROOT)
                 + String.format(Locale.ROOT, "; %,d unchanged", unchangedCount)));
+        checkSize();
+        if (ignoredTtlCount > 0) {
+            context.print(List.of("The file gives a TTL for " + ignoredTtlCount
+                    + " of the unchanged keys, which only --set-ttls applies"));
+        }
         if (detachedCount > 0) {
             context.warn(detachedCount + " of the keys will be detached from their leases");
         }
@@ -170,6 +200,35 @@ public final class ImportCommand implements Callable<Integer> {
             throw rejected(
                     "Kubernetes uses this cluster, and direct writes can break it: pass --allow-kubernetes to write anyway");
         }
+    }
+
+    /** Reads the database size and quota of each endpoint that reveals them. */
+    private static List<Maintenance.Status> statuses(V3Client client, Target target) throws InterruptedException {
+        ClusterScan scan = new ClusterScan(client, new FactsReader(target.options(), Optional.empty())::quota);
+        List<Optional<Maintenance.Status>> found = client.keys().inBulk().map(client.endpoints(), member -> {
+            try {
+                return scan.status(member);
+            } catch (EtcdException _) {
+                // A member that is down does not stop the import.
+                return Optional.empty();
+            }
+        });
+        return found.stream().flatMap(Optional::stream).toList();
+    }
+
+    private void checkSize() throws CommandFailure {
+        if (size.bytes() == 0) {
+            return;
+        }
+        boolean isQuotaKnown =
+                members.stream().anyMatch(member -> member.quotaBytes().isPresent());
+        context.print(List.of("Size: " + Sizes.text(size.bytes()) + " of keys and values"
+                + (isQuotaKnown ? "" : "; the cluster does not reveal its quota, so they may not fit")));
+        Optional<String> overflow = size.overflow(members).map(found -> found.describe(ENGLISH));
+        if (overflow.isPresent() && !ignoresQuota) {
+            throw rejected(overflow.get() + " Free space or raise the quota, or pass --ignore-quota to write anyway.");
+        }
+        overflow.ifPresent(context::warn);
     }
 
     private void preview(PlanItem<KeyEntry> item, WritableKeys writable) {

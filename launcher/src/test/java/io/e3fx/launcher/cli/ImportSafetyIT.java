@@ -1,0 +1,111 @@
+package io.e3fx.launcher.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.launcher.cluster.RealEtcdCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An import into real etcd leaves leases alone and stays within the quota. */
+@Timeout(300)
+class ImportSafetyIT {
+    private static final int QUOTA_BYTES = 8 << 20;
+
+    @TempDir
+    private Path folder;
+
+    @AutoClose
+    private RealEtcdCluster etcd;
+
+    @BeforeEach
+    void start() throws Exception {
+        Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "the real etcd is installed");
+        etcd = RealEtcdCluster.start(
+                folder.resolve("etcd"), 1, "--quota-backend-bytes=" + QUOTA_BYTES, "--backend-batch-limit=1");
+    }
+
+    @Test
+    void keysKeepTheirLeasesUntilTtlsAreSetDeliberately() throws IOException {
+        String lease = succeed("etcdctl", "lease", "grant", "600").split(" ")[1];
+        succeed("etcdctl", "put", "/app/leader", "pg1", "--lease=" + lease);
+        for (String format : List.of("nested-json", "flat-json", "etcdctl", "yaml", "env", "properties", "csv")) {
+            String file = folder.resolve("keys." + (format.matches(".*json|etcdctl") ? "json" : format))
+                    .toString();
+            succeed("export", file, "--prefix=/app", "--format=" + format, "--yes");
+            assertThat(succeed("import", file, "--prefix=/app")).as(format).contains("no changes; 1 unchanged");
+        }
+
+        succeed("import", file("edited.env", "leader=pg2"), "--prefix=/app", "--yes");
+        assertThat(succeed("etcdctl", "lease", "timetolive", lease, "--keys")).contains("/app/leader");
+
+        String ttl = file("ttl.csv", "key,value,ttl\nleader,pg2,30");
+        assertThat(succeed("import", ttl, "--prefix=/app")).contains("no changes", "--set-ttls");
+        assertThat(succeed("import", ttl, "--prefix=/app", "--set-ttls", "--yes"))
+                .contains("Updated 1 key", "detached");
+        assertThat(succeed("etcdctl", "lease", "timetolive", lease, "--keys")).doesNotContain("/app/leader");
+    }
+
+    /** Values of just over half a page waste the most space. */
+    @ParameterizedTest
+    @ValueSource(ints = {100, 2_100, 100_000})
+    void importsAreRejectedBeforeOneRaisesNospace(int valueBytes) throws IOException {
+        String part = file("part.env", keys(QUOTA_BYTES / 8 / (valueBytes + 64), valueBytes));
+        int imported = 0;
+        CommandRun last;
+        do {
+            last = run("import", part, "--prefix=/" + imported++);
+        } while (last.status() == 0);
+
+        assertThat(last.err()).contains("nothing was imported", "quota is 8.0 MiB", "--ignore-quota");
+        assertThat(imported).as("imports that were tried").isGreaterThan(3);
+        succeed("etcdctl", "put", "/other", "1");
+        assertThat(succeed("etcdctl", "alarm", "list")).isBlank();
+    }
+
+    @Test
+    void quotaCanBeIgnored() throws IOException {
+        String file = file("large.env", keys(200, 100_000));
+        assertThat(run("import", file, "--dry-run").status()).isEqualTo(1);
+
+        assertThat(run("import", file, "--ignore-quota").out()).contains("Size: 19 MiB", "Created");
+        assertThat(succeed("etcdctl", "alarm", "list")).contains("NOSPACE");
+    }
+
+    private static String keys(int count, int valueBytes) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> "k" + i + "=" + "x".repeat(valueBytes))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String file(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text).toString();
+    }
+
+    private String succeed(String... arguments) {
+        CommandRun run = run(arguments);
+        assertThat(run.status()).as(run.err()).isZero();
+        return run.out() + run.err();
+    }
+
+    private CommandRun run(String... arguments) {
+        return CommandRun.of(
+                folder,
+                Stream.concat(
+                                Stream.of(arguments),
+                                Stream.of("--endpoints=" + etcd.endpoints().getFirst()))
+                        .toArray(String[]::new));
+    }
+}

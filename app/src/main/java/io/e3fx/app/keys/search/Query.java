@@ -9,9 +9,6 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.function.Function;
-import java.util.regex.Matcher;
 
 /**
  * The criteria of a cluster search, all of which must match. Immutable.
@@ -105,9 +102,14 @@ record Query(Optional<TimedPattern> pattern, Place place, char separator, Filter
         if (place == Place.NAMES || node.value().isEmpty()) {
             return Optional.empty();
         }
-        String value = readable(node);
-        OptionalInt start = matchWithTimeout(node, value, Query::start);
-        return start.isPresent() ? Optional.of(Hit.of(node, excerpt(value, start.getAsInt()))) : Optional.empty();
+        return pattern.get()
+                .withValueMatcher(
+                        readable(node),
+                        matcher -> matcher.find()
+                                ? Optional.of(
+                                        Hit.of(node, excerpt(matcher.matchedText(), matcher.startInMatchedText())))
+                                : Optional.<Hit>empty())
+                .orElseThrow(() -> new TooSlowException(node.path()));
     }
 
     /**
@@ -125,23 +127,16 @@ record Query(Optional<TimedPattern> pattern, Place place, char separator, Filter
             return false;
         }
         int last = name.lastIndexOf(separator, name.length() - 2) + 1;
-        return matchWithTimeout(node, name, matcher -> {
+        return pattern.get()
+                .withMatcher(name, matcher -> {
                     while (matcher.find()) {
                         if (matcher.end() > last) {
-                            return OptionalInt.of(matcher.start());
+                            return true;
                         }
                     }
-                    return OptionalInt.empty();
+                    return false;
                 })
-                .isPresent();
-    }
-
-    private OptionalInt matchWithTimeout(KeyNode node, String text, Function<Matcher, OptionalInt> work) {
-        return pattern.orElseThrow().withMatcher(text, work).orElseThrow(() -> new TooSlowException(node.path()));
-    }
-
-    private static OptionalInt start(Matcher matcher) {
-        return matcher.find() ? OptionalInt.of(matcher.start()) : OptionalInt.empty();
+                .orElseThrow(() -> new TooSlowException(node.path()));
     }
 
     private static String preview(KeyNode node) {

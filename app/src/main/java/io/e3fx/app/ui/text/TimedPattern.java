@@ -67,9 +67,18 @@ public final class TimedPattern {
      * interrupted or overflowed the stack.
      */
     public <T> Optional<T> withMatcher(String text, Function<? super Matcher, T> work) {
+        return timed(matchers -> work.apply(matchers.apply(text)));
+    }
+
+    /** Like {@link #withMatcher}, for a value. Everything that searches values uses this method. */
+    public <T> Optional<T> withValueMatcher(String value, Function<? super ValueMatcher, T> work) {
+        return timed(matchers -> work.apply(new ValueMatcher(value, matchers)));
+    }
+
+    private <T> Optional<T> timed(Function<Function<String, Matcher>, T> work) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         try {
-            return Optional.of(work.apply(pattern.matcher(new DeadlineText(text, end))));
+            return Optional.of(work.apply(text -> pattern.matcher(new DeadlineText(text, end))));
         } catch (TooLongException | StackOverflowError _) {
             return Optional.empty();
         }

@@ -58,7 +58,13 @@ final class FindBar extends VBox implements AutoCloseable {
         Button all = ui.id("replace-all", ui.button("replaceAll", model::replaceAll));
         replaceRow = Nodes.row("find-row", replacement, one, all);
 
-        getChildren().addAll(first, replaceRow);
+        Label skipped = ui.id("skipped", Nodes.label("", "field-problem"));
+        skipped.setWrapText(true);
+        subscriptions.add(model.skippedCountProperty().subscribe(number -> {
+            skipped.setText(ui.text("skipped", number));
+            Nodes.show(skipped, number.intValue() > 0);
+        }));
+        getChildren().addAll(first, replaceRow, skipped);
         addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         query.setOnAction(_ -> model.next());
         replacement.setOnAction(_ -> model.replace());

@@ -8,6 +8,8 @@ import io.e3fx.app.ui.value.TextSearch.Result;
 import java.time.Duration;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyIntegerProperty;
+import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -51,6 +53,7 @@ final class FindViewModel implements AutoCloseable {
     private final BooleanProperty matchesCase = new SimpleBooleanProperty();
     private final BooleanProperty isRegex = new SimpleBooleanProperty();
     private final ReadOnlyObjectWrapper<Findings> findings = new ReadOnlyObjectWrapper<>(Findings.NONE);
+    private final ReadOnlyIntegerWrapper skippedCount = new ReadOnlyIntegerWrapper();
     private final Subscription subscription;
     private String searched = "";
     private Step pendingStep = Step.NONE;
@@ -88,6 +91,11 @@ final class FindViewModel implements AutoCloseable {
         return findings.getReadOnlyProperty();
     }
 
+    /** The number of matches that the last replacement left as they are, because it could have corrupted JSON. */
+    ReadOnlyIntegerProperty skippedCountProperty() {
+        return skippedCount.getReadOnlyProperty();
+    }
+
     /** Starts searching from the cursor. A short single-line selection becomes the query. */
     void open() {
         isOpen = true;
@@ -106,6 +114,7 @@ final class FindViewModel implements AutoCloseable {
         searching.cancel();
         replacing.cancel();
         findings.set(Findings.NONE);
+        skippedCount.set(0);
     }
 
     /** Moves to the next match, wrapping around. */
@@ -132,7 +141,10 @@ final class FindViewModel implements AutoCloseable {
         String by = replacement.get();
         replacing.run(() -> search.replacement(text, from, to, by), result -> {
             if (result instanceof Result.Replaced done && text.equals(buffer.text())) {
-                buffer.replace(from, to, done.text());
+                if (done.count() > 0) {
+                    buffer.replace(from, to, done.text());
+                }
+                skippedCount.set(done.skippedCount());
                 search(Step.NEXT, Duration.ZERO);
             } else {
                 publish(result);
@@ -148,6 +160,7 @@ final class FindViewModel implements AutoCloseable {
         replacing.run(() -> search.replaceAll(text, by), result -> {
             if (result instanceof Result.Replaced done && text.equals(buffer.text())) {
                 buffer.change(done.text());
+                skippedCount.set(done.skippedCount());
             } else {
                 publish(result);
             }
@@ -168,6 +181,7 @@ final class FindViewModel implements AutoCloseable {
     }
 
     private void queryChanged() {
+        skippedCount.set(0);
         if (isOpen) {
             search(Step.FIRST, DEBOUNCE);
         }
@@ -175,6 +189,7 @@ final class FindViewModel implements AutoCloseable {
 
     private void changed(TextBuffer.State before, TextBuffer.State now) {
         if (isOpen && !before.text().equals(now.text())) {
+            skippedCount.set(0);
             search(Step.NONE, DEBOUNCE);
         }
     }

@@ -4,6 +4,8 @@ import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.app.ui.text.TimedPattern.Case;
 import io.e3fx.app.ui.text.TimedPattern.Kind;
+import io.e3fx.app.ui.text.ValueMatcher;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.PatternSyntaxException;
 
@@ -31,8 +33,12 @@ record TextSearch(String query, Case caseRule, Kind kind) {
          */
         record Found(Spans matches, boolean isTruncated) implements Result {}
 
-        /** The whole text after replacing all matches, or the replacement for a single match. */
-        record Replaced(String text, int count) implements Result {}
+        /**
+         * The whole text after replacing all matches, or the replacement for a single match.
+         *
+         * @param skippedCount the number of matches that were left as they are, because replacing them could corrupt JSON
+         */
+        record Replaced(String text, int count, int skippedCount) implements Result {}
 
         /** The regular expression or replacement is invalid. The message comes from its parser. */
         record InvalidPattern(String message) implements Result {}
@@ -42,7 +48,7 @@ record TextSearch(String query, Case caseRule, Kind kind) {
     }
 
     private interface Work {
-        Result on(Matcher matcher);
+        Result on(ValueMatcher matcher);
     }
 
     /** Finds all non-empty matches. */
@@ -65,14 +71,14 @@ record TextSearch(String query, Case caseRule, Kind kind) {
      */
     Result replacement(String text, int from, int to, String by) {
         return guarded(text, matcher -> {
-            matcher.useTransparentBounds(true).useAnchoringBounds(false);
-            matcher.region(from, text.length());
-            if (!matcher.lookingAt() || matcher.end() != to) {
-                return new Result.LimitExceeded();
+            while (matcher.find() && matcher.start() <= from) {
+                if (matcher.start() == from && matcher.end() == to) {
+                    return matcher.replacement(replacement(by))
+                            .map(replaced -> new Result.Replaced(replaced, 1, 0))
+                            .orElseGet(() -> new Result.Replaced(text.substring(from, to), 0, 1));
+                }
             }
-            StringBuilder out = new StringBuilder();
-            matcher.appendReplacement(out, replacement(by));
-            return new Result.Replaced(out.substring(from), 1);
+            return new Result.LimitExceeded();
         });
     }
 
@@ -81,17 +87,25 @@ record TextSearch(String query, Case caseRule, Kind kind) {
         return guarded(text, matcher -> {
             StringBuilder out = new StringBuilder(text.length());
             int count = 0;
+            int skippedCount = 0;
+            int copiedTo = 0;
             while (matcher.find()) {
-                if (matcher.end() > matcher.start()) {
-                    matcher.appendReplacement(out, replacement(by));
-                    count++;
+                if (matcher.end() == matcher.start()) {
+                    continue;
                 }
+                Optional<String> replaced = matcher.replacement(replacement(by));
+                if (replaced.isEmpty()) {
+                    skippedCount++;
+                    continue;
+                }
+                out.append(text, copiedTo, matcher.start()).append(replaced.get());
+                copiedTo = matcher.end();
+                count++;
                 if (out.length() > MAX_RESULT_CHARS) {
                     return new Result.LimitExceeded();
                 }
             }
-            matcher.appendTail(out);
-            return new Result.Replaced(out.toString(), count);
+            return new Result.Replaced(out.append(text, copiedTo, text.length()).toString(), count, skippedCount);
         });
     }
 
@@ -105,7 +119,7 @@ record TextSearch(String query, Case caseRule, Kind kind) {
         }
         try {
             return TimedPattern.of(query, caseRule, kind)
-                    .withMatcher(text, work::on)
+                    .withValueMatcher(text, work::on)
                     .orElseGet(Result.LimitExceeded::new);
         } catch (PatternSyntaxException invalid) {
             return new Result.InvalidPattern(invalid.getDescription());

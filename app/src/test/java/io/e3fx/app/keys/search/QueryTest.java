@@ -80,6 +80,19 @@ class QueryTest {
     }
 
     @Test
+    void matchesJsonValueAsWrittenAndAsDecoded() {
+        KeyNode route = key("/route", "{\"u\":\"\\/api\\/orders\",\"c\":\"\\u5317\\u4eac\"}");
+        String decoded = "{\"u\":\"/api/orders\",\"c\":\"\u5317\u4eac\"}";
+        assertThat(excerpt(words("/API/orders", Place.VALUES), route)).contains(decoded);
+        assertThat(excerpt(words("\u5317\u4eac", Place.NAMES_AND_VALUES), route))
+                .contains(decoded);
+        assertThat(excerpt(expression("/api/\\w+", Place.VALUES), route)).contains(decoded);
+        assertThat(excerpt(words("\\/api", Place.VALUES), route))
+                .contains(route.value().orElseThrow().text());
+        assertThat(words("\u5317", Place.VALUES).hit(key("/path", "C:\\u5317"))).isEmpty();
+    }
+
+    @Test
     void appliesSelectedFilters() {
         KeyNode soon = node("/a", Optional.of("v"), Optional.of(Duration.ofMinutes(5)), 50);
         KeyNode stays = key("/b", "x".repeat(1024));

@@ -66,6 +66,22 @@ class FindViewModelTest {
     }
 
     @Test
+    void reportsMatchesInsideEscapesThatWereNotReplaced() {
+        buffer.show("\"\\n n \\n\"");
+        model.open();
+        model.queryProperty().set("n");
+        model.replacementProperty().set("x");
+        model.replace();
+        assertThat(model.skippedCountProperty().get()).isOne();
+        assertThat(where()).isEqualTo("2 of 3");
+        model.replaceAll();
+        assertThat(buffer.text()).isEqualTo("\"\\n x \\n\"");
+        assertThat(model.skippedCountProperty().get()).isEqualTo(2);
+        model.queryProperty().set("x");
+        assertThat(model.skippedCountProperty().get()).isZero();
+    }
+
+    @Test
     void replacesMatchesOneByOne() {
         buffer.show("a-a-a");
         model.open();

@@ -1,0 +1,117 @@
+package io.e3fx.app.ui.text;
+
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import java.util.regex.Matcher;
+
+/**
+ * Finds a pattern in a value, both as it is written and with the escapes of its JSON strings decoded. Matches are in
+ * order and do not overlap. Of two that would, the decoded one is reported, unless the written one covers it and splits no
+ * escape. Not thread-safe.
+ */
+public final class ValueMatcher {
+    private final Optional<DecodedJson> json;
+    private final Cursor written;
+    private final Cursor decoded;
+    private Cursor current;
+
+    ValueMatcher(String value, Function<String, Matcher> matchers) {
+        json = DecodedJson.of(value);
+        written = new Cursor(value, matchers.apply(value), offset -> offset);
+        decoded = json.map(it -> new Cursor(it.text(), matchers.apply(it.text()), it::sourceOffset))
+                .orElse(written);
+        current = written;
+        if (json.isPresent()) {
+            decoded.advance();
+        }
+    }
+
+    /** Moves to the next match, which may be empty. Returns false if there is none. */
+    public boolean find() {
+        current.advance();
+        while (json.isPresent() && written.overlaps(decoded)) {
+            boolean covers = written.start() <= decoded.start() && decoded.end() <= written.end();
+            (covers && !json.get().splitsEscape(written.start(), written.end()) ? decoded : written).advance();
+        }
+        current = !decoded.hasMatch || (written.hasMatch && written.end() <= decoded.start()) ? written : decoded;
+        return current.hasMatch;
+    }
+
+    /** The offset of the match in the value as it is written. */
+    public int start() {
+        return current.start();
+    }
+
+    /** The offset after the match in the value as it is written. */
+    public int end() {
+        return current.end();
+    }
+
+    /** The text that contains the match: the value, or its decoded form. */
+    public String matchedText() {
+        return current.text;
+    }
+
+    /** The offset of the match in {@link #matchedText}. */
+    public int startInMatchedText() {
+        return current.matcher.start();
+    }
+
+    /**
+     * Returns the text to write in place of the match. It is escaped if the match was decoded. Call this method at most
+     * once per match.
+     *
+     * @param template as for {@link Matcher#appendReplacement(StringBuilder, String)}
+     * @return empty if replacing the match could corrupt JSON, such as the {@code n} of an escaped newline
+     */
+    public Optional<String> replacement(String template) {
+        String text = current.expand(template);
+        if (json.isEmpty()) {
+            return Optional.of(text);
+        }
+        if (json.get().splitsEscape(start(), end())) {
+            return Optional.empty();
+        }
+        return current.equals(written) ? Optional.of(text) : json.get().escaped(text, start(), end());
+    }
+
+    /** The next match in one form of the value. */
+    private static final class Cursor {
+        private final String text;
+        private final Matcher matcher;
+        private final IntUnaryOperator toWritten;
+        private boolean hasMatch;
+        private int appendedTo;
+
+        Cursor(String text, Matcher matcher, IntUnaryOperator toWritten) {
+            this.text = text;
+            this.matcher = matcher;
+            this.toWritten = toWritten;
+        }
+
+        void advance() {
+            hasMatch = matcher.find();
+        }
+
+        int start() {
+            return toWritten.applyAsInt(matcher.start());
+        }
+
+        int end() {
+            return toWritten.applyAsInt(matcher.end());
+        }
+
+        boolean overlaps(Cursor other) {
+            return hasMatch && other.hasMatch && start() < other.end() && other.start() < end();
+        }
+
+        String expand(String template) {
+            StringBuilder out = new StringBuilder();
+            matcher.appendReplacement(out, template);
+            String expanded = out.substring(matcher.start() - appendedTo);
+            appendedTo = matcher.end();
+            return expanded;
+        }
+    }
+}

@@ -4,6 +4,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.launcher.cli.command.BackupFile;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
@@ -17,12 +18,10 @@ import io.e3fx.launcher.health.FactsReader;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.launcher.usage.SnapshotUsage;
 import io.e3fx.launcher.usage.Usage;
-import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +64,8 @@ public final class DuCommand implements Callable<Integer> {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "Snapshot file to read instead of a cluster; may also be given in place of NAME.")
+            description =
+                    "Snapshot, archive or folder to read instead of a cluster; may also be given in place of NAME.")
     private Optional<Path> file = Optional.empty();
 
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Count only the keys with this prefix.")
@@ -126,21 +126,9 @@ public final class DuCommand implements Callable<Integer> {
     }
 
     private Usage read(Path path) throws CommandFailure, IOException, InterruptedException {
-        if (!Files.exists(path)) {
-            throw new CommandFailure(ExitCode.FAILED, "no such file: " + path);
-        }
-        try {
-            SnapshotIndex index = SnapshotIndex.open(
-                    path,
-                    Runtime.getRuntime().maxMemory() / 3 * 2,
-                    Thread.ofPlatform().name("snapshot-hash").daemon()::start,
-                    _ -> {});
-            try (SnapshotFile opened = index.file()) {
-                context.warnOfLaterWrites(path, opened.laterWrites());
-                return SnapshotUsage.of(index, Bytes.of(prefix), target.separator());
-            }
-        } catch (SnapshotException e) {
-            throw new CommandFailure(ExitCode.FAILED, path + ": " + e.getMessage());
+        SnapshotIndex index = BackupFile.open(path, context);
+        try (SnapshotFile _ = index.file()) {
+            return SnapshotUsage.of(index, Bytes.of(prefix), target.separator());
         }
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.transfer;
 import static io.e3fx.launcher.transfer.TransferTexts.ENGLISH;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v3.V3Client;
@@ -12,6 +13,7 @@ import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.launcher.cli.command.BackupFile;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
@@ -22,6 +24,8 @@ import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cli.terminal.ProgressLine;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.snapshot.SnapshotFile;
+import io.e3fx.snapshot.SnapshotIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,14 +46,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Export v3 keys to a file or folder.",
+            "Export the v3 keys of a cluster or a backup to a file or folder.",
             "All keys are read at one revision. The file appears only when it is complete."
         },
         footer = {
             "",
             "Examples:",
             "  e3fx export config.yaml --prefix /app",
-            "  e3fx export keys.json --endpoints 10.0.0.1:2379 --user root"
+            "  e3fx export keys.json --endpoints 10.0.0.1:2379 --user root",
+            "  e3fx export config.yaml --file backup.db --prefix /app"
         })
 public final class ExportCommand implements Callable<Integer> {
 
@@ -70,6 +75,12 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Mixin
     private final YesOption yes = new YesOption();
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "BACKUP",
+            description = "Snapshot, archive or folder to read instead of a cluster.")
+    private Optional<Path> backup = Optional.empty();
 
     @Option(
             names = "--prefix",
@@ -97,12 +108,38 @@ public final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         FileFormat wanted = wantedFormat();
-        Target target = options.resolve(cluster.name());
-        checkFile(wanted);
+        if (backup.isPresent()) {
+            exportBackup(backup.get(), wanted);
+        } else {
+            Target target = options.resolve(cluster.name());
+            checkFile(wanted);
+            try (V3Client client = target.connect()) {
+                export(client, target.name(), wanted);
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private void exportBackup(Path path, FileFormat wanted) throws CommandFailure, IOException, InterruptedException {
+        if (cluster.name().isPresent() || options.endpoints().isPresent()) {
+            throw options.invalid("specify only one of a local cluster, --endpoints and --file");
+        }
+        options.validate();
+        SnapshotIndex index = BackupFile.open(path, context);
+        try (SnapshotFile _ = index.file();
+                V3Client client = new V3Client(index, ClientOptions.defaults().withSeparator(options.separator()))) {
+            if (Files.exists(file) && Files.isSameFile(file, SnapshotFile.locate(path))) {
+                throw failed(file + " is the backup: specify another output file");
+            }
+            checkFile(wanted);
+            export(client, path.toString(), wanted);
+        }
+    }
+
+    private void export(V3Client client, String origin, FileFormat wanted) throws CommandFailure, InterruptedException {
         char separator = options.separator();
         Bytes start = new KeyNaming(false, separator).prefix(prefix);
-        try (V3Client client = target.connect();
-                ProgressLine progress = new ProgressLine(context.console());
+        try (ProgressLine progress = new ProgressLine(context.console());
                 ExportSource source = ExportSource.below(start, separator)) {
             long revision = source.read(
                             client.keys(), wanted.supportsTtl(), (keys, total) -> progress.show("Read", keys, total))
@@ -117,12 +154,11 @@ public final class ExportCommand implements Callable<Integer> {
                         "Exported %,d %s of %s at revision %d to %s (%s)",
                         export.keyCount(),
                         export.keyCount() == 1 ? "key" : "keys",
-                        target.name(),
+                        origin,
                         revision,
                         file,
                         name(export.format()))));
             }
-            return ExitCode.OK;
         } catch (EtcdException e) {
             throw failed(e.is(EtcdException.Reason.NOT_FOUND) ? "no key starts with " + start : FailureText.of(e));
         } catch (IOException e) {

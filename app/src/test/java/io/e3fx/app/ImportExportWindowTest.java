@@ -9,6 +9,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.TestCluster;
@@ -52,6 +53,22 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("undone together", () -> get("/app/c").isEmpty());
         driver.expect("the previous value is restored", () -> get("/app/b").equals("1"));
         assertThat(get("/app/a")).isEqualTo("theirs");
+    }
+
+    @Test
+    void importStoresListsAsSelected() throws Exception {
+        Path file = Files.writeString(home.resolve("app.yaml"), "hosts: [a, b]\n");
+        openPage(ApiVersion.V3);
+        run(AppCommand.IMPORT);
+        driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
+        driver.type(file.toString());
+        driver.press(KeyCode.ENTER);
+        driver.expect("a key per item", () -> driver.shows("Create 2 keys"));
+        choose("#import-lists", ListMode.JSON);
+        driver.click("#dialog-action");
+        driver.expect("one key", () -> driver.shows("Create 1 key"));
+        driver.click("#dialog-action");
+        driver.expect("the list as JSON", () -> get("/hosts").equals("[\"a\",\"b\"]"));
     }
 
     @Test

@@ -1,16 +1,21 @@
 package io.e3fx.app.local;
 
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.SpooledFile;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
@@ -22,6 +27,7 @@ import javafx.stage.Window;
 final class SeedField extends VBox {
 
     private final PathField file;
+    private final ComboBox<ListMode> lists;
     private final Label note = Nodes.paragraph("", "dialog-sentence");
     private final Latest reading;
     private final Texts texts;
@@ -33,9 +39,12 @@ final class SeedField extends VBox {
         file = new PathField("new-cluster-seed", texts);
         file.addChooser("snapshot.open.file", () -> file.openFile(owner));
         file.textField().textProperty().subscribe(_ -> discard());
+        lists = new Controls(texts, "import").choice("lists", List.of(ListMode.values()));
+        lists.valueProperty().subscribe(this::discard);
+        file.textField().textProperty().subscribe(text -> Nodes.show(lists, !text.isBlank()));
         note.setId("new-cluster-seed-note");
         VBox field = RequestDialog.field(texts.get("newCluster.seed"), file);
-        field.getChildren().add(note);
+        field.getChildren().addAll(lists, note);
         getChildren().add(field);
     }
 
@@ -54,10 +63,11 @@ final class SeedField extends VBox {
             return;
         }
         show(texts.get("newCluster.seed.reading"));
+        ListMode mode = lists.getValue();
         reading.<Runnable>request(
                 () -> {
                     try {
-                        SpooledFile read = new SpooledFile(path.get());
+                        SpooledFile read = new SpooledFile(path.get(), "", TreePath.SLASH, mode);
                         return () -> accept(read, proceed);
                     } catch (InvalidFileException e) {
                         return () -> {

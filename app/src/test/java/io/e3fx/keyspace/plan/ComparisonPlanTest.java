@@ -14,7 +14,10 @@ import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.formats.FileContents;
+import io.e3fx.keyspace.formats.KeyFiles;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.task.Job;
@@ -107,8 +110,8 @@ class ComparisonPlanTest {
     @EnumSource
     void prefixesFileKeysWithTargetDirectoryUnlessAlreadyInsideIt(ApiVersion api) throws Exception {
         here.use(api);
-        String text =
-                "{\"kvs\":[{\"key\":\"%s\"}]}".formatted(Bytes.of("/app/a").base64());
+        String text = "{\"kvs\":[{\"key\":\"%s\",\"value\":\"\"}]}"
+                .formatted(Bytes.of("/app/a").base64());
         assertThat(kinds(ofFile("a.json", text, "/app", Scope.SOURCE_ONLY))).containsOnlyKeys("/app/a");
         assertThat(kinds(ofFile("a.json", text, "/", Scope.SOURCE_ONLY))).containsOnlyKeys("/app/a");
         assertThat(kinds(ofFile("a.json", text, "/copy", Scope.SOURCE_ONLY))).containsOnlyKeys("/copy/app/a");
@@ -221,10 +224,12 @@ class ComparisonPlanTest {
         here.use(api);
         here.put("/app/list", "[1]");
         here.put("/app/mine", "x");
-        assertThat(kinds(ofFile("a.json", "{\"list\":[1],\"k\":1}", "/app", Scope.BOTH)))
+        FileContents skipped =
+                KeyFiles.read(Files.writeString(home.resolve("a.json"), "{\"list\":[1],\"k\":1}"), '/', ListMode.SKIP);
+        assertThat(kinds(planner().compareFile(skipped, naming(), "/app", Plan.Kind.FROM_FILE, Scope.BOTH)))
                 .isEqualTo(Map.of("/app/k", Kind.NEW, "/app/list", Kind.BLOCKED, "/app/mine", Kind.ONLY_IN_TARGET));
 
-        String limited = "{\"kvs\":[{\"key\":\"%s\"}],\"more\":true,\"count\":3}"
+        String limited = "{\"kvs\":[{\"key\":\"%s\",\"value\":\"\"}],\"more\":true,\"count\":3}"
                 .formatted(Bytes.of("/app/a").base64());
         assertThat(kinds(ofFile("b.json", limited, "/app", Scope.BOTH))).doesNotContainValue(Kind.ONLY_IN_TARGET);
     }

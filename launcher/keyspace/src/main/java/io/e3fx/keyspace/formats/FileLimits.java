@@ -27,6 +27,18 @@ public final class FileLimits {
      */
     static final int MAX_EXPANSION = 100;
 
+    /**
+     * The maximum size of the directories above keys that are held in memory, counted for each key. A plan names them,
+     * which is quadratic in a key's depth.
+     */
+    static final int MAX_DIRECTORY_BYTES = 64 << 20;
+
+    /**
+     * The maximum number of values in a file's lists that become keys. Longer lists are data rather than settings, and
+     * creating keys needs no confirmation.
+     */
+    static final int MAX_LIST_KEYS = 100_000;
+
     /** The maximum number of cells in a CSV row, as in Excel. */
     static final int MAX_COLUMNS = 16_384;
 

@@ -25,6 +25,10 @@ public final class InvalidFileException extends Exception {
         ENTRY_TOO_LARGE,
         /** The keys and values together are too large. Message argument: the limit in MiB. */
         TOTAL_TOO_LARGE,
+        /** Lists would become too many keys. Message argument: the limit. */
+        LONG_LISTS,
+        /** The keys have too many directories above them for a preview. Message argument: the limit in MiB. */
+        LONG_PATHS,
         /** A row has too many cells. Message arguments: the line number and the limit. */
         TOO_WIDE,
         /** YAML anchors or aliases expand too far. Message argument: the limit in nodes. */

@@ -23,6 +23,8 @@ public final class KeyFiles {
     /** Matches the response header with which etcdctl's {@code fields} and {@code protobuf} formats start. */
     private static final Pattern ETCDCTL_OUTPUT = Pattern.compile("\"ClusterID\" : \\w|\\n[\\x04-\\x3F]\\x08");
 
+    private static final int DIRECTORY_OVERHEAD_BYTES = 200;
+
     private KeyFiles() {}
 
     /** Reads a file, or all files in a folder. The items of a list become keys. */
@@ -34,7 +36,22 @@ public final class KeyFiles {
     public static FileContents read(Path path, char separator, ListMode lists) throws InvalidFileException {
         EntryCollector entries = new EntryCollector(Optional.empty(), lists);
         read(path, separator, entries);
-        return entries.contents();
+        FileContents contents = entries.contents();
+        requireBoundedDirectories(contents.entries(), separator);
+        return contents;
+    }
+
+    private static void requireBoundedDirectories(List<FileEntry> entries, char separator) throws InvalidFileException {
+        long bytes = 0;
+        for (FileEntry entry : entries) {
+            Bytes name = entry.name();
+            for (int end = name.indexOf(separator, 0); end >= 0; end = name.indexOf(separator, end + 1)) {
+                bytes += end + DIRECTORY_OVERHEAD_BYTES;
+            }
+        }
+        if (bytes > FileLimits.MAX_DIRECTORY_BYTES) {
+            throw new InvalidFileException(Fault.LONG_PATHS, FileLimits.MAX_DIRECTORY_BYTES >> 20);
+        }
     }
 
     static void read(Path path, char separator, EntryCollector entries) throws InvalidFileException {

@@ -40,6 +40,7 @@ final class NestedKeys {
     /** The number of open lists. */
     private int listDepth;
 
+    private int listKeyCount;
     private String name = "";
     private int line;
 
@@ -124,6 +125,9 @@ final class NestedKeys {
         } else if (isFlattening() && kind == Scalar.NULL) {
             entries.skip(Loss.NO_VALUE, path.toString());
         } else if (isFlattening()) {
+            if (listDepth > 0 && ++listKeyCount > FileLimits.MAX_LIST_KEYS) {
+                throw new InvalidFileException(Fault.LONG_LISTS, FileLimits.MAX_LIST_KEYS);
+            }
             Bytes value = kind == Scalar.BINARY ? JsonFile.base64(text, line) : Bytes.of(text);
             entries.add(new FileEntry(Bytes.of(path.toString()), value), line);
         }

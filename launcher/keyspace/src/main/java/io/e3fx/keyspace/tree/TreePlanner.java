@@ -110,16 +110,22 @@ public final class TreePlanner {
         return keys.revisions().isPresent() ? new FlatDestination(keys, keys.inBulk()) : new V2Destination(keys);
     }
 
+    /** Compares a file or a folder of files with this keyspace. The items of a list become keys. */
+    public Differences compareFile(Path file, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)
+            throws InvalidFileException, EtcdException, InterruptedException {
+        return compareFile(KeyFiles.read(file, naming.separator()), naming, directory, kind, scope);
+    }
+
     /**
-     * Compares a file or a folder of files with this keyspace.
+     * Compares the contents of a file or a folder of files with this keyspace.
      *
      * @param directory the destination, as the user typed it
      * @param kind {@code FROM_FILE} to keep leases, or {@code IMPORT} to give every key the TTL in the file
      */
-    public Differences compareFile(Path file, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)
+    public Differences compareFile(
+            FileContents contents, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)
             throws InvalidFileException, EtcdException, InterruptedException {
         Instant now = clock.instant();
-        FileContents contents = KeyFiles.read(file, naming.separator());
         Bytes prefix = naming.prefix(directory);
         TreePath top = naming.top(prefix);
         KeyNaming.Wanted wanted = naming.wanted(contents, prefix, top, now);

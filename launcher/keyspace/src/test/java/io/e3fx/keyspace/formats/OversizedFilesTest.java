@@ -57,8 +57,21 @@ class OversizedFilesTest {
         assertThatThrownBy(() -> KeyFiles.read(aliases, '/')).hasMessage("TOTAL_TOO_LARGE");
         assertThatThrownBy(() -> count("x.json", "{\"" + "x".repeat(1 << 16) + "\":[" + "null,".repeat(9000) + "1]}"))
                 .hasMessage("TOTAL_TOO_LARGE");
-        assertThatThrownBy(() -> count("x.yaml", "a: &a [" + "1,".repeat(200_001) + "]"))
+        assertThatThrownBy(() -> count("x.yaml", "a: &a [" + "~,".repeat(200_001) + "]"))
                 .hasMessage("ALIASES");
+    }
+
+    @Test
+    void boundsTheKeysThatListsBecome() throws Exception {
+        String items = "1,".repeat(FileLimits.MAX_LIST_KEYS - 1);
+        assertThat(count("x.json", "{\"a\":[" + items + "1]}")).isEqualTo(FileLimits.MAX_LIST_KEYS);
+        assertThatThrownBy(() -> count("x.json", "{\"a\":[" + items + "1,1]}")).hasMessage("LONG_LISTS");
+    }
+
+    @Test
+    void rejectsKeyThatIsTooDeepToPreview() throws Exception {
+        Path file = Files.writeString(folder.resolve("x.env"), "a/".repeat(100_000) + "a=1");
+        assertThatThrownBy(() -> KeyFiles.read(file, '/')).hasMessage("LONG_PATHS");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli.cluster;
 
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
@@ -60,6 +61,12 @@ final class ClusterOptions {
     private String seedPrefix = "";
 
     @Option(
+            names = "--seed-lists",
+            paramLabel = "MODE",
+            description = "What a list in --seed becomes: keys (NAME/0, NAME/1; default), json (one value) or skip.")
+    private Optional<ListMode> seedLists = Optional.empty();
+
+    @Option(
             names = "--member-flag",
             paramLabel = "FLAG",
             parameterConsumer = AnyValue.class,
@@ -94,10 +101,13 @@ final class ClusterOptions {
             if (!seedPrefix.isEmpty()) {
                 throw new ClusterException("--seed-prefix needs --seed");
             }
+            if (seedLists.isPresent()) {
+                throw new ClusterException("--seed-lists needs --seed");
+            }
             return Optional.empty();
         }
         try {
-            SpooledFile keys = new SpooledFile(seed.get(), seedPrefix, TreePath.SLASH);
+            SpooledFile keys = new SpooledFile(seed.get(), seedPrefix, TreePath.SLASH, seedLists.orElse(ListMode.KEYS));
             keys.losses().describe(TransferTexts.ENGLISH).forEach(warn);
             return Optional.of(keys);
         } catch (InvalidFileException e) {

@@ -12,6 +12,7 @@ import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.ValueSample;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanSize;
@@ -87,6 +88,12 @@ public final class ImportCommand implements Callable<Integer> {
             description = "Directory to import into (default: the names in the file are the keys).")
     private String prefix = "";
 
+    @Option(
+            names = "--lists",
+            paramLabel = "MODE",
+            description = "What a JSON or YAML list becomes: keys (NAME/0, NAME/1; default), json (one value) or skip.")
+    private ListMode lists = ListMode.KEYS;
+
     @Option(names = "--dry-run", description = "Print the keys to create and update, and write nothing.")
     private boolean isDryRun;
 
@@ -126,7 +133,7 @@ public final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         Target target = options.resolve(cluster.name());
-        try (SpooledFile keys = new SpooledFile(file, prefix, options.separator());
+        try (SpooledFile keys = new SpooledFile(file, prefix, options.separator(), lists);
                 V3Client client = target.connect();
                 progress) {
             keys.losses().describe(ENGLISH).forEach(context::warn);

@@ -23,6 +23,17 @@ class SeedOptionsTest {
         assertThatThrownBy(() -> read("--seed-prefix=/")).hasMessageContaining("needs --seed");
     }
 
+    @Test
+    void seedListsSelectsWhatListsBecomeAndRequiresSeed(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("root.yaml"), "a: [1, 2]");
+        try (SpooledFile items = read("--seed=" + file);
+                SpooledFile json = read("--seed=" + file, "--seed-lists=JSON")) {
+            assertThat(items.keyCount()).isEqualTo(2);
+            assertThat(json.keyCount()).isOne();
+        }
+        assertThatThrownBy(() -> read("--seed-lists=SKIP")).hasMessageContaining("needs --seed");
+    }
+
     private static SpooledFile read(String... arguments) throws Exception {
         return CommandLine.populateCommand(new ClusterOptions(), arguments)
                 .readSeed(_ -> {})

@@ -113,6 +113,7 @@ class CompletionTest {
                         "--member-flag",
                         "--members",
                         "--seed",
+                        "--seed-lists",
                         "--seed-prefix",
                         "--memory",
                         "--unset-member-flag",

@@ -170,6 +170,17 @@ class UnpackingTest {
         assertThatThrownBy(() -> SnapshotFile.locate(folder)).hasMessageContaining("older.zip");
     }
 
+    @Test
+    void stopsSearchingFolderWithTooManyFiles() throws Exception {
+        Path file = Files.write(folder.resolve("snapshot.db"), snapshot);
+        for (int i = 1; i < BackupFolder.MAX_ENTRIES; i++) {
+            Files.createFile(folder.resolve("log" + i));
+        }
+        assertThat(SnapshotFile.locate(folder)).isEqualTo(file);
+        Files.createFile(folder.resolve("log"));
+        assertThatThrownBy(() -> SnapshotFile.locate(folder)).hasMessageContaining("more than 10000 files");
+    }
+
     private void assertOpens(Map<String, byte[]> files, LaterWrites expected) throws Exception {
         for (Path backup : backups(files)) {
             try (SnapshotFile file = Samples.open(backup)) {

@@ -43,10 +43,10 @@ class ArchitectureTest {
             cluster.members: page session.. ui
             cluster.timeline: cluster.members page session.. ui
             cluster.usage: keys.tree page session.. ui
-            connect: copyas session.. ssh ui
+            connect: paste session.. ssh ui
             connect.snapshot: page session.. ui
-            console: copyas page session.. ui
-            copyas: session.. ssh v2
+            console: copyas page paste session.. ui
+            copyas: paste session.. ssh v2
             diagnostics: page session.. ui
             format: format.kubernetes
             format.kubernetes:
@@ -65,6 +65,7 @@ class ArchitectureTest {
             local.experiments: cluster.timeline page ui
             local.logs: cluster.members local page session.. ui ui.text ui.value
             page: copyas format keys.editor keys.tree session.. ui ui.value
+            paste:
             session: session.connection session.history session.maintenance session.members \
                 session.activity session.requests ssh
             session.activity: session.members
@@ -76,7 +77,7 @@ class ArchitectureTest {
             session.requests:
             session.v2:
             shell: cluster.health cluster.members connect connect.snapshot copyas diagnostics keys.editor keys.search \
-                keys.tree local page session.. shell.settings shell.workspace ssh ui v2
+                keys.tree local page paste session.. shell.settings shell.workspace ssh ui v2
             shell.settings: connect keys.browser keys.tabs session.. ui
             shell.workspace: cluster.auth cluster.health cluster.leases cluster.maintenance cluster.members \
                 cluster.timeline cluster.usage connect.snapshot console keys.browser keys.editor keys.events \
@@ -163,6 +164,9 @@ class ArchitectureTest {
                         "ui.diff.Merge",
                         "ui.diff.Difference",
                         "local.StartProgress",
+                        "connect.PastedConnection",
+                        "console.RequestEffect",
+                        "console.RunPlanner",
                         "shell.settings.Settings",
                         "keys.events.EventRing",
                         "cluster.timeline.History",

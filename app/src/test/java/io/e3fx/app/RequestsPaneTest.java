@@ -104,7 +104,10 @@ class RequestsPaneTest extends KitWindow {
         assertRejected("curl -XDELETE " + cluster.url() + "/v2/members/1", "Use the Cluster page");
 
         run(curl("kv/deleterange", "{'key':'AA==','range_end':'__8='}"));
-        expect("could not be counted");
+        expect("up to 2 keys");
+        driver.press(KeyCode.ESCAPE);
+        run(curl("kv/deleterange", "{'key':'L2E=','key':'L2I='}"));
+        expect("Run POST?");
         driver.press(KeyCode.ESCAPE);
         run("curl -XDELETE " + cluster.url() + "/v2/keys/d?recursive=true");
         expect("could not be counted");
@@ -204,6 +207,58 @@ class RequestsPaneTest extends KitWindow {
         driver.click("#dialog-cancel");
         driver.open("changes");
         expect("Sent, no response");
+    }
+
+    @Test
+    void recordsLostCurlWriteWhateverItsSpacing() {
+        openDialog(access(ApiVersion.V3));
+        cluster.traffic().dropNextResponse(sent -> sent.message().orElse(null) instanceof PutRequest);
+        run(curl("kv/put", "{ 'value': 'MQ==', 'key': 'Zm9v' }"));
+        driver.click("#dialog-cancel");
+        driver.open("changes");
+        expect("Sent, no response");
+    }
+
+    @Test
+    void undoesWriteToOldGatewayPrefix() {
+        put("/a", "1");
+        openDialog(access(ApiVersion.V3));
+        run(curl("kv/%64eleterange", "{'key': 'L2E'}").replace("/v3/", "/v3beta/"));
+        expect("You can undo this");
+        assertThat(get("/a")).isEmpty();
+        undo();
+        driver.expect("the undo", () -> get("/a").equals("1"));
+    }
+
+    @Test
+    void readOnlyTabRejectsWriteThatIsSentAsGet() {
+        openDialog(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        assertRejected(curl("kv/put", "{'key':'L2E='}") + " -X GET", "This connection is read-only");
+        run(curl("kv/txn", "{'success':[{'requestRange':{'key':'L2E='}}]}"));
+        expect("Status 200");
+    }
+
+    @Test
+    void runsWrappedCommandOnThisClusterAndConfirmsItsWrites() {
+        put("/a", "1");
+        openDialog(access(ApiVersion.V3));
+        String wrapper = "[root@n1 ~]# kubectl --context prod exec etcd-0 -- etcdctl --endpoints 127.0.0.1:2379 ";
+        enter(wrapper + "--cacert $CA get /a");
+        expect("not in etcd-0 (kubectl)");
+        run(wrapper + "del /a");
+        assertThat(get("/a")).isEqualTo("1");
+        driver.press(KeyCode.ESCAPE);
+        run("K=/a; sudo -E etcdctl.exe del $K");
+        assertThat(get("/a")).isEmpty();
+    }
+
+    @Test
+    void rejectsCommandsThatUseFilesOrPrograms() {
+        openDialog(access(ApiVersion.V3));
+        for (String command : List.of("snapshot save a.db", "-w json snapshot status a.db", "lock a ls", "elect a b")) {
+            assertRejected("etcdctl " + command, "does not run here");
+        }
+        assertRejected("echo etcdctl del /a", "Remove echo");
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.rpc.GatewayCall;
+import io.e3fx.messages.MessageJson;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.node.v3.V3Request;
 import java.io.IOException;
@@ -14,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -73,9 +74,11 @@ class EtcdReleaseTest {
 
     private String overGrpc(String path, String json) throws Exception {
         try (V3Client client = new V3Client(cluster.endpoints(), kit.options())) {
-            return client.send(RawRequest.parse("POST", path, Optional.of(json)))
-                    .orElseThrow()
-                    .body();
+            GatewayCall call = GatewayCall.route(RawRequest.of("POST", path).segments())
+                    .flatMap(route -> route.withJson(json))
+                    .orElseThrow();
+            return MessageJson.text(
+                    client.calls().call(call.method(), call.message()).value());
         }
     }
 

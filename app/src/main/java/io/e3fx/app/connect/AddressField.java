@@ -1,6 +1,7 @@
 package io.e3fx.app.connect;
 
 import atlantafx.base.controls.CustomTextField;
+import io.e3fx.app.paste.PastedScript;
 import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.scene.input.Clipboard;
@@ -21,7 +22,7 @@ public final class AddressField extends CustomTextField {
     @Override
     public void paste() {
         String text = clipboard();
-        if (EtcdctlOptions.isCommand(text)) {
+        if (PastedScript.isCommand(text)) {
             onCommand.accept(text);
         } else {
             super.paste();

@@ -1,6 +1,7 @@
 package io.e3fx.app.connect;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.Background;
@@ -91,8 +92,8 @@ public final class ConnectDialog extends RequestDialog {
     public void show(Connection connection) {
         fields.show(connection);
         show();
-        fields.focus();
         pasteIfCommand(connection);
+        fields.focus();
     }
 
     /** Opens the dialog with the advanced fields expanded. */
@@ -103,7 +104,7 @@ public final class ConnectDialog extends RequestDialog {
 
     public void showAndCheck(Connection connection) {
         show(connection);
-        if (!EtcdctlOptions.isCommand(connection.form().addresses())) {
+        if (!PastedScript.isCommand(connection.form().addresses())) {
             send();
         }
     }
@@ -111,12 +112,15 @@ public final class ConnectDialog extends RequestDialog {
     private void paste(String text) {
         model.cancel();
         try {
-            var options = EtcdctlOptions.parse(text);
-            if (!options.isEmpty()) {
-                fields.fill(options);
+            PastedConnection pasted = PastedConnection.parse(text);
+            if (pasted.options().isEmpty()) {
+                fields.requireAddress();
+            } else {
+                fields.fill(pasted);
             }
-            showError(options.isEmpty() ? texts.get("connect.fill.nothing") : "");
+            showError(pasted.options().isEmpty() ? texts.get("connect.fill.nothing") : "");
         } catch (ConnectForm.InvalidFieldException e) {
+            fields.requireAddress();
             showError(texts.get("connect.wrong." + e.field(), String.valueOf(e.getMessage())));
         }
     }
@@ -126,16 +130,23 @@ public final class ConnectDialog extends RequestDialog {
      * command must not be used as an address, because it may contain a password.
      */
     private boolean pasteIfCommand(Connection typed) {
-        boolean isCommand = EtcdctlOptions.isCommand(typed.form().addresses());
+        boolean isCommand = PastedScript.isCommand(typed.form().addresses());
         if (isCommand) {
             paste(typed.form().addresses());
         }
         return isCommand;
     }
 
+    private boolean reportMissingAddress() {
+        if (fields.lacksAddress()) {
+            showError(texts.get("connect.fill.noAddress"));
+        }
+        return fields.lacksAddress();
+    }
+
     private void save() {
         Connection typed = fields.connection();
-        if (pasteIfCommand(typed)) {
+        if (pasteIfCommand(typed) || reportMissingAddress()) {
             return;
         }
         if (typed.name().isEmpty()) {
@@ -153,7 +164,7 @@ public final class ConnectDialog extends RequestDialog {
      */
     @Override
     protected void send() {
-        if (pasteIfCommand(fields.connection())) {
+        if (pasteIfCommand(fields.connection()) || reportMissingAddress()) {
             return;
         }
         fields.setExpanded(false);

@@ -1,7 +1,8 @@
 package io.e3fx.app.connect;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.connect.EtcdctlOptions.Option;
+import io.e3fx.app.paste.ConnectionOption;
+import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
@@ -34,6 +35,8 @@ import javafx.scene.layout.VBox;
 /** The input fields of a connection. The advanced fields are shown on demand. */
 final class ConnectFields extends VBox {
 
+    private static final String DEFAULT_ADDRESS = "http://127.0.0.1:2379";
+
     private final Controls ui;
     private final TextField address;
     private final TextField name = new TextField();
@@ -58,6 +61,9 @@ final class ConnectFields extends VBox {
     private final TextArea mapping = new FormArea();
     private final Map<WriteCaution, CheckBox> cautions = new EnumMap<>(WriteCaution.class);
     private final ToggleButton more = new ToggleButton();
+    private final Label hint;
+    private final Label pastedNotes;
+    private String offeredTunnel = "";
 
     /** Creates the fields. {@code onCommand} receives a pasted etcdctl command. */
     ConnectFields(Texts texts, Consumer<String> onCommand) {
@@ -85,7 +91,10 @@ final class ConnectFields extends VBox {
         ca = file("ca");
         certificate = file("certificate");
         key = file("key");
-        address.setPromptText("http://127.0.0.1:2379");
+        address.setPromptText(DEFAULT_ADDRESS);
+        hint = note("hint");
+        pastedNotes = ui.id("pasted", RequestDialog.message(""));
+        showNotes(List.of());
         start.setPromptText(TreePath.ROOT.toString());
         mapping.setPrefRowCount(2);
         more.graphicProperty()
@@ -112,7 +121,8 @@ final class ConnectFields extends VBox {
         getChildren()
                 .addAll(
                         row(ui.field("address", address), ui.field("ssh", ssh)),
-                        note("hint"),
+                        hint,
+                        pastedNotes,
                         row(saved.field("name", name), saved.field("group", group), narrow(kind), narrow(colour)),
                         cautions(),
                         Nodes.row(
@@ -159,10 +169,46 @@ final class ConnectFields extends VBox {
 
     private void fill(Preset preset) {
         fill(preset.options());
+        showNotes(List.of());
         // Omit the metrics URL if there is a tunnel command. The command might not forward the metrics port, and the
         // URL could then reach an unrelated etcd.
         metrics.setText(command.getText().isBlank() ? Preset.METRICS_URL : "");
         useRemoteFiles();
+    }
+
+    /** Fills the fields from a pasted command, and says where that command runs. */
+    void fill(PastedConnection pasted) {
+        fill(pasted.options());
+        if (pasted.hasRoute()) {
+            ssh.setText(pasted.ssh());
+            command.setText(pasted.tunnel());
+        } else if (command.getText().equals(offeredTunnel)
+                && pasted.options().containsKey(ConnectionOption.ENDPOINTS)) {
+            command.clear();
+        }
+        offeredTunnel = pasted.tunnel();
+        if (!pasted.ssh().isEmpty()) {
+            useRemoteFiles();
+        }
+        showNotes(pasted.notes());
+        address.setPromptText(pasted.hasRoute() ? "" : DEFAULT_ADDRESS);
+    }
+
+    /** Stops an empty address from meaning this machine's etcd, because a pasted command may mean another one. */
+    void requireAddress() {
+        address.setPromptText("");
+        showNotes(List.of());
+    }
+
+    boolean lacksAddress() {
+        return address.getText().isBlank() && address.getPromptText().isEmpty();
+    }
+
+    private void showNotes(List<PastedConnection.Note> notes) {
+        pastedNotes.setText(ui.texts()
+                .join(notes.stream().map(note -> ui.text("pasted." + note.name(), note.subject(), note.address()))));
+        Nodes.show(pastedNotes, !notes.isEmpty());
+        Nodes.show(hint, notes.isEmpty());
     }
 
     private void useRemoteFiles() {
@@ -175,41 +221,37 @@ final class ConnectFields extends VBox {
      * Fills the fields from etcdctl options. If the options include endpoints, the old credentials and TLS files are
      * cleared first, so that they are not sent to the wrong cluster.
      */
-    void fill(Map<Option, String> options) {
-        Map<Option, TextField> inputs = Map.of(
-                Option.ENDPOINTS,
+    private void fill(Map<ConnectionOption, String> options) {
+        Map<ConnectionOption, TextField> inputs = Map.of(
+                ConnectionOption.ENDPOINTS,
                 address,
-                Option.CACERT,
+                ConnectionOption.CACERT,
                 ca.textField(),
-                Option.CERT,
+                ConnectionOption.CERT,
                 certificate.textField(),
-                Option.KEY,
+                ConnectionOption.KEY,
                 key.textField(),
-                Option.USER,
+                ConnectionOption.USER,
                 user,
-                Option.PASSWORD,
+                ConnectionOption.PASSWORD,
                 password);
-        if (options.containsKey(Option.ENDPOINTS) || EtcdctlOptions.isCommand(address.getText())) {
+        if (options.containsKey(ConnectionOption.ENDPOINTS) || PastedScript.isCommand(address.getText())) {
             inputs.values().forEach(TextField::clear);
             List.of(keyPassword, metrics).forEach(TextField::clear);
             skipTlsVerify.setSelected(false);
             api.setValue(Optional.empty());
         }
         inputs.forEach((option, input) -> input.setText(options.getOrDefault(option, input.getText())));
-        if (options.containsKey(Option.SSH)) {
-            ssh.setText(options.get(Option.SSH));
-            command.clear();
-            useRemoteFiles();
-        }
-        Optional.ofNullable(options.get(Option.SKIP_VERIFY))
+        Optional.ofNullable(options.get(ConnectionOption.SKIP_VERIFY))
                 .ifPresent(value -> skipTlsVerify.setSelected(value.matches("(?i)1|t|true")));
-        Optional.ofNullable(options.get(Option.API))
+        Optional.ofNullable(options.get(ConnectionOption.API))
                 .ifPresent(value -> api.setValue(Optional.of(value.equals("2") ? ApiVersion.V2 : ApiVersion.V3)));
         setExpanded(true);
     }
 
     void show(Connection connection) {
         ConnectForm form = connection.form();
+        showNotes(List.of());
         name.setText(connection.name());
         group.setText(connection.group());
         kind.setValue(connection.kind());

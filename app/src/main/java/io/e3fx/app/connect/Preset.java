@@ -1,6 +1,6 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.app.connect.EtcdctlOptions.Option;
+import io.e3fx.app.paste.ConnectionOption;
 import java.util.Map;
 
 /** Where a Kubernetes distribution keeps etcd's client certificates on a control plane node. */
@@ -21,15 +21,15 @@ enum Preset {
         this.client = directory + client;
     }
 
-    Map<Option, String> options() {
+    Map<ConnectionOption, String> options() {
         return Map.of(
-                Option.ENDPOINTS,
+                ConnectionOption.ENDPOINTS,
                 "https://127.0.0.1:2379",
-                Option.CACERT,
+                ConnectionOption.CACERT,
                 ca + ".crt",
-                Option.CERT,
+                ConnectionOption.CERT,
                 client + ".crt",
-                Option.KEY,
+                ConnectionOption.KEY,
                 client + ".key");
     }
 }

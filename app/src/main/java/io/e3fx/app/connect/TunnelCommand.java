@@ -2,9 +2,11 @@ package io.e3fx.app.connect;
 
 import io.e3fx.app.connect.ConnectForm.Field;
 import io.e3fx.app.connect.ConnectForm.InvalidFieldException;
-import io.e3fx.app.copyas.ShellWords;
+import io.e3fx.app.paste.ShellWords;
+import io.e3fx.app.paste.UnsupportedSyntaxException;
 import io.e3fx.app.ssh.Route;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.os.OperatingSystem;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,17 +34,17 @@ final class TunnelCommand {
             }
         }
         try {
-            ShellWords.Command command = ShellWords.split(line);
-            if (command.isRedirected() || command.words().isEmpty()) {
+            List<String> words = ShellWords.split(line, OperatingSystem.current());
+            if (words.isEmpty()) {
                 throw new InvalidFieldException(Field.COMMAND, line);
             }
-            Stream<String> env = command.words().getFirst().matches("\\w+=.*") ? Stream.of("env") : Stream.empty();
+            Stream<String> env = words.getFirst().matches("\\w+=.*") ? Stream.of("env") : Stream.empty();
             return new Route.Command(
                     line,
-                    Stream.concat(env, command.words().stream().map(TunnelCommand::expandHome))
+                    Stream.concat(env, words.stream().map(TunnelCommand::expandHome))
                             .toList(),
                     addresses);
-        } catch (ShellWords.UnsupportedSyntaxException e) {
+        } catch (UnsupportedSyntaxException e) {
             throw new InvalidFieldException(Field.COMMAND, String.valueOf(e.getMessage()));
         }
     }

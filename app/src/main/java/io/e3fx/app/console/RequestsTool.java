@@ -7,6 +7,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.requests.RawRequests;
+import io.e3fx.app.session.requests.RequestSender;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.icons.Icon;
@@ -24,8 +25,7 @@ public final class RequestsTool implements Tool {
     public static final AppCommand RUN = new AppCommand("runCurl", Icon.TERMINAL, AppCommand.Place.CLUSTER);
 
     private final Page page;
-    private final JournaledKeys keys;
-    private final RawRequests sender;
+    private final RequestSender sender;
     private final RequestsViewModel requests;
     private final Supplier<ObservedCluster> members;
     private final List<String> history = new ArrayList<>();
@@ -38,11 +38,11 @@ public final class RequestsTool implements Tool {
                 RUN);
     }
 
-    private RequestsTool(Page page, JournaledKeys keys, RawRequests sender, Supplier<ObservedCluster> members) {
+    private RequestsTool(Page page, JournaledKeys keys, RawRequests http, Supplier<ObservedCluster> members) {
         this.members = members;
         this.page = page;
-        this.keys = keys;
-        this.sender = sender.guardedBy(page.cluster().kubernetesGuard());
+        this.sender = new RequestSender(
+                http, page.session().commandCalls(), page.cluster().kubernetesGuard(), keys);
         requests = new RequestsViewModel(page.cluster()::memberName);
         page.cluster().onRequests(requests::accept);
     }
@@ -54,7 +54,8 @@ public final class RequestsTool implements Tool {
     }
 
     private void run(Optional<RawRequest> replayed) {
-        RawRequests journaled = request -> keys.run(request, () -> sender.run(request), RawRequests.Response::reply);
-        new RequestRunDialog(page, journaled, keys, members, history, replayed).show();
+        RequestRunViewModel model = new RequestRunViewModel(page, sender, members, RequestRunDialog.confirmation(page));
+        replayed.ifPresent(model::replay);
+        new RequestRunDialog(page, model, history, replayed.isPresent()).show();
     }
 }

@@ -1,6 +1,9 @@
 package io.e3fx.app.copyas;
 
+import io.e3fx.app.paste.PastedCommand;
+import io.e3fx.app.paste.UnsupportedSyntaxException;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.v3.rpc.GatewayCall;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -50,10 +53,6 @@ public final class CurlParser {
 
     /** Why a command cannot be sent. */
     public enum Reason {
-        EMPTY,
-        TOO_LONG,
-        NOT_CURL,
-        SHELL,
         UNKNOWN_OPTION,
         VALUE_MISSING,
         FILE,
@@ -66,18 +65,9 @@ public final class CurlParser {
         NOT_TEXT
     }
 
-    /** The maximum length of a command. It leaves space for the largest value that a member accepts. */
-    static final int MAX_LENGTH = 4 << 20;
-
-    /**
-     * Matches a command line up to the word "curl". That word may have a directory in front, and may follow a shell
-     * prompt or another program such as sudo.
-     */
-    private static final Pattern CURL =
-            Pattern.compile("(?i)(?:[^'\"|;&\\n]*?\\s)?(?:\\S*[/\\\\])?curl(?:\\.exe)?(?=\\s|$)");
-
     private static final Pattern LONE_PERCENT = Pattern.compile("[^&?/]*%(?![0-9A-Fa-f]{2})[^&?/]*");
 
+    private static final Set<String> API_ROOTS = Set.of("v2", "version", "health");
     private static final String NO_VALUE_SHORT = "LsSvifgkN#Gl0I";
     private static final Set<String> FLAGS = Set.of(
             "--location",
@@ -121,24 +111,13 @@ public final class CurlParser {
         this.words = words;
     }
 
-    public static Result parse(String line) {
-        if (line.length() > MAX_LENGTH) {
-            return new Result.Invalid(Reason.TOO_LONG, "");
+    public static Result parse(PastedCommand command) throws UnsupportedSyntaxException {
+        CurlParser reader = new CurlParser(new ArrayList<>(command.values()));
+        if (command.isRedirected()) {
+            reader.notes.add(Note.OUTPUT);
         }
         try {
-            String stripped = line.strip();
-            Matcher curl = CURL.matcher(stripped);
-            if (!curl.lookingAt()) {
-                return new Result.Invalid(stripped.isEmpty() ? Reason.EMPTY : Reason.NOT_CURL, "");
-            }
-            ShellWords.Command command = ShellWords.split(stripped.substring(curl.end()));
-            CurlParser reader = new CurlParser(new ArrayList<>(command.words()));
-            if (command.isRedirected()) {
-                reader.notes.add(Note.OUTPUT);
-            }
             return reader.read();
-        } catch (ShellWords.UnsupportedSyntaxException e) {
-            return new Result.Invalid(Reason.SHELL, String.valueOf(e.getMessage()));
         } catch (InvalidCommandException e) {
             return e.invalid;
         }
@@ -274,9 +253,6 @@ public final class CurlParser {
             notes.add(Note.USER);
             authority = authority.substring(authority.lastIndexOf('@') + 1);
         }
-        if (!target.matches("/v[23]/.*") && !target.equals("/version") && !target.equals("/health")) {
-            throw invalid(Reason.NOT_ETCD, target);
-        }
         String body = String.join("&", data);
         boolean goesIntoUrl = isGet && !data.isEmpty();
         if (goesIntoUrl) {
@@ -290,6 +266,10 @@ public final class CurlParser {
             if (hasBody && isJson) {
                 request = new RawRequest(
                         request.method(), request.path(), request.query(), Optional.of(new RawRequest.Body.Json(body)));
+            }
+            List<String> path = request.segments();
+            if (path.isEmpty() || !(API_ROOTS.contains(path.getFirst()) || GatewayCall.isGatewayPath(path))) {
+                throw invalid(Reason.NOT_ETCD, request.path());
             }
             return new Result.Parsed(request, authority, Set.copyOf(notes));
         } catch (IllegalArgumentException e) {

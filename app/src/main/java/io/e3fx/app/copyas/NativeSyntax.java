@@ -1,5 +1,7 @@
 package io.e3fx.app.copyas;
 
+import io.e3fx.app.paste.ShellWords;
+import io.e3fx.app.paste.UnsupportedSyntaxException;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.os.OperatingSystem;
 import java.util.ArrayList;
@@ -19,14 +21,10 @@ public final class NativeSyntax {
             return posix;
         }
         try {
-            ShellWords.Command command = ShellWords.split(posix);
-            if (!command.isRedirected()) {
-                return powershell(new ArrayList<>(command.words()));
-            }
-        } catch (ShellWords.UnsupportedSyntaxException _) {
-            // The script is not a single command, so return it untranslated.
+            return powershell(new ArrayList<>(ShellWords.split(posix, OperatingSystem.LINUX)));
+        } catch (UnsupportedSyntaxException _) {
+            return "# Run in a POSIX shell, such as bash\n" + posix;
         }
-        return "# Run in a POSIX shell, such as bash\n" + posix;
     }
 
     private static String powershell(List<String> words) {

@@ -244,24 +244,13 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
-    public Response run(RawRequest request) throws EtcdException {
-        long startedAt = access.scheduler().nanoTime();
+    public RawReply run(RawRequest request) throws EtcdException {
         try {
-            RawReply reply = send(request);
-            return new Response(reply, access.scheduler().since(startedAt));
+            return http.send(request);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new ClientException(request.isRead() ? Reason.UNREACHABLE : Reason.OUTCOME_UNKNOWN, "interrupted");
         }
-    }
-
-    private RawReply send(RawRequest request) throws EtcdException, InterruptedException {
-        Optional<RawReply> reply = Optional.empty();
-        if (client instanceof V3Client v3) {
-            reply = new CommandCalls(v3.calls()).send(request);
-            reply = reply.isPresent() ? reply : v3.send(request);
-        }
-        return reply.isPresent() ? reply.get() : http.send(request);
     }
 
     @Override

@@ -6,13 +6,13 @@ import io.e3fx.app.connect.AddressField;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
-import io.e3fx.app.connect.EtcdctlOptions;
 import io.e3fx.app.local.LocalCard;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalClustersView;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Banner;
@@ -272,7 +272,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     }
 
     private void connectTo(String text) {
-        if (EtcdctlOptions.isCommand(text)) {
+        if (PastedScript.isCommand(text)) {
             address.clear();
             connecting.showOptions(text);
             return;

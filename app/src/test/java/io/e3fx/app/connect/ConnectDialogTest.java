@@ -103,6 +103,34 @@ class ConnectDialogTest {
     }
 
     @Test
+    void pastedKubectlCommandOffersTunnelToThePod(FxRobot robot) {
+        robot.interact(() -> {
+            dialog.show(Connection.of(ConnectForm.of("")).named("n"));
+            type(robot, "#address", "kubectl --context prod exec etcd-0 -- etcdctl --endpoints 127.0.0.1:2379 get a");
+            robot.lookup("#connection-save").queryButton().fire();
+            robot.lookup("#connection-save").queryButton().fire();
+        });
+
+        assertThat(saved.getFirst().form().command())
+                .isEqualTo("kubectl --context prod port-forward etcd-0 12379:2379");
+        assertThat(saved.getFirst().form().addresses()).isEqualTo("127.0.0.1:12379");
+    }
+
+    @Test
+    void pastedDockerCommandNeverFallsBackToTheDefaultAddress(FxRobot robot) {
+        robot.interact(() -> {
+            dialog.show(Connection.of(ConnectForm.of("")).named("n"));
+            type(robot, "#address", "docker exec etcd etcdctl --endpoints 127.0.0.1:2379 get a");
+            robot.lookup("#connection-save").queryButton().fire();
+            robot.lookup("#connection-save").queryButton().fire();
+            assertThat(saved).isEmpty();
+            robot.lookup("#dialog-action").queryButton().fire();
+            assertThat(robot.lookup("#dialog-problem").queryLabeled().getText()).startsWith("Enter the client URL");
+            assertThat(robot.lookup("#connect-pasted").queryLabeled().getText()).contains("etcd (docker)");
+        });
+    }
+
+    @Test
     void showsFailedStepInline(FxRobot robot) throws Exception {
         int port = kit.freeEndpoint().port();
         robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of("127.0.0.1:" + port))));

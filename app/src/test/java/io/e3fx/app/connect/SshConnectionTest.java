@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.copyas.CurlParser;
 import io.e3fx.app.copyas.RequestText;
+import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
@@ -68,7 +69,9 @@ class SshConnectionTest {
         for (RequestText.Program program : RequestText.Program.values()) {
             assertThat(text.line(program, request).orElseThrow()).startsWith("# Run on the SSH host me@bastion\n");
         }
-        assertThat(CurlParser.parse(text.curl(request))).isInstanceOf(CurlParser.Result.Parsed.class);
+        assertThat(CurlParser.parse(
+                        PastedScript.parse(text.curl(request)).commands().getFirst()))
+                .isInstanceOf(CurlParser.Result.Parsed.class);
     }
 
     @Test

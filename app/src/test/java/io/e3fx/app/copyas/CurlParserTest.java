@@ -1,10 +1,12 @@
 package io.e3fx.app.copyas;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.e3fx.app.copyas.CurlParser.Note;
 import io.e3fx.app.copyas.CurlParser.Reason;
 import io.e3fx.app.copyas.CurlParser.Result;
+import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
@@ -70,7 +72,7 @@ class CurlParserTest {
 
     @Test
     void rejectsUnescapedPercentSignInFormData() {
-        assertThat(CurlParser.parse("curl h/v2/keys/a -XPUT -d ttl=5 -d 'value=100% sure'"))
+        assertThat(parse("curl h/v2/keys/a -XPUT -d ttl=5 -d 'value=100% sure'"))
                 .isEqualTo(new Result.Invalid(Reason.PERCENT, "value=100% sure"));
         assertThat(request("curl h/v2/keys/a -XPUT --data-urlencode 'value=100%'"))
                 .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "100%"));
@@ -104,14 +106,14 @@ class CurlParserTest {
 
     @Test
     void reportsIgnoredOptions() {
-        Result.Parsed parsed = (Result.Parsed) CurlParser.parse(
-                "curl --cacert ca.pem -u root:secret -o out -H 'X-A: b'" + " https://10.0.0.7:2379/v2/keys/");
+        Result.Parsed parsed = (Result.Parsed)
+                parse("curl --cacert ca.pem -u root:secret -o out -H 'X-A: b'" + " https://10.0.0.7:2379/v2/keys/");
         assertThat(parsed.notes()).containsExactlyInAnyOrder(Note.TLS, Note.USER, Note.OUTPUT, Note.HEADER);
         assertThat(parsed.host()).isEqualTo("10.0.0.7:2379");
         assertThat(parsed.toString()).doesNotContain("secret");
-        Result.Parsed piped = (Result.Parsed) CurlParser.parse("curl h/v2/keys/a | jq .");
+        Result.Parsed piped = (Result.Parsed) parse("curl h/v2/keys/a | jq .");
         assertThat(piped.notes()).containsExactly(Note.OUTPUT);
-        Result.Parsed inUrl = (Result.Parsed) CurlParser.parse("curl http://root:secret@10.0.0.7:2379/v2/keys/a");
+        Result.Parsed inUrl = (Result.Parsed) parse("curl http://root:secret@10.0.0.7:2379/v2/keys/a");
         assertThat(inUrl.notes()).containsExactly(Note.USER);
         assertThat(inUrl.toString()).doesNotContain("secret");
     }
@@ -120,8 +122,6 @@ class CurlParserTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "''|EMPTY",
-                "wget http://h/v2/keys/a|NOT_CURL",
                 "curl|NO_URL",
                 "curl h/v2/keys/a h/v2/keys/b|MULTIPLE_URLS",
                 "curl http://h/metrics|NOT_ETCD",
@@ -133,25 +133,12 @@ class CurlParserTest {
                 "curl h/v2/keys/%FF|NOT_TEXT",
                 "curl h/v2/keys/a -XPUT -d value=%FF|NOT_TEXT",
                 "curl h/v2/keys/a%|PERCENT",
-                "curl h/v2/keys/a && curl h/v2/keys/b|SHELL",
-                "curl h/v2/keys/a &|SHELL",
-                "curl h/v2/keys/a -d @- < file|SHELL",
-                "curl h/v2/keys/a; rm -rf /|SHELL",
-                "curl \"h/v2/keys/$KEY\"|SHELL",
-                "curl h/v2/keys/$(id)|SHELL",
-                "curl \"h/v2/keys/a|SHELL",
             })
     void rejectsUnsupportedCommandWithReason(String line, Reason reason) {
-        assertThat(CurlParser.parse(line))
+        assertThat(parse(line))
                 .isInstanceOfSatisfying(
                         Result.Invalid.class,
                         wrong -> assertThat(wrong.reason()).isEqualTo(reason));
-    }
-
-    @Test
-    void rejectsOversizedCommand() {
-        assertThat(CurlParser.parse("curl " + "a".repeat(CurlParser.MAX_LENGTH)))
-                .isEqualTo(new Result.Invalid(Reason.TOO_LONG, ""));
     }
 
     @ParameterizedTest
@@ -163,7 +150,7 @@ class CurlParserTest {
                 new Ttl.Seconds(5),
                 Guard.modRevision(7)));
         String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
-        assertThat(CurlParser.parse(line))
+        assertThat(parse(line))
                 .isInstanceOfSatisfying(
                         Result.Parsed.class,
                         parsed -> assertThat(parsed.request()).isEqualTo(request));
@@ -180,8 +167,13 @@ class CurlParserTest {
         assertThat(request.isRead()).isFalse();
     }
 
+    private static Result parse(String line) {
+        return assertDoesNotThrow(
+                () -> CurlParser.parse(PastedScript.parse(line).commands().getFirst()));
+    }
+
     private static RawRequest request(String line) {
-        assertThat(CurlParser.parse(line)).isInstanceOf(Result.Parsed.class);
-        return ((Result.Parsed) CurlParser.parse(line)).request();
+        assertThat(parse(line)).isInstanceOf(Result.Parsed.class);
+        return ((Result.Parsed) parse(line)).request();
     }
 }

@@ -4,6 +4,7 @@ import static io.e3fx.os.OperatingSystem.MAC;
 import static io.e3fx.os.OperatingSystem.WINDOWS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.paste.ShellWords;
 import org.junit.jupiter.api.Test;
 
 class NativeSyntaxTest {
@@ -29,7 +30,7 @@ class NativeSyntaxTest {
     void typedWindowsPathsKeepTheirBackslashes() throws Exception {
         String line = "kubectl C:\\Users\\é\\.kube a\\ b";
 
-        assertThat(new ShellWords(line, WINDOWS).split(false).words()).endsWith("C:\\Users\\é\\.kube", "a b");
-        assertThat(new ShellWords(line, MAC).split(false).words()).endsWith("C:Usersé.kube", "a b");
+        assertThat(ShellWords.split(line, WINDOWS)).endsWith("C:\\Users\\é\\.kube", "a b");
+        assertThat(ShellWords.split(line, MAC)).endsWith("C:Usersé.kube", "a b");
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
@@ -17,6 +16,7 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard.State;
 import io.e3fx.testkit.TestCluster;
@@ -117,19 +117,16 @@ class KubernetesGuardSamplingTest {
     @Test
     void rawRequestsAreBlockedOnlyIfTheyMayChangeKeys() throws Exception {
         put(Stream.of("/k/s"), OBJECT);
-        RawRequests sender = ((RawRequests) session).guardedBy(guard);
-        Optional<String> body = Optional.of("{\"key\":\"" + Bytes.of("/k/s").base64() + "\"}");
+        Optional<String> body =
+                Optional.of("{ \"k\\u0065y\": \"" + Bytes.of("/k/s").base64() + "\" }");
 
-        assertThatThrownBy(() -> sender.run(RawRequest.parse("POST", "/v3/kv/deleterange", body)))
-                .isEqualTo(new RejectedException(EtcdError.readOnly()));
-        assertThat(sender.run(RawRequest.parse("POST", "/v3/kv/range", body))
-                        .reply()
-                        .isSuccess())
-                .isTrue();
-        assertThat(sender.run(RawRequest.parse("POST", "/v3/maintenance/defragment", Optional.of("{}")))
-                        .reply()
-                        .isSuccess())
-                .isTrue();
+        for (String write : List.of("/v3/kv/deleterange", "/v3beta/kv/put", "/v3/kv/lease/revoke", "/v3/lock/unlock")) {
+            assertThatThrownBy(() -> guard.check(ApiRequest.of(RawRequest.parse("POST", write, body))))
+                    .isEqualTo(new RejectedException(EtcdError.readOnly()));
+        }
+        for (String other : List.of("/v3/kv/range", "/v3/maintenance/defragment", "/v2/keys/k")) {
+            guard.check(ApiRequest.of(RawRequest.parse("POST", other, body)));
+        }
     }
 
     @Test

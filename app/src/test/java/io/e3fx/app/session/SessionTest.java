@@ -188,7 +188,7 @@ class SessionTest {
             LoggedRequest request = Queues.take(kit, sent);
             assertThat(request.status()).hasValue(201);
             assertThat(request.toString()).doesNotContain("s3cret", "YWRhOnMzY3JldA");
-            assertThat(logged.run(request.request()).reply().body()).contains("105");
+            assertThat(logged.run(request.request()).body()).contains("105");
         }
     }
 
@@ -228,7 +228,7 @@ class SessionTest {
     }
 
     private static void ok(RawRequest request, Session session) throws EtcdException {
-        RawReply reply = session.run(request).reply();
+        RawReply reply = session.run(request);
         assertThat(reply.isSuccess()).as("%s", reply).isTrue();
     }
 }

@@ -24,6 +24,11 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.rpc.GatewayCall;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -31,6 +36,7 @@ import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.messages.TxnRequest;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.VirtualScheduler;
@@ -86,19 +92,15 @@ class JournaledKeysTest {
     }
 
     @Test
-    void recordsRawWriteWithUnknownOutcomeButNotReadOrFailedWrite() throws Exception {
+    void recordsRawWriteWithUnknownOutcomeButNotFailedWrite() throws Exception {
         cluster.use(ApiVersion.V2);
-        send(RawRequest.ofKey("GET", "/k"), 200, "{}");
         RawRequest delete = RawRequest.ofKey("DELETE", "/k");
         send(delete, 404, "{\"errorCode\":100,\"message\":\"Key not found\"}");
         assertThat(journalHolder.journal().entries()).isEmpty();
         EtcdException lost = new ClientException(EtcdException.Reason.OUTCOME_UNKNOWN, "cut");
-        assertThatThrownBy(() -> keys.<RawReply>run(
-                        delete,
-                        () -> {
-                            throw lost;
-                        },
-                        reply -> reply))
+        assertThatThrownBy(() -> keys.run((ApiRequest.V2Write) ApiRequest.of(delete), () -> {
+                    throw lost;
+                }))
                 .isSameAs(lost);
         assertThat(journalHolder.journal().entries())
                 .singleElement()
@@ -121,9 +123,8 @@ class JournaledKeysTest {
 
     private void send(RawRequest request, int status, String body) throws Exception {
         keys.run(
-                request,
-                () -> new RawReply(Endpoint.parse("http://127.0.0.1:1"), status, Map.of(), body),
-                reply -> reply);
+                (ApiRequest.V2Write) ApiRequest.of(request),
+                () -> new RawReply(Endpoint.parse("http://127.0.0.1:1"), status, Map.of(), body));
     }
 
     @Test
@@ -155,14 +156,21 @@ class JournaledKeysTest {
 
     @Test
     void rawV3RequestCountsAsOwnChangeOnlyIfItWrites() throws Exception {
-        String nothing = "{\"header\":{\"revision\":\"7\"},\"succeeded\":true}";
-        String one = "{\"header\":{\"revision\":\"8\"},\"responses\":[{\"response_put\":{}}]}";
-        for (String response : List.of(nothing, one)) {
-            RawRequest transaction = RawRequest.parse("POST", "/v3/kv/txn", Optional.of("{\"compare\":[]}"));
-            send(transaction, 200, response);
-        }
-        assertThat(own.activity(Key.of("/k"), 7)).as("someone else's").isEmpty();
-        assertThat(own.activity(Key.of("/k"), 8)).contains(TaskLabel.Activity.REQUEST);
+        cluster.use(ApiVersion.V3);
+        V3Calls calls = ((V3Client) cluster.cluster().otherClient(ApiVersion.V3)).calls();
+        String nested = "{'success':[{'requestTxn':{'success':[{'request_delete_range':{'key':'L2s='}}]}}]}";
+        GatewayCall delete = new GatewayCall(V3Method.TXN, TxnRequest.getDefaultInstance())
+                .withJson(nested.replace('\'', '"'))
+                .orElseThrow();
+        cluster.put("/other", "1");
+        keys.run(delete, () -> calls.call(V3Method.TXN, delete.message()));
+        assertThat(own.activity(Key.of("/k"), cluster.cluster().revision()))
+                .as("someone else's")
+                .isEmpty();
+
+        cluster.put("/k", "1");
+        keys.run(delete, () -> calls.call(V3Method.TXN, delete.message()));
+        assertThat(own.activity(Key.of("/k"), cluster.cluster().revision())).contains(TaskLabel.Activity.REQUEST);
     }
 
     @ParameterizedTest

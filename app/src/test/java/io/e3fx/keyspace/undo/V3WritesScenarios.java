@@ -8,7 +8,7 @@ import io.e3fx.app.keys.operations.PlanRows;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.history.Deletion;
-import io.e3fx.app.session.requests.RawRequests;
+import io.e3fx.app.session.requests.RequestSender;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
@@ -34,6 +34,7 @@ import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Plan.Kind;
 import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -43,6 +44,7 @@ import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.PutRequest;
@@ -486,9 +488,9 @@ abstract class V3WritesScenarios {
     /** Sends a raw request as the Requests pane does, and returns the response. The JSON may use single quotes. */
     private String send(String method, String json) throws EtcdException, InterruptedException {
         RawRequest request = RawRequest.parse("POST", "/v3/kv/" + method, Optional.of(json.replace('\'', '"')));
-        return keys.run(request, () -> session.run(request), RawRequests.Response::reply)
-                .reply()
-                .body();
+        RequestSender sender = new RequestSender(
+                session, session.commandCalls(), new KubernetesGuard(Optional.empty(), () -> {}), keys);
+        return sender.send(ApiRequest.of(request)).body();
     }
 
     private long revision() throws Exception {

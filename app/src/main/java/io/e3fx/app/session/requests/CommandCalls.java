@@ -6,8 +6,6 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.v3.range.PageSize;
 import io.e3fx.client.v3.range.RangeReader;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -19,19 +17,16 @@ import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.LeaseRevokeRequest;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
-import io.e3fx.messages.MessageJson;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.TxnResponse;
+import io.e3fx.messages.WatchRequest;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Sends the v3 requests of the etcdctl and curl commands that the user enters, within limits that protect the cluster.
@@ -54,44 +49,6 @@ public record CommandCalls(V3Calls calls) {
 
     private static final long MAX_RANGE_BYTES = 2 * MAX_LOADED_BYTES;
 
-    /**
-     * Parses a gRPC gateway request for Range, DeleteRange, Txn or LeaseRevoke, the methods that can affect many keys.
-     * Returns empty for any other method and for an invalid request.
-     */
-    public static Optional<Message> parse(RawRequest request) {
-        return GatewayCall.of(request)
-                .map(GatewayCall::payload)
-                .flatMap(payload -> Stream.<Message.Builder>of(
-                                RangeRequest.newBuilder(),
-                                DeleteRangeRequest.newBuilder(),
-                                TxnRequest.newBuilder(),
-                                LeaseRevokeRequest.newBuilder())
-                        .filter(typed -> typed.getDescriptorForType().equals(payload.getDescriptorForType()))
-                        .findFirst()
-                        .map(typed -> typed.mergeFrom(payload).build()));
-    }
-
-    public static RawReply raw(Reply<? extends Message> reply) {
-        return new RawReply(reply.endpoint(), 200, Map.of(), MessageJson.text(reply.value()));
-    }
-
-    /** Returns the operations in both branches of a transaction. Any other request is returned as the only element. */
-    public static List<Message> operations(Message request) {
-        return request instanceof TxnRequest txn
-                ? Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
-                        .flatMap(one -> one.getAllFields().values().stream())
-                        .flatMap(one -> operations((Message) one).stream())
-                        .toList()
-                : List.of(request);
-    }
-
-    /** Whether the operation can delete more than one key. */
-    public static boolean isBulk(Message operation) {
-        return operation instanceof LeaseRevokeRequest
-                || (operation instanceof DeleteRangeRequest delete
-                        && !delete.getRangeEnd().isEmpty());
-    }
-
     /** Returns an upper bound on the number of keys that the request would delete if it were sent now. */
     public long countDeleted(Message request) throws EtcdException, InterruptedException {
         if (request instanceof LeaseRevokeRequest revoke) {
@@ -99,7 +56,7 @@ public record CommandCalls(V3Calls calls) {
             return calls.call(V3Method.TIME_TO_LIVE, keys.build()).value().getKeysCount();
         }
         long count = 0;
-        for (Message operation : operations(request)) {
+        for (Message operation : GatewayCall.operations(request)) {
             if (operation instanceof DeleteRangeRequest delete) {
                 count += count(RangeRequest.newBuilder().setKey(delete.getKey()).setRangeEnd(delete.getRangeEnd()));
             }
@@ -109,14 +66,20 @@ public record CommandCalls(V3Calls calls) {
 
     /**
      * Sends a request, limiting each of its ranges to {@link #MAX_KEYS} keys, and to fewer where the values are large.
+     * A watch is closed after its first response.
      *
      * @throws TooLargeException if etcd would have to load more than {@link #MAX_LOADED_KEYS} keys or {@link
      *     #MAX_LOADED_BYTES}; the request is then not sent
      */
     public <A extends Message> Reply<A> send(V3Method<A> method, Message request)
             throws EtcdException, InterruptedException {
+        if (request instanceof WatchRequest) {
+            V3Calls.Opened<A> opened = calls.open(method, List.of(request));
+            opened.response().close();
+            return opened.first();
+        }
         Allowance allowance = new Allowance(calls);
-        for (Message operation : operations(request)) {
+        for (Message operation : GatewayCall.operations(request)) {
             if (operation instanceof DeleteRangeRequest delete && delete.getPrevKv()) {
                 requireLoadable(
                         RangeRequest.newBuilder().setKey(delete.getKey()).setRangeEnd(delete.getRangeEnd()), allowance);
@@ -132,19 +95,6 @@ public record CommandCalls(V3Calls calls) {
             limit(txn.getFailureBuilderList(), allowance);
         }
         return calls.call(method, bounded.build());
-    }
-
-    /**
-     * Sends a gRPC gateway request for Range, DeleteRange or Txn, applying the limits on the number of keys. For any
-     * other request, sends nothing and returns empty.
-     */
-    public Optional<RawReply> send(RawRequest request) throws EtcdException, InterruptedException {
-        return switch (parse(request).orElse(null)) {
-            case RangeRequest range -> Optional.of(raw(send(V3Method.RANGE, range)));
-            case DeleteRangeRequest delete -> Optional.of(raw(send(V3Method.DELETE_RANGE, delete)));
-            case TxnRequest txn -> Optional.of(raw(send(V3Method.TXN, txn)));
-            case null, default -> Optional.empty();
-        };
     }
 
     private void limit(List<RequestOp.Builder> branch, Allowance allowance) throws EtcdException, InterruptedException {
@@ -180,7 +130,7 @@ public record CommandCalls(V3Calls calls) {
 
     /** Whether the request contains a range that may return fewer keys than it asks for. */
     public static boolean needsLimit(Message request) {
-        return operations(request).stream()
+        return GatewayCall.operations(request).stream()
                 .anyMatch(one -> one instanceof RangeRequest range
                         && !range.getRangeEnd().isEmpty()
                         && !range.getCountOnly()

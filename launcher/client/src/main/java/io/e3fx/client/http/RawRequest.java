@@ -4,6 +4,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -88,6 +89,12 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
         }
         more.put(name, value);
         return new RawRequest(method, path, query, Optional.of(new Body.Form(more)));
+    }
+
+    /** Returns the segments of the path, without empty ones and with {@code .} and {@code ..} resolved. */
+    public List<String> segments() {
+        String clean = UrlKeyPath.clean(path).substring(1);
+        return clean.isEmpty() ? List.of() : List.of(clean.split("/", -1));
     }
 
     public boolean isRead() {

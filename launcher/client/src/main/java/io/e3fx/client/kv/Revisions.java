@@ -1,5 +1,6 @@
 package io.e3fx.client.kv;
 
+import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import java.util.List;
@@ -34,10 +35,10 @@ public interface Revisions {
     Changes deletedBy(Write.DeletePrefix delete, long revision, ReadBounds bounds);
 
     /**
-     * Returns the keys that a JSON gateway request changed at the given revision. The result is incomplete if the
+     * Returns the keys that a put, delete or transaction changed at the given revision. The result is incomplete if the
      * thread is interrupted.
      */
-    Changes changedBy(String path, String json, long revision, ReadBounds bounds);
+    Changes changedBy(Message request, long revision, ReadBounds bounds);
 
     /** Like {@link KeyValues#count}, for several sets of ranges in one round trip. */
     List<KeyValues.Counted> countEach(List<List<KeyRange>> sets) throws EtcdException, InterruptedException;

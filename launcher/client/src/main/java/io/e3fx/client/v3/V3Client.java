@@ -13,8 +13,6 @@ import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberChange;
 import io.e3fx.client.cluster.MemberStats;
-import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.KeyRange;
@@ -28,7 +26,6 @@ import io.e3fx.client.v3.kv.V3Keys;
 import io.e3fx.client.v3.kv.V3LeaseAccess;
 import io.e3fx.client.v3.range.PastChanges;
 import io.e3fx.client.v3.rpc.ByteRange;
-import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.SnapshotTransport;
 import io.e3fx.client.v3.rpc.V3Calls;
@@ -157,18 +154,6 @@ public final class V3Client implements ClusterClient, KeyHistory {
     @Override
     public V3Tree keys() {
         return tree.withCalls(calls);
-    }
-
-    /**
-     * Converts a JSON gateway request to a gRPC call and sends it. The server's gateway is bypassed, because it may be
-     * disabled and cannot authenticate users by client certificate. For a streaming method, returns only the first
-     * message.
-     *
-     * @return absent if there is no matching gRPC method
-     */
-    public Optional<RawReply> send(RawRequest request) throws EtcdException, InterruptedException {
-        Optional<GatewayCall> call = GatewayCall.of(request);
-        return call.isPresent() ? Optional.of(call.get().send(calls)) : Optional.empty();
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.Bytes;
+import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
 import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.Mutation;
@@ -17,6 +17,8 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.ForwardingReads;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.v3.rpc.GatewayCall;
+import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.JournalEntry.Item;
@@ -33,9 +35,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A {@link KeyAccess} that records every write in the undo journal. The contents of a deleted directory are captured,
@@ -43,16 +42,6 @@ import java.util.regex.Pattern;
  * read before the delete is sent. Thread-safe.
  */
 public final class JournaledKeys extends ForwardingReads {
-
-    /** The revision in the header of a v3 response. */
-    private static final Pattern REVISION = Pattern.compile("\"revision\":\"(\\d{1,18})\"");
-
-    /**
-     * Matches the first key that a v3 gateway request writes. Apply it to the concatenation of the request's path and
-     * body.
-     */
-    private static final Pattern WRITTEN_KEY = Pattern.compile(
-            "(put|delete_?range)(?:\":)?\\{\"key\":\"((?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=)?)\"");
 
     /**
      * The maximum number of changes that are undone atomically. They must fit in one transaction, so this is the
@@ -177,60 +166,45 @@ public final class JournaledKeys extends ForwardingReads {
     }
 
     /**
-     * Sends a raw request and records its changes. A recursive v2 delete cannot be undone.
+     * Sends a v3 request and records its changes. These keys must be v3 keys.
      *
      * @param send sends the request and waits for the response
      */
-    public <T> T run(RawRequest request, Retries.Call<T> send, Function<? super T, RawReply> reply)
+    public <A extends Message> Reply<A> run(GatewayCall call, Retries.Call<Reply<A>> send)
+            throws EtcdException, InterruptedException {
+        List<GatewayCall.KeyWrite> writes = GatewayCall.writes(call.message());
+        if (writes.isEmpty()) {
+            return send.call();
+        }
+        Reply<A> reply = sendWrite(writes.getFirst().type(), writes.getFirst().key(), send);
+        GatewayCall.writtenAt(reply.value()).ifPresent(revision -> {
+            ownWrites.recordRevision(revision, TaskLabel.Activity.REQUEST);
+            Changes changed =
+                    keys.revisions().orElseThrow().changedBy(call.message(), revision, limits.captureBounds());
+            recordRequest(changes(changed, revision));
+        });
+        return reply;
+    }
+
+    /** Sends a v2 write and records its change. These keys must be v2 keys. A recursive delete cannot be undone. */
+    public RawReply run(ApiRequest.V2Write write, Retries.Call<RawReply> send)
+            throws EtcdException, InterruptedException {
+        RawReply reply = sendWrite(write.type(), RawWrites.key(write), send);
+        RawWrites.event(reply).ifPresent(this::recordV2);
+        return reply;
+    }
+
+    /** Sends a raw write. If its outcome is unknown, records that under the first key that it names. */
+    private <T> T sendWrite(EventType type, Key first, Retries.Call<T> send)
             throws EtcdException, InterruptedException {
         try {
-            T response = send.call();
-            recordReply(request, reply.apply(response));
-            return response;
+            return send.call();
         } catch (EtcdException | InterruptedException failure) {
-            boolean isUnknown =
-                    !(failure instanceof EtcdException known) || known.is(EtcdException.Reason.OUTCOME_UNKNOWN);
-            if (isUnknown && RawWrites.isV2Write(request)) {
-                recordRequest(
-                        List.of(Change.unknown(RawWrites.type(request), RawWrites.key(request), clock.instant())));
-            } else if (isUnknown) {
-                Matcher key =
-                        WRITTEN_KEY.matcher(request.path() + request.bodyText().orElse(""));
-                if (key.find()) {
-                    EventType type = key.group(1).equals("put") ? EventType.PUT : EventType.DELETE;
-                    recordRequest(
-                            List.of(Change.unknown(type, new Key(Bytes.ofBase64(key.group(2))), clock.instant())));
-                }
+            if (!(failure instanceof EtcdException known) || known.is(EtcdException.Reason.OUTCOME_UNKNOWN)) {
+                recordRequest(List.of(Change.unknown(type, first, clock.instant())));
             }
             throw failure;
         }
-    }
-
-    private void recordReply(RawRequest request, RawReply reply) {
-        RawWrites.event(request, reply).ifPresent(this::recordV2);
-        if (isWrittenByV3(request, reply)) {
-            Matcher header = REVISION.matcher(reply.body());
-            if (header.find()) {
-                long revision = Long.parseLong(header.group(1));
-                ownWrites.recordRevision(revision, TaskLabel.Activity.REQUEST);
-                keys.revisions()
-                        .map(revisions -> revisions.changedBy(
-                                request.path(), request.bodyText().orElse("{}"), revision, limits.captureBounds()))
-                        .ifPresent(changed -> recordRequest(changes(changed, revision)));
-            }
-        }
-    }
-
-    /**
-     * Returns whether a v3 request changed any key. The response's revision is of no use for this, because a
-     * transaction that writes nothing still reports the store's current revision.
-     */
-    public static boolean isWrittenByV3(RawRequest request, RawReply reply) {
-        return reply.isSuccess()
-                && request.path().startsWith("/v3/kv/")
-                && (request.path().endsWith("/put")
-                        || reply.body().contains("\"response_put\"")
-                        || reply.body().contains("\"deleted\""));
     }
 
     private void recordV2(WriteEvent event) {

@@ -2,37 +2,24 @@ package io.e3fx.keyspace.v2;
 
 import io.e3fx.client.Key;
 import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Response;
+import io.e3fx.keyspace.request.ApiRequest;
 import java.util.Optional;
 
-/** Parses raw requests that write v2 keys. */
+/** Describes the v2 key writes that the user wrote by hand. */
 public final class RawWrites {
-
-    private static final String KEYS = "/v2/keys";
 
     private RawWrites() {}
 
-    public static boolean isV2Write(RawRequest request) {
-        return !request.isRead() && request.path().startsWith(KEYS);
+    /** The change that a write made; absent unless it succeeded. */
+    public static Optional<WriteEvent> event(RawReply reply) {
+        return V2Response.parse(reply).map(V2Response::event).map(Event::toWriteEvent);
     }
 
-    /** The change that a request made; absent unless it was a successful v2 write. */
-    public static Optional<WriteEvent> event(RawRequest request, RawReply reply) {
-        return isV2Write(request)
-                ? V2Response.parse(reply).map(V2Response::event).map(Event::toWriteEvent)
-                : Optional.empty();
-    }
-
-    public static EventType type(RawRequest write) {
-        return write.method().equals("DELETE") ? EventType.DELETE : EventType.PUT;
-    }
-
-    public static Key key(RawRequest write) {
-        return TreePath.of(write.path().substring(KEYS.length())).key();
+    public static Key key(ApiRequest.V2Write write) {
+        return TreePath.of(write.path()).key();
     }
 }

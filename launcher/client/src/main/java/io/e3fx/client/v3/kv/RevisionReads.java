@@ -1,13 +1,12 @@
 package io.e3fx.client.v3.kv;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Revisions.Changes;
@@ -19,9 +18,7 @@ import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.KeyValue;
-import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.RequestOp;
@@ -34,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
 /**
  * Finds out what a write changed, by reading the affected ranges at its revision and at the previous one. Setting
@@ -97,19 +93,19 @@ final class RevisionReads {
      * request could have written. For a transaction, that includes both branches. Every difference is due to this
      * request, because no other request wrote at this revision.
      */
-    Changes changedBy(RawRequest request) throws InterruptedException {
-        List<RequestOp> writes =
-                operation(request).stream().flatMap(RevisionReads::writes).toList();
+    Changes changedBy(Message request) throws InterruptedException {
+        List<GatewayCall.KeyWrite> writes = GatewayCall.writes(request);
         if (writes.isEmpty()) {
             return new Changes.Complete(List.of());
         }
-        List<ByteRange> ranges = writes.stream().map(RevisionReads::range).toList();
-        EventType type = writes.getFirst().hasRequestPut() ? EventType.PUT : EventType.DELETE;
-        Key first = Pairs.key(ranges.getFirst().from());
+        List<ByteRange> ranges = writes.stream()
+                .map(write -> ByteRange.of(write.from(), write.rangeEnd()))
+                .toList();
         try {
             return changes(ranges);
         } catch (EtcdException failure) {
-            return new Changes.Incomplete(type, first, failure instanceof TooLargeException);
+            return new Changes.Incomplete(
+                    writes.getFirst().type(), writes.getFirst().key(), failure instanceof TooLargeException);
         }
     }
 
@@ -146,50 +142,5 @@ final class RevisionReads {
             bounds.check(Math.clamp(page.getCount(), found.size(), Integer.MAX_VALUE), valueBytes.get());
         });
         return found;
-    }
-
-    private static Optional<RequestOp> operation(RawRequest request) {
-        Optional<ByteString> message =
-                GatewayCall.of(request).map(call -> call.payload().toByteString());
-        if (message.isEmpty()) {
-            return Optional.empty();
-        }
-        RequestOp.Builder operation = RequestOp.newBuilder();
-        try {
-            return Optional.of(
-                    switch (request.path()) {
-                        case "/v3/kv/put" ->
-                            operation
-                                    .setRequestPut(PutRequest.parseFrom(message.get()))
-                                    .build();
-                        case "/v3/kv/deleterange" ->
-                            operation
-                                    .setRequestDeleteRange(DeleteRangeRequest.parseFrom(message.get()))
-                                    .build();
-                        case "/v3/kv/txn" ->
-                            operation
-                                    .setRequestTxn(TxnRequest.parseFrom(message.get()))
-                                    .build();
-                        default -> operation.build();
-                    });
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("the message was built from the same type", e);
-        }
-    }
-
-    private static Stream<RequestOp> writes(RequestOp operation) {
-        if (operation.hasRequestTxn()) {
-            TxnRequest txn = operation.getRequestTxn();
-            return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
-                    .flatMap(RevisionReads::writes);
-        }
-        return operation.hasRequestPut() || operation.hasRequestDeleteRange() ? Stream.of(operation) : Stream.empty();
-    }
-
-    private static ByteRange range(RequestOp write) {
-        DeleteRangeRequest delete = write.getRequestDeleteRange();
-        return write.hasRequestPut()
-                ? ByteRange.singleKey(write.getRequestPut().getKey())
-                : ByteRange.of(delete.getKey(), delete.getRangeEnd());
     }
 }

@@ -1,12 +1,12 @@
 package io.e3fx.client.v3.kv;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
@@ -204,9 +204,9 @@ public class V3Keys implements KeyValues, Revisions {
     }
 
     @Override
-    public Changes changedBy(String path, String json, long revision, ReadBounds bounds) {
+    public Changes changedBy(Message request, long revision, ReadBounds bounds) {
         try {
-            return readsAt(revision, bounds).changedBy(RawRequest.parse("POST", path, Optional.of(json)));
+            return readsAt(revision, bounds).changedBy(request);
         } catch (InterruptedException _) {
             return interrupted(Key.EMPTY);
         }

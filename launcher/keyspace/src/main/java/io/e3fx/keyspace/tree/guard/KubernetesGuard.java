@@ -1,25 +1,24 @@
 package io.e3fx.keyspace.tree.guard;
 
-import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Versioned;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.ValueSample;
 import io.e3fx.client.v3.ValueSample.Outcome;
-import java.util.ArrayList;
+import io.e3fx.client.v3.rpc.GatewayCall;
+import io.e3fx.keyspace.request.ApiRequest;
+import io.e3fx.messages.LeaseRevokeRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.regex.Pattern;
 
 /**
  * Blocks key writes once it has seen a value that Kubernetes stored. It looks for such values in a sample of the
@@ -50,12 +49,6 @@ public final class KubernetesGuard {
     /** The prefixes to check when the keyspace is too large to sample completely. */
     private static final List<TreePath> USUAL_PREFIXES =
             List.of(TreePath.of("/registry"), TreePath.of("/kubernetes.io"));
-
-    /** Matches the URL paths of requests that cannot change a v3 key, even though they may write other data. */
-    private static final Pattern KEYLESS =
-            Pattern.compile("/v2/.*|/v3\\w*/(maintenance/.*|auth/.*|cluster/.*|kv/compaction|lease/(grant|keepalive))");
-
-    private static final Pattern REQUEST_KEY = Pattern.compile("\"key\"\\s*:\\s*\"([^\"]+)\"");
 
     private final Optional<Sampler> sampler;
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
@@ -153,9 +146,14 @@ public final class KubernetesGuard {
     }
 
     /** Throws if the request may change protected keys. Blocks. */
-    public void check(RawRequest request) throws EtcdException {
-        if (!request.isRead() && !KEYLESS.matcher(request.path()).matches()) {
-            check(List.of(), directoriesNamedIn(request));
+    public void check(ApiRequest request) throws EtcdException {
+        if (request instanceof ApiRequest.Unparsed) {
+            check(List.of(), List.of());
+        } else if (request instanceof ApiRequest.V3(GatewayCall call)) {
+            List<GatewayCall.KeyWrite> writes = GatewayCall.writes(call.message());
+            if (!writes.isEmpty() || call.message() instanceof LeaseRevokeRequest) {
+                check(List.of(), parents(writes));
+            }
         }
     }
 
@@ -165,24 +163,16 @@ public final class KubernetesGuard {
     }
 
     /**
-     * Returns the parent directory of each key in the request. A key may be the start of a range that also covers its
+     * Returns the parent directory of each written key. A key may be the start of a range that also covers its
      * siblings, so the guard checks the whole directory.
      */
-    private static List<TreePath> directoriesNamedIn(RawRequest request) {
-        List<TreePath> directories = new ArrayList<>();
-        REQUEST_KEY
-                .matcher(request.bodyText().orElse(""))
-                .results()
+    private static List<TreePath> parents(List<GatewayCall.KeyWrite> writes) {
+        return writes.stream()
+                .filter(write -> !write.from().isEmpty())
+                .map(write -> TreePath.of(write.key().bytes(), TreePath.SLASH).parent())
+                .distinct()
                 .limit(MAX_PARENTS)
-                .forEach(found -> {
-                    try {
-                        directories.add(TreePath.of(Bytes.ofBase64(found.group(1)), TreePath.SLASH)
-                                .parent());
-                    } catch (IllegalArgumentException _) {
-                        // Ignore invalid base64: the cluster will reject the request.
-                    }
-                });
-        return directories.stream().distinct().toList();
+                .toList();
     }
 
     /**

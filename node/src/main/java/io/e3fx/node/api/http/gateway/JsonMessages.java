@@ -1,6 +1,7 @@
 package io.e3fx.node.api.http.gateway;
 
 import com.google.protobuf.Message;
+import io.e3fx.messages.JsonReader;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.GoSyntax;
 import io.e3fx.node.api.http.StatusCode;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.e3fx.messages.JsonReader;
 import io.e3fx.messages.MemberRemoveRequest;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.TxnRequest;

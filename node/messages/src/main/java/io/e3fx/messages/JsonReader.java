@@ -1,4 +1,4 @@
-package io.e3fx.node.api.http.gateway;
+package io.e3fx.messages;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -9,7 +9,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
-import io.e3fx.node.api.http.GoSyntax;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -30,7 +29,7 @@ import tools.jackson.core.json.JsonFactory;
  * Parses one JSON value into a message, with the same rules and error messages as etcd's gateway (recorded cases
  * json-wrong-types, json-numbers). Confined to one thread.
  */
-final class JsonReader {
+public final class JsonReader {
     /** The parser needs no string length limit, because the request size is already limited. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -54,7 +53,7 @@ final class JsonReader {
     }
 
     /** The text is valid JSON but does not match the message type. */
-    static final class MismatchException extends Exception {
+    public static final class MismatchException extends Exception {
         private static final long serialVersionUID = 1L;
 
         MismatchException(String message) {
@@ -62,8 +61,30 @@ final class JsonReader {
         }
     }
 
-    /** Parses the text into {@code message}. */
-    static void read(byte[] text, Message.Builder message) throws MismatchException {
+    /**
+     * Parses text that has not been validated. As in the gateway, blank text is an empty message.
+     *
+     * @return absent unless the text is exactly one JSON value that matches the type of {@code prototype}
+     */
+    public static Optional<Message> parse(String json, Message prototype) {
+        Message.Builder message = prototype.newBuilderForType();
+        byte[] text = json.getBytes(UTF_8);
+        try (JsonParser syntax = FACTORY.createParser(ObjectReadContext.empty(), text)) {
+            if (syntax.nextToken() != null) {
+                syntax.skipChildren();
+                if (syntax.nextToken() != null) {
+                    return Optional.empty();
+                }
+                read(text, message);
+            }
+            return Optional.of(message.build());
+        } catch (JacksonException | MismatchException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Parses one valid JSON value into {@code message}. */
+    public static void read(byte[] text, Message.Builder message) throws MismatchException {
         JsonReader reader = new JsonReader(text);
         try {
             reader.parser.nextToken();
@@ -218,13 +239,18 @@ final class JsonReader {
 
     /** Returns the token at {@code start}; for an object or array, only the opening bracket. */
     private String token(int start) {
-        boolean isBracket = text[start] == '{' || text[start] == '[';
-        try {
-            int end = isBracket ? start + 1 : GoSyntax.end(text, start);
-            return new String(text, start, end - start, UTF_8);
-        } catch (GoSyntax.SyntaxException e) {
-            throw new IllegalStateException("the input was already validated as JSON", e);
+        int end = start + 1;
+        if (text[start] == '"') {
+            while (text[end] != '"') {
+                end += text[end] == '\\' ? 2 : 1;
+            }
+            end++;
+        } else if (text[start] != '{' && text[start] != '[') {
+            while (end < text.length && ",]} \t\r\n".indexOf(text[end]) < 0) {
+                end++;
+            }
         }
+        return new String(text, start, end - start, UTF_8);
     }
 
     private MismatchException unexpected() {

@@ -1,0 +1,148 @@
+package io.e3fx.app.console;
+
+import com.google.protobuf.Message;
+import io.e3fx.app.session.requests.CommandCalls;
+import io.e3fx.app.session.requests.RequestSender;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.TooLargeException;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.rpc.GatewayCall;
+import io.e3fx.client.v3.rpc.GrpcResponse;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.v3.rpc.V3Stream;
+import io.e3fx.launcher.cli.etcdctl.v3.EmbeddedCommand;
+import io.e3fx.launcher.cli.etcdctl.v3.V3Connection;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Lets one etcdctl command use a tab's connection. Confined to one thread. */
+final class TabConnection implements V3Connection {
+
+    private final Texts texts;
+    private final RequestSender sender;
+    private final V3Calls calls;
+    private final List<Endpoint> entered;
+    private final ObservedCluster cluster;
+    private final RequestEffect approved;
+    private final List<String> remarks = new ArrayList<>();
+
+    /**
+     * Creates the connection.
+     *
+     * @param entered the addresses with which the tab was opened
+     * @param approved the effect that the user was shown
+     */
+    TabConnection(
+            Texts texts,
+            RequestSender sender,
+            List<Endpoint> entered,
+            ObservedCluster cluster,
+            RequestEffect approved) {
+        this.texts = texts;
+        this.sender = sender;
+        this.calls = sender.calls().orElseThrow().calls();
+        this.entered = entered;
+        this.cluster = cluster;
+        this.approved = approved;
+    }
+
+    /**
+     * Returns the member addresses that a tab actually uses. Other URLs that the members advertise are excluded,
+     * because from this machine they may lead to another cluster.
+     */
+    static List<Endpoint> addresses(List<Endpoint> entered, ObservedCluster cluster) {
+        return Stream.concat(
+                        entered.stream(),
+                        cluster.members().stream().flatMap(member -> member.clientUrl().map(Endpoint::new).stream()))
+                .toList();
+    }
+
+    /** Runs the command and describes its outcome. Blocks. */
+    List<String> run(EmbeddedCommand command, OutputStream out) {
+        int status = command.run(this, out);
+        remarks.addFirst(text(status == 0 ? "done" : "failed", status));
+        return remarks;
+    }
+
+    @Override
+    public List<String> endpoints(boolean isCluster) {
+        if (isCluster && cluster.members().isEmpty()) {
+            throw new IllegalArgumentException(text("noMembers"));
+        }
+        return isCluster
+                ? cluster.members().stream()
+                        .map(one -> one.clientUrl()
+                                .map(url -> new Endpoint(url).toString())
+                                .orElse(one.name()))
+                        .toList()
+                : entered.stream().map(Endpoint::toString).toList();
+    }
+
+    @Override
+    public <A extends Message> A send(Optional<String> endpoint, V3Method<A> method, Message request)
+            throws EtcdException, InterruptedException {
+        requireApproved(method, request);
+        if (endpoint.isPresent()) {
+            Endpoint member = addresses(entered, cluster).stream()
+                    .filter(own -> own.toString().equals(endpoint.get()))
+                    .findFirst()
+                    .orElseThrow(() -> new ClientException(EtcdException.Reason.UNREACHABLE, text("noAddress")));
+            return calls.via(member).call(method, request).value();
+        }
+        try {
+            A response = sender.send(method, request).value();
+            List<Integer> cut = CommandCalls.truncatedAt(request, response);
+            if (!cut.isEmpty()) {
+                remarks.add(cut.size() == 1 ? text("limited", cut.getFirst()) : text("limitedRanges", cut.size()));
+            }
+            if (GatewayCall.writtenAt(response).isPresent() && !sender.isUndoable()) {
+                remarks.add(text("noUndo"));
+            }
+            return response;
+        } catch (TooLargeException large) {
+            throw new ClientException(large.reason(), tooMany(texts, large));
+        } catch (EtcdException failure) {
+            if (failure.is(EtcdException.Reason.OUTCOME_UNKNOWN)) {
+                remarks.add(text("unknown"));
+            } else if (failure instanceof RejectedException rejected
+                    && rejected.error().message().startsWith(GrpcResponse.TOO_LARGE)) {
+                remarks.add(text("narrow"));
+            }
+            throw failure;
+        }
+    }
+
+    @Override
+    public <A extends Message> V3Stream<A> open(V3Method<A> method, Message request)
+            throws EtcdException, InterruptedException {
+        requireApproved(method, request);
+        return calls.stream(method, request);
+    }
+
+    static String tooMany(Texts texts, TooLargeException large) {
+        return texts.get(
+                "run.tooMany", large.count(), CommandCalls.MAX_LOADED_KEYS, CommandCalls.MAX_LOADED_BYTES >> 20);
+    }
+
+    /** A command is previewed by one request. This stops it if a later one does more than the user was shown. */
+    private void requireApproved(V3Method<?> method, Message request) {
+        RequestEffect effect = RequestEffect.of(new GatewayCall(method, request));
+        // "auth enable" creates and grants the root role if it is missing.
+        boolean isPreparation = approved == RequestEffect.ENABLE_AUTH && effect == RequestEffect.OTHER_CHANGE;
+        if (effect != RequestEffect.READ && effect != approved && !isPreparation) {
+            throw new IllegalArgumentException(text("unannounced", method.gatewayPath()));
+        }
+    }
+
+    private String text(String name, Object... arguments) {
+        return texts.get("run." + name, arguments);
+    }
+}

@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -77,6 +79,20 @@ class FileImportPlannerTest {
         Plan plan = plan("d");
         assertThat(PlanRows.of(plan)).extracting(PlanRows.Row::target).containsExactly(TreePath.of("/t/d"));
         assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("d/.git", "d/.DS_Store");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege")
+    void importsMountedConfigMapWithoutItsInternals() throws Exception {
+        Path data = Files.createDirectories(folder.resolve("d/..2024_05_06_07_08_09.1"));
+        Files.writeString(Files.createDirectory(data.resolve("db")).resolve("port"), "1");
+        Files.createSymbolicLink(folder.resolve("d/..data"), data.getFileName());
+        Files.createSymbolicLink(folder.resolve("d/db"), Path.of("..data/db"));
+        Plan plan = plan("d");
+        assertThat(PlanRows.of(plan))
+                .map(row -> row.target().toString())
+                .containsExactlyInAnyOrder("/t/d", "/t/d/db", "/t/d/db/port");
+        assertThat(plan.unreadable().files()).isEmpty();
     }
 
     @Test

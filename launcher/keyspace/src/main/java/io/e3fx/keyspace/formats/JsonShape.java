@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.formats;
 
-import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import tools.jackson.core.JsonParser;
@@ -10,8 +11,8 @@ import tools.jackson.core.JsonToken;
  * The kind of a JSON file, detected from its whole structure.
  *
  * <p>e3fx's nested and flat exports are one indented object that contains only objects and strings. The other kinds
- * also contain an array, a number or a boolean, or have an object per line, which sets them apart. The exception is a
- * response of the JSON gateway without keys, which is recognized by its header fields.
+ * also contain an array, a number or a boolean, or have an object per line, which sets them apart. The JSON gateway
+ * quotes numbers, so its response without keys and a single one of its entries are recognized by their fields.
  */
 enum JsonShape {
     /** A JSON object whose field names are etcd keys. */
@@ -54,8 +55,8 @@ enum JsonShape {
     /** The structure of a file. Confined to one thread. */
     static final class Outline {
 
-        /** A {@code PATH:TYPE} string, such as {@code /kvs:array}, for each value. */
-        private final Set<String> paths = new HashSet<>();
+        /** A {@code PATH:TYPE} string, such as {@code /kvs:array}, for each value, in order. */
+        private final Set<String> paths = new LinkedHashSet<>();
 
         private int rootCount;
         private boolean isOneLine;
@@ -103,7 +104,16 @@ enum JsonShape {
             return has("/key:\\w+")
                     && (rootCount > 1
                             || has("/mod_revision:literal")
+                            || isGatewayEntry()
                             || (isOneLine && has("/value:\\w+") && allMatch(ENTRY_PATH)));
+        }
+
+        /** An export of keys with these names would be sorted, and so not start with {@code key}. */
+        private boolean isGatewayEntry() {
+            return paths.stream()
+                    .limit(3)
+                    .toList()
+                    .equals(List.of(":object", "/key:string", "/create_revision:string"));
         }
 
         private boolean hasOnlyObjects() {

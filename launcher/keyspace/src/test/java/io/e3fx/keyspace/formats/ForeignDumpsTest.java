@@ -36,6 +36,7 @@ class ForeignDumpsTest {
                 "[{'key':'L2FwcC9tb2Rl','value':'ZmFzdA=='}]",
                 "[{'key':'L2FwcC9tb2Rl','create_revision':2,'mod_revision':2,'version':1,'value':'ZmFzdA=='}]",
                 "{\n'key':'L2FwcC9tb2Rl','mod_revision':2,'value':'ZmFzdA=='\n}",
+                "{\n'key':'L2FwcC9tb2Rl','create_revision':'2','mod_revision':'2','value':'ZmFzdA=='\n}",
                 "{'key':'/app/mode','value':'fast'}\n",
                 "{'header':{'revision':2},'kvs':[{'key':'/app/mode','value':'fast'}],'count':1}",
                 "[{'key':'/app/mode','value':'ZmFzdA==','encoding':'base64'}]",

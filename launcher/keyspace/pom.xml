@@ -8,6 +8,8 @@
   <properties>
     <!-- The tests that need a cluster are in the app. -->
     <test.forks>1</test.forks>
+    <!-- The size limit of an imported key follows the heap. -->
+    <test.argLine>-Xmx512m</test.argLine>
   </properties>
 
   <dependencies>

@@ -13,10 +13,11 @@ public final class FileLimits {
     public static final int MAX_KEYS = 10_000;
 
     /**
-     * The maximum size of a key with its value, and of the text that spells them. It is the largest request size that
-     * etcd recommends, and every parser handles it within a heap of 256 MiB.
+     * The maximum size of a key with its value, and of the text that spells them. The lower bound is the largest request
+     * size that etcd recommends, which every parser handles within a heap of 256 MiB. The upper bound fits the largest
+     * value that an export can read, in base64.
      */
-    static final int MAX_ENTRY_BYTES = 10 << 20;
+    static final int MAX_ENTRY_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / (50 << 20), 10, 48) << 20;
 
     /** The maximum size of all keys and values that are held in memory. */
     static final int MAX_TOTAL_BYTES = 32 << 20;

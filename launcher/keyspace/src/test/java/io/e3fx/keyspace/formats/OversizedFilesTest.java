@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Input that would exhaust the heap or the disk is rejected with the limit that it exceeds. */
 class OversizedFilesTest {
 
-    private static final int MAX_ENTRY_BYTES = 10 << 20;
+    private static final int MAX_ENTRY_BYTES = FileLimits.MAX_ENTRY_BYTES;
 
     @TempDir
     private Path folder;

@@ -192,7 +192,7 @@ public final class Main {
             CommandLine line, String name, List<String> args, Console console, Map<String, String> environment) {
         CommandLine v2 = Objects.requireNonNull(line.getSubcommands().get(CTL));
         CommandLine v3 = Objects.requireNonNull(line.getSubcommands().get(ETCDCTL));
-        Optional<V3Fallback> fallback = V3Fallback.of(v2, v3, CtlV3.UNSUPPORTED, args, environment);
+        Optional<V3Fallback> fallback = V3Fallback.of(v2, v3, args, environment);
         if (fallback.isPresent()) {
             return CtlV3.run(
                     name, console, fallback.get().environment(), fallback.get().arguments());

@@ -90,7 +90,7 @@ class CtlGrpcIT {
         environment.put("ETCDCTL_PASSWORD", "stale");
         Path file = folder.resolve("keys.json");
 
-        for (String command : List.of("export " + file, "import " + file, "du", bench)) {
+        for (String command : List.of("export " + file, "import " + file, "du", bench, "etcdctl get a")) {
             CommandRun run = run(command + flags + " --password=se:cret");
             assertThat(run.status()).as(command + run.err()).isZero();
         }

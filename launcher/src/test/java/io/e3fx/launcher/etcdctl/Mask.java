@@ -25,7 +25,7 @@ final class Mask {
     private Mask() {}
 
     static ProgramOutcome of(ProgramOutcome outcome) {
-        String out = JSON_NUMBER.matcher(outcome.out()).replaceAll("$1N");
+        String out = JSON_NUMBER.matcher(asciiTables(outcome.out())).replaceAll("$1N");
         // Drop this etcd 3.6 field, which e3fx members send and the older reference etcd does not.
         out = out.replaceAll(",\"dbSizeQuota\":[0-9]+", "");
         out = FIELD.matcher(out).replaceAll("$1N");
@@ -36,8 +36,14 @@ final class Mask {
         String err = outcome.err()
                 .lines()
                 .filter(line -> !line.startsWith("{\"level\":"))
+                .filter(line -> !line.startsWith("In etcd v3.6, "))
                 .collect(Collectors.joining("\n"));
         return new ProgramOutcome(outcome.status(), withoutTimes(out), withoutTimes(err));
+    }
+
+    /** Replaces the box-drawing characters that Debian's build of etcdctl 3.5 uses in tables. */
+    static String asciiTables(String text) {
+        return text.replace('─', '-').replace('│', '|').replaceAll("[┌┬┐├┼┤└┴┘]", "+");
     }
 
     private static String withoutTimes(String text) {

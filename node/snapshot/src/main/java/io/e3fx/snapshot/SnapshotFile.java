@@ -144,6 +144,10 @@ public final class SnapshotFile implements Closeable {
         return Files.isDirectory(path) ? BackupFolder.locate(path) : path;
     }
 
+    BoltReader reader() {
+        return reader;
+    }
+
     public SnapshotInfo info() {
         return info;
     }

@@ -9,20 +9,16 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.maintenance.SnapshotCopy;
 import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedMember;
-import io.e3fx.files.AtomicFile;
 import io.e3fx.files.SaveTarget;
-import io.e3fx.snapshot.SnapshotException;
-import io.e3fx.snapshot.SnapshotFile;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Implements {@link ClusterMaintenance#snapshot}. An etcd member sends its local database even if it lags behind the
@@ -75,46 +71,23 @@ record SnapshotDownload(Maintenance maintenance, SaveTarget file, Monitor monito
             throws EtcdException, IOException, InterruptedException {
         Path unverified = file.temporary();
         try {
-            if (!download(member, unverified)) {
-                return new Outcome.Cancelled();
-            }
-            long revision;
-            try (SnapshotFile snapshot = SnapshotFile.open(unverified, _ -> {})) {
-                if (!snapshot.hasHash()) {
-                    return new Outcome.Corrupt(member.name(), "no SHA-256");
-                }
-                revision = snapshot.info().revision();
-            }
-            if (revision < required.orElse(0)) {
-                return new Outcome.Outdated(member.name(), revision, required.orElseThrow());
-            }
-            return new Outcome.Saved(file.moveFrom(unverified), member.name(), revision, required.isPresent());
-        } catch (SnapshotException corrupt) {
-            return new Outcome.Corrupt(member.name(), String.valueOf(corrupt.getMessage()));
+            SnapshotCopy copy = SnapshotCopy.download(maintenance, endpoint(member), unverified, fraction -> {
+                monitor.onProgress(member.name(), fraction);
+                return !monitor.isCancelled();
+            });
+            return switch (copy) {
+                case SnapshotCopy.Cancelled _ -> new Outcome.Cancelled();
+                case SnapshotCopy.Corrupt(String details) -> new Outcome.Corrupt(member.name(), details);
+                case SnapshotCopy.Verified(long revision) ->
+                    revision < required.orElse(0)
+                            ? new Outcome.Outdated(member.name(), revision, required.orElseThrow())
+                            : new Outcome.Saved(
+                                    file.moveFrom(unverified), member.name(), revision, required.isPresent());
+            };
         } catch (ClosedByInterruptException _) {
             return new Outcome.Cancelled();
         } finally {
             Files.deleteIfExists(unverified);
-        }
-    }
-
-    /** Downloads the member's snapshot to {@code target}. Returns false if the download was cancelled. */
-    private boolean download(ObservedMember member, Path target)
-            throws EtcdException, IOException, InterruptedException {
-        try (AtomicFile partial = AtomicFile.open(target)) {
-            OutputStream out = partial.out();
-            AtomicLong written = new AtomicLong();
-            maintenance.snapshot(endpoint(member), (bytes, remaining) -> {
-                out.write(bytes);
-                long size = written.addAndGet(bytes.length);
-                monitor.onProgress(member.name(), (double) size / Math.max(1, size + remaining));
-                return !monitor.isCancelled();
-            });
-            if (monitor.isCancelled()) {
-                return false;
-            }
-            partial.commit();
-            return true;
         }
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.cluster;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.Interruption;
+import io.e3fx.launcher.cli.terminal.ChildProcesses;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.TemporaryCluster;
@@ -14,15 +15,11 @@ import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.snapshot.LaterWrites;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,20 +60,6 @@ public final class RunCommand implements Callable<Integer> {
 
     private static final int COMMAND_NOT_STARTED = 127;
     private static final int INTERRUPTED = 130;
-
-    /**
-     * How long to wait before sending SIGTERM to the user's command. The command may have received the same signal as
-     * this process, and may already be exiting.
-     */
-    private static final Duration TERMINATE_AFTER = Duration.ofSeconds(3);
-
-    /**
-     * How long to wait before sending SIGTERM to the user's command if it runs in a terminal. The wait is longer there,
-     * because the command has probably received Ctrl+C too and is already cleaning up.
-     */
-    private static final Duration TERMINATE_AFTER_CTRL_C = Duration.ofSeconds(10);
-
-    private static final Duration KILL_AFTER = Duration.ofSeconds(5);
 
     private final CommandContext context;
 
@@ -156,36 +139,9 @@ public final class RunCommand implements Callable<Integer> {
         try {
             return process.waitFor();
         } catch (InterruptedException e) {
-            terminate(process);
+            // The cluster is stopped only afterwards, so that the processes can still use it while they clean up.
+            ChildProcesses.stopAfterSignal(process, context.console());
             throw e;
         }
-    }
-
-    /**
-     * Terminates the user's command and its descendant processes. The cluster is stopped only afterwards, so that these
-     * processes can still use it while they clean up.
-     */
-    private void terminate(Process process) {
-        List<ProcessHandle> tree = withDescendants(List.of(process.toHandle()));
-        awaitExit(tree, context.console().isTerminal() ? TERMINATE_AFTER_CTRL_C : TERMINATE_AFTER);
-        tree = withDescendants(tree);
-        tree.forEach(ProcessHandle::destroy);
-        awaitExit(tree, KILL_AFTER);
-        withDescendants(tree).forEach(ProcessHandle::destroyForcibly);
-    }
-
-    private static List<ProcessHandle> withDescendants(List<ProcessHandle> processes) {
-        return processes.stream()
-                .filter(ProcessHandle::isAlive)
-                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-                .distinct()
-                .toList();
-    }
-
-    private static void awaitExit(List<ProcessHandle> processes, Duration timeout) {
-        CompletableFuture.allOf(processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(_ -> null)
-                .join();
     }
 }

@@ -149,6 +149,9 @@ public final class Completion {
         Map<String, String> commands = new TreeMap<>();
         nodes.add(new CommandNode(path, commands, options, operand));
         line.getSubcommands().forEach((name, child) -> {
+            if (child.getCommandSpec().usageMessage().hidden()) {
+                return;
+            }
             commands.put(name, summary(child.getCommandSpec().usageMessage().description()));
             collect(child, path.isEmpty() ? name : path + " " + name);
         });

@@ -69,6 +69,6 @@ public record ConnectionSettings(Function<String, Optional<String>> flags) {
     }
 
     private Optional<String> text(String flag) {
-        return flags.apply(flag).filter(value -> !value.isBlank());
+        return flags.apply(flag).filter(value -> !value.isEmpty());
     }
 }

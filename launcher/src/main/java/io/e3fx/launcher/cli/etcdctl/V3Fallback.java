@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -40,17 +39,9 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
         environment = Map.copyOf(environment);
     }
 
-    /**
-     * Returns the fallback if the arguments name a command that exists in {@code v3} but not in {@code v2}.
-     *
-     * @param unsupported commands that {@code v3} recognizes but rejects as unsupported
-     */
+    /** Returns the fallback if the arguments name a command that exists in {@code v3} but not in {@code v2}. */
     public static Optional<V3Fallback> of(
-            CommandLine v2,
-            CommandLine v3,
-            Set<String> unsupported,
-            List<String> arguments,
-            Map<String, String> environment) {
+            CommandLine v2, CommandLine v3, List<String> arguments, Map<String, String> environment) {
         List<String> translated = new ArrayList<>();
         int next = 0;
         while (next < arguments.size() && arguments.get(next).startsWith("-")) {
@@ -70,7 +61,7 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
         }
         List<String> command = arguments.subList(next, arguments.size());
         translated.addAll(command);
-        return isOnlyInV3(v2, v3, command) || (!command.isEmpty() && unsupported.contains(command.getFirst()))
+        return isOnlyInV3(v2, v3, command)
                 ? Optional.of(new V3Fallback(translated, translate(environment)))
                 : Optional.empty();
     }
@@ -86,7 +77,17 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
         }
         CommandLine inV2 = v2.getSubcommands().get(words.getFirst());
         CommandLine inV3 = v3.getSubcommands().get(words.getFirst());
-        return inV3 != null && (inV2 == null || isOnlyInV3(inV2, inV3, words.subList(1, words.size())));
+        if (inV3 == null) {
+            // Only v3 accepts a prefix, such as "compact". It must not also be the prefix of a v2 command.
+            return countWithPrefix(v3, words.getFirst()) == 1 && countWithPrefix(v2, words.getFirst()) == 0;
+        }
+        return inV2 == null || isOnlyInV3(inV2, inV3, words.subList(1, words.size()));
+    }
+
+    private static long countWithPrefix(CommandLine line, String prefix) {
+        return line.getSubcommands().keySet().stream()
+                .filter(name -> name.startsWith(prefix))
+                .count();
     }
 
     private static Map<String, String> translate(Map<String, String> environment) {

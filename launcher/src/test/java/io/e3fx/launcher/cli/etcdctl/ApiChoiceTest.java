@@ -71,9 +71,13 @@ class ApiChoiceTest {
     }
 
     @Test
+    void acceptsThePrefixOfAV3OnlyCommand() {
+        assertThat(run(Map.of(), "ctl compact").err()).startsWith("Error: compaction command needs 1 argument");
+    }
+
+    @Test
     void reportsUnsupportedV3Command() {
-        assertThat(run(Map.of(), "ctl snapshot save file").err())
-                .startsWith("Error: snapshot is not supported by e3fx");
+        assertThat(run(Map.of(), "ctl check perf").err()).startsWith("Error: check is not supported by e3fx");
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The responses of a streaming call. Confined to one thread. */
+/** The responses of a streaming call. Confined to one thread, except for {@link #send} and {@link #close}. */
 public final class V3Stream<A extends Message> implements AutoCloseable {
 
     private final V3Method<A> rpc;
@@ -48,6 +48,11 @@ public final class V3Stream<A extends Message> implements AutoCloseable {
         } catch (IOException e) {
             throw new UnavailableException(List.of(Attempt.of(endpoint, e)), e);
         }
+    }
+
+    /** Sends another request on a bidirectional stream. If that fails, {@link #next} throws. */
+    public void send(Message request) {
+        opened.response().send(request);
     }
 
     @Override

@@ -38,22 +38,14 @@ public final class CtlV3 {
 
     private static final String API_LEVEL = "3.4";
 
-    /** The etcdctl commands and options that e3fx does not support. */
-    public static final Set<String> UNSUPPORTED = Set.of(
-            "check",
-            "elect",
-            "hashkv",
-            "lock",
-            "make-mirror",
-            "migrate",
-            "snapshot",
+    /** The etcdctl options that e3fx does not support. */
+    private static final Set<String> UNSUPPORTED = Set.of(
+            "--data-dir",
             "--debug",
             "--discovery-srv",
             "-d",
             "--discovery-srv-name",
             "--insecure-discovery",
-            "--insecure-skip-tls-verify",
-            "--insecure-transport",
             "--keepalive-time",
             "--keepalive-timeout");
 
@@ -90,8 +82,7 @@ public final class CtlV3 {
      * @param arguments the arguments after the name
      */
     public static int run(String name, Console console, Map<String, String> environment, List<String> arguments) {
-        return new CtlV3(name, console, environment, arguments::contains)
-                .line.execute(arguments.toArray(String[]::new));
+        return new CtlV3(name, console, environment, isPrefixedIn(arguments)).execute(arguments);
     }
 
     static int runOn(
@@ -99,10 +90,18 @@ public final class CtlV3 {
             Console console,
             Map<String, String> environment,
             List<String> arguments) {
-        CtlV3 ctl = new CtlV3("etcdctl", console, environment, arguments::contains);
+        CtlV3 ctl = new CtlV3("etcdctl", console, environment, isPrefixedIn(arguments));
         ctl.connection = Optional.of(connection);
         ctl.line.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
-        return ctl.line.execute(arguments.toArray(String[]::new));
+        return ctl.execute(arguments);
+    }
+
+    private static Predicate<String> isPrefixedIn(List<String> arguments) {
+        return name -> arguments.stream().anyMatch(word -> !word.isEmpty() && name.startsWith(word));
+    }
+
+    private int execute(List<String> arguments) {
+        return line.execute(CommandWords.canonical(line, arguments).toArray(String[]::new));
     }
 
     /** Parses a nested command, such as one line of a transaction. */
@@ -170,7 +169,9 @@ public final class CtlV3 {
                 "watch",
                 "KEY [RANGE_END]",
                 "Watch keys and print events until Ctrl+C.",
-                V3WatchCommand::run,
+                session -> V3WatchCommand.run(session, this::arguments),
+                V3Flag.INTERACTIVE,
+                V3Flag.PROGRESS_NOTIFY,
                 V3Flag.PREFIX,
                 V3Flag.REV,
                 V3Flag.PREV_KV);
@@ -220,6 +221,32 @@ public final class CtlV3 {
                 V3MaintenanceCommands::defragment,
                 V3Flag.CLUSTER);
         add(ctl, "move-leader", "ID", "Transfer leadership to another member.", V3MemberCommands::moveLeader);
+        CommandLine snapshot = group(ctl, "snapshot", "Save or inspect a backup.");
+        add(snapshot, "save", "FILE", "Save a member's database to a file.", V3SnapshotCommands::save);
+        add(
+                snapshot,
+                "status",
+                "FILE",
+                "Print a snapshot's hash, revision, row count and size.",
+                V3SnapshotCommands::status);
+        add(
+                ctl,
+                "lock",
+                "NAME [-- PROGRAM [ARGUMENT...]]",
+                "Hold a lock until Ctrl+C, or while a program runs.",
+                V3LockCommands::lock,
+                V3Flag.TTL);
+        add(
+                ctl,
+                "elect",
+                "NAME [PROPOSAL]",
+                "Campaign in an election and lead until Ctrl+C, or observe it.",
+                V3LockCommands::elect,
+                V3Flag.LISTEN);
+        addUnsupported(ctl, "check", "make-mirror", "migrate");
+        addUnsupported(endpoint, "hashkv");
+        addUnsupported(snapshot, "restore");
+
         CommandLine auth = group(ctl, "auth", "Enable or disable authentication.");
         add(auth, "enable", "", "Enable authentication.", V3AuthCommands::enable);
         add(auth, "disable", "", "Disable authentication.", V3AuthCommands::disable);
@@ -317,6 +344,23 @@ public final class CtlV3 {
         parent.addSubcommand(name, new CommandLine(withHelp(spec)));
     }
 
+    /** Adds hidden commands that only report that e3fx lacks them. They also make a prefix ambiguous, as in etcdctl. */
+    private static void addUnsupported(CommandLine parent, String... names) {
+        for (String name : names) {
+            Action rejection = _ -> {
+                throw new V3CommandException(V3CommandException.FAILED, unsupported(name));
+            };
+            CommandSpec spec = CommandSpec.wrapWithoutInspection(rejection).name(name);
+            spec.usageMessage().hidden(true);
+            spec.parser().unmatchedArgumentsAllowed(true);
+            parent.addSubcommand(name, spec);
+        }
+    }
+
+    private static String unsupported(String word) {
+        return word + " is not supported by e3fx; use etcd's own etcdctl";
+    }
+
     private static CommandSpec withHelp(CommandSpec spec) {
         return spec.addOption(OptionSpec.builder("-h", "--help")
                 .usageHelp(true)
@@ -337,8 +381,19 @@ public final class CtlV3 {
             command.commandSpec().commandLine().usage(console.out());
             return 0;
         }
-        V3Arguments arguments = new V3Arguments(command, parsed, environment);
-        try (V3Session session = new V3Session(console, arguments, connection.map(open -> open.apply(arguments)))) {
+        StopSignal signal = new StopSignal(console);
+        int status = V3CommandException.FAILED;
+        try {
+            status = run(action, new V3Arguments(command, parsed, environment), signal);
+            return status;
+        } finally {
+            signal.finish(status);
+        }
+    }
+
+    private int run(Action action, V3Arguments arguments, StopSignal signal) {
+        try (V3Session session =
+                new V3Session(console, arguments, connection.map(open -> open.apply(arguments)), signal)) {
             action.run(session);
             return 0;
         } catch (V3CommandException e) {
@@ -373,7 +428,7 @@ public final class CtlV3 {
             boolean isFlag = unmatched.isUnknownOption();
             message = "unknown " + (isFlag ? "flag: " + word : "command \"" + word + "\" for \"" + name + "\"");
             if (UNSUPPORTED.contains(word)) {
-                message = word + " is not supported by e3fx; use etcd's own etcdctl";
+                message = unsupported(word);
             }
         }
         fail(V3CommandException.FAILED, message);

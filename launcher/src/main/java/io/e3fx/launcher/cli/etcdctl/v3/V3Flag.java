@@ -16,6 +16,8 @@ enum V3Flag {
     CACERT("FILE", "", "CA certificates in PEM format for verifying the members"),
     CERT("FILE", "", "Client certificate in PEM format"),
     KEY("FILE", "", "Private key of the client certificate in PEM format"),
+    INSECURE_SKIP_TLS_VERIFY("Do not verify the members' certificates; for testing only"),
+    INSECURE_TRANSPORT("With =false, use TLS for addresses without a scheme"),
     USER("NAME[:PASSWORD]", "", "User to authenticate as; prompts if the password is omitted"),
     PASSWORD("PASSWORD", "", "Password for --user"),
 
@@ -34,6 +36,9 @@ enum V3Flag {
     IGNORE_VALUE("Keep the current value"),
     IGNORE_LEASE("Keep the current lease"),
     INTERACTIVE("Prompt for input"),
+    PROGRESS_NOTIFY("Also print the member's periodic progress notifications"),
+    TTL("SECONDS", "10", "TTL of the lease that keeps the lock"),
+    LISTEN("Print the leaders instead of campaigning"),
     PHYSICAL("Wait until the compacted revisions are physically removed"),
     KEYS("Also list the keys attached to the lease"),
     ONCE("Renew the lease once and exit"),
@@ -75,6 +80,7 @@ enum V3Flag {
         String[] names = switch (this) {
             case WRITE_OUT -> new String[] {"-w", option()};
             case INTERACTIVE -> new String[] {"-i", option()};
+            case LISTEN -> new String[] {"-l", option()};
             default -> new String[] {option()};
         };
         boolean isSwitch = label.isEmpty();

@@ -17,32 +17,38 @@ import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.rpc.V3Stream;
+import io.e3fx.launcher.cli.etcdctl.ConnectionSettings;
 import io.e3fx.launcher.cli.terminal.Console;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The arguments, output and lazily opened connection of one command. Confined to one thread. */
+/** The arguments, output and lazily opened connection of one command. Thread-safe once it has connected. */
 final class V3Session implements AutoCloseable {
 
     /** An effectively infinite timeout, used when a timeout flag is 0. */
-    private static final Duration NO_TIMEOUT = Duration.ofDays(1);
+    static final Duration NO_TIMEOUT = Duration.ofDays(1);
 
     private final Console console;
     private final V3Arguments arguments;
     private final V3Output output;
     private final Optional<V3Connection> embeddedConnection;
+    private final StopSignal signal;
     private @Nullable V3Client client;
 
-    V3Session(Console console, V3Arguments arguments, Optional<V3Connection> embeddedConnection)
+    V3Session(Console console, V3Arguments arguments, Optional<V3Connection> embeddedConnection, StopSignal signal)
             throws V3CommandException {
         this.embeddedConnection = embeddedConnection;
+        this.signal = signal;
         this.console = console;
         this.arguments = arguments;
         this.output = V3Output.of(console, arguments.text(V3Flag.WRITE_OUT));
@@ -51,6 +57,15 @@ final class V3Session implements AutoCloseable {
     /** Returns the connection of an {@link EmbeddedCommand}, which is used instead of the connection flags. */
     Optional<V3Connection> embeddedConnection() {
         return embeddedConnection;
+    }
+
+    /** Rejects a command that the app must not run, because it uses local files or programs, or reads further input. */
+    void requireTerminal(String command) throws V3CommandException {
+        if (embeddedConnection.isPresent()) {
+            throw new V3CommandException(
+                    V3CommandException.FAILED,
+                    command + " does not run in the app; run 'e3fx etcdctl " + command + "' in a terminal");
+        }
     }
 
     Console console() {
@@ -116,8 +131,18 @@ final class V3Session implements AutoCloseable {
                 .toList();
     }
 
-    /** Connects on first use. The login is a separate step, because a rejected login has its own exit status. */
+    /** Connects, which may prompt for a password. From then on, SIGINT and SIGTERM interrupt the command's thread. */
+    void connectAndCatchSignals() throws EtcdException, V3CommandException, InterruptedException {
+        var _ = client();
+        signal.install();
+    }
+
     private V3Calls calls() throws EtcdException, V3CommandException, InterruptedException {
+        return client().calls();
+    }
+
+    /** Connects on first use. The login is a separate step, because a rejected login has its own exit status. */
+    V3Client client() throws EtcdException, V3CommandException, InterruptedException {
         if (client == null) {
             List<Endpoint> members = endpoints().stream().map(this::parse).toList();
             client = new V3Client(members, options(members));
@@ -127,38 +152,35 @@ final class V3Session implements AutoCloseable {
                 throw new V3CommandException(V3CommandException.NO_CONNECTION, problem(e));
             }
         }
-        return client.calls();
+        return client;
     }
 
     private ClientOptions options(List<Endpoint> members) throws V3CommandException {
         ClientOptions options = ClientOptions.defaults().asEtcdctl().withLimits(limits());
         try {
-            TlsFiles files = tlsFiles();
+            TlsFiles files = settings().tlsFiles();
             if (files.isNeededFor(members)) {
                 options = options.withTls(files.context());
             }
-            String user = arguments.text(V3Flag.USER);
-            return user.isEmpty() ? options : options.withCredentials(credentials(user));
+            // As in etcd's client, a user with an empty password does not log in.
+            Optional<Credentials> login = settings()
+                    .credentials(() -> console.readPassword("Password: "))
+                    .filter(user -> !user.password().isEmpty());
+            return login.isPresent() ? options.withCredentials(login.get()) : options;
         } catch (IOException e) {
             throw V3CommandException.badArguments(String.valueOf(e.getMessage()));
         }
     }
 
-    private Endpoint parse(String endpoint) {
-        return Endpoint.parse(endpoint, tlsFiles().isConfigured());
+    Endpoint parse(String endpoint) {
+        return settings().endpoints(endpoint).getFirst();
     }
 
-    private TlsFiles tlsFiles() {
-        return new TlsFiles(file(V3Flag.CACERT), file(V3Flag.CERT), file(V3Flag.KEY));
-    }
-
-    private Credentials credentials(String user) throws IOException {
-        String password = arguments.text(V3Flag.PASSWORD);
-        int colon = user.indexOf(':');
-        if (!password.isEmpty() || colon < 0) {
-            return new Credentials(user, password.isEmpty() ? console.readPassword("Password: ") : password);
-        }
-        return new Credentials(user.substring(0, colon), user.substring(colon + 1));
+    private ConnectionSettings settings() {
+        return new ConnectionSettings(option -> V3Flag.GLOBAL.stream()
+                .filter(flag -> flag.option().equals(option))
+                .findFirst()
+                .flatMap(arguments::explicitValue));
     }
 
     private ClientLimits limits() {
@@ -175,13 +197,26 @@ final class V3Session implements AutoCloseable {
                 defaults.maxTargetBytes());
     }
 
-    private Duration timeout(V3Flag flag) {
+    Duration timeout(V3Flag flag) {
         Duration time = arguments.duration(flag);
         return time.isPositive() ? time : NO_TIMEOUT;
     }
 
-    private Optional<Path> file(V3Flag flag) {
-        return Optional.of(arguments.text(flag)).filter(name -> !name.isEmpty()).map(Path::of);
+    /** Waits for work on another thread, and throws its failure. Returns empty after the timeout. */
+    static <T> Optional<T> result(Future<T> work, Duration timeout)
+            throws EtcdException, V3CommandException, IOException, InterruptedException {
+        try {
+            return Optional.of(work.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
+        } catch (TimeoutException _) {
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            switch (e.getCause()) {
+                case EtcdException failure -> throw failure;
+                case V3CommandException failure -> throw failure;
+                case IOException failure -> throw failure;
+                case null, default -> throw new IllegalStateException(e);
+            }
+        }
     }
 
     /** Returns etcd's error message, or a description of the failed attempts if no member responded. */

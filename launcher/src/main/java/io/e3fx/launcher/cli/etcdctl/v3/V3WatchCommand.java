@@ -5,10 +5,22 @@ import io.e3fx.client.UnavailableException;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.rpc.V3Stream;
 import io.e3fx.messages.WatchCreateRequest;
+import io.e3fx.messages.WatchProgressRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.PicocliException;
 
 /** {@code watch}: prints changes until Ctrl+C, failing over to another member if necessary. */
 final class V3WatchCommand {
@@ -24,14 +36,94 @@ final class V3WatchCommand {
      */
     private final WatchCreateRequest.Builder request;
 
+    private volatile @Nullable V3Stream<WatchResponse> current;
+
     private V3WatchCommand(V3Session session, WatchCreateRequest.Builder request) {
         this.session = session;
         this.output = KeyOutput.of(session);
         this.request = request;
     }
 
-    static void run(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        V3Arguments arguments = session.arguments();
+    /**
+     * Runs the command.
+     *
+     * @param parser parses a line of {@code watch -i}
+     */
+    static void run(V3Session session, Function<List<String>, V3Arguments> parser)
+            throws EtcdException, V3CommandException, IOException, InterruptedException {
+        if (session.arguments().isEnabled(V3Flag.INTERACTIVE)) {
+            session.requireTerminal("watch -i");
+            runInteractively(session, parser);
+        } else {
+            V3WatchCommand watch = of(session, session.arguments());
+            watch.follow(watch.open());
+        }
+    }
+
+    /** Starts a watch for each {@code watch} line of standard input, until that ends. Each has its own thread. */
+    private static void runInteractively(V3Session session, Function<List<String>, V3Arguments> parser)
+            throws EtcdException, V3CommandException, IOException, InterruptedException {
+        var _ = session.client();
+        BufferedReader in =
+                new BufferedReader(new InputStreamReader(session.console().in(), StandardCharsets.UTF_8));
+        List<V3WatchCommand> watches = new ArrayList<>();
+        ExecutorService threads = Executors.newThreadPerTaskExecutor(
+                Thread.ofPlatform().name("watch").daemon().factory());
+        try {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                List<String> words = V3TxnCommand.words(line);
+                String invalid = "Invalid command " + line;
+                if (words.isEmpty()) {
+                    session.console().err().println("Invalid command: " + line + " (watch and progress supported)");
+                } else if (words.getFirst().equals("progress")) {
+                    watches.forEach(V3WatchCommand::requestProgress);
+                } else if (!words.getFirst().equals("watch")) {
+                    session.console().err().println(invalid + " (only support watch)");
+                } else if (words.size() < 2) {
+                    session.console().err().println(invalid + " (command type or key is not provided)");
+                } else {
+                    watches.add(of(session, parse(parser, words)));
+                    watches.getLast().start(threads);
+                }
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        throw new V3CommandException(V3CommandException.BAD_INPUT, "error reading watch request line: EOF");
+    }
+
+    private static V3Arguments parse(Function<List<String>, V3Arguments> parser, List<String> words)
+            throws V3CommandException {
+        try {
+            return parser.apply(words);
+        } catch (PicocliException e) {
+            throw V3CommandException.badArguments(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void start(Executor threads) throws EtcdException, V3CommandException, InterruptedException {
+        V3Stream<WatchResponse> first = open();
+        threads.execute(() -> {
+            try {
+                follow(first);
+            } catch (EtcdException e) {
+                session.console().err().println("watch was canceled (" + V3Session.problem(e) + ")");
+            } catch (V3CommandException | InterruptedException _) {
+                // The cancellation has been printed, or the command is exiting.
+            }
+        });
+    }
+
+    private void requestProgress() {
+        V3Stream<WatchResponse> stream = current;
+        if (stream != null) {
+            stream.send(WatchRequest.newBuilder()
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                    .build());
+        }
+    }
+
+    private static V3WatchCommand of(V3Session session, V3Arguments arguments) throws V3CommandException {
         if (arguments.parsed().originalArgs().contains("--")) {
             throw V3CommandException.badArguments("running a command for each event is not supported by e3fx");
         }
@@ -47,23 +139,34 @@ final class V3WatchCommand {
                 .setKey(range.key())
                 .setRangeEnd(range.end())
                 .setStartRevision(arguments.number(V3Flag.REV))
-                .setPrevKv(arguments.isEnabled(V3Flag.PREV_KV));
-        new V3WatchCommand(session, request).follow();
+                .setPrevKv(arguments.isEnabled(V3Flag.PREV_KV))
+                .setProgressNotify(arguments.isEnabled(V3Flag.PROGRESS_NOTIFY));
+        return new V3WatchCommand(session, request);
+    }
+
+    private V3Stream<WatchResponse> open() throws EtcdException, V3CommandException, InterruptedException {
+        V3Stream<WatchResponse> stream =
+                session.open(V3Method.WATCH, WatchRequest.newBuilder().setCreateRequest(request));
+        current = stream;
+        return stream;
     }
 
     /** Prints events, and resumes on the next member if the stream is lost. Fails if no member accepts the watch. */
-    private void follow() throws EtcdException, V3CommandException, InterruptedException {
-        while (true) {
-            try (V3Stream<WatchResponse> stream =
-                    session.open(V3Method.WATCH, WatchRequest.newBuilder().setCreateRequest(request))) {
+    private void follow(V3Stream<WatchResponse> first) throws EtcdException, V3CommandException, InterruptedException {
+        for (V3Stream<WatchResponse> opened = first; ; opened = open()) {
+            try (V3Stream<WatchResponse> stream = opened) {
                 Optional<WatchResponse> response = Optional.of(stream.first());
                 while (response.isPresent()) {
-                    show(response.get());
+                    synchronized (session) { // Keeps the lines of concurrent watches apart.
+                        show(response.get());
+                    }
                     if (session.console().isOutputClosed()) {
                         return;
                     }
                     response = next(stream);
                 }
+            } finally {
+                current = null;
             }
         }
     }
@@ -100,6 +203,9 @@ final class V3WatchCommand {
             // If the watch must be resumed, start after the last event. Starting from the header's revision could skip
             // events, because a watch that is catching up has not reached that revision yet.
             request.setStartRevision(response.getEventsList().getLast().getKv().getModRevision() + 1);
+        } else if (!response.getCreated()) {
+            session.output().line("progress notify: " + response.getHeader().getRevision());
+            output.events(response);
         } else if (request.getStartRevision() == 0) {
             request.setStartRevision(response.getHeader().getRevision() + 1);
         }

@@ -23,6 +23,7 @@ import io.e3fx.messages.MessageJson;
 import io.e3fx.messages.PutResponse;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.ResponseHeader;
+import io.e3fx.messages.SnapshotResponse;
 import io.e3fx.messages.TxnResponse;
 import io.e3fx.messages.WatchProto;
 import io.e3fx.messages.WatchResponse;
@@ -33,6 +34,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -121,7 +125,7 @@ class CtlV3Test {
     }
 
     @ParameterizedTest
-    @CsvSource({"--debug", "--discovery-srv=x", "--insecure-skip-tls-verify"})
+    @CsvSource({"--debug", "--discovery-srv=x", "--keepalive-time=2s"})
     void rejectsUnsupportedEtcdctlFlags(String flag) {
         CtlRun runResult = ctl("get", "a", flag);
 
@@ -168,10 +172,26 @@ class CtlV3Test {
                 .build();
     }
 
+    @ParameterizedTest
+    @CsvSource({"OK", "UNAVAILABLE"})
+    void incompleteSnapshotKeepsTheExistingFile(Status.Code end, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("backup.db"), "good");
+        member.respond(
+                end.toStatus(),
+                SnapshotResponse.newBuilder()
+                        .setBlob(ByteString.copyFrom(new byte[4096]))
+                        .setRemainingBytes(4096)
+                        .build());
+
+        assertThat(ctl("snapshot", "save", file.toString()).status()).isEqualTo(5);
+        assertThat(file).hasContent("good");
+        assertThat(folder.toFile().list()).containsExactly("backup.db");
+    }
+
     @Test
     void rejectsUnsupportedEtcdctlCommands() {
-        assertThat(ctl("snapshot", "save", "x").err())
-                .startsWith("Error: snapshot is not supported by e3fx; use etcd's own etcdctl");
+        assertThat(ctl("snapshot", "restore", "x", "--data-dir", "y").err())
+                .startsWith("Error: restore is not supported by e3fx; use etcd's own etcdctl");
     }
 
     @Test

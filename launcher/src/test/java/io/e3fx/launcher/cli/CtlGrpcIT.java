@@ -80,7 +80,8 @@ class CtlGrpcIT {
     void otherCommandsTakeTheConnectionOptionsOfEtcdctl() throws Exception {
         environment.put("ETCDCTL_CACERT", pem("ca"));
         startEtcd("https", "--cert-file=" + pem("server"), "--key-file=" + pem("server-key"));
-        String flags = " --endpoints=:" + ports.getFirst() + " --insecure-skip-tls-verify --user=root";
+        String flags = " --endpoints=:" + ports.getFirst()
+                + " --insecure-transport=false --insecure-skip-tls-verify --user=root";
         String bench = "bench --load=put --connections=1 --rounds=1 --time=10ms";
         assertThat(run(bench + flags + ":ignored").status()).isZero();
         for (String command : List.of("put a b", "user add root:se:cret", "auth enable")) {

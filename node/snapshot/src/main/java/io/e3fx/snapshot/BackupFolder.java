@@ -54,6 +54,12 @@ final class BackupFolder {
         }
         Optional<Path> database = choice.selected().map(folder::resolve).or(() -> member);
         if (database.isPresent() && (archives.isEmpty() || !SnapshotChoice.lacksKeys(database.get()))) {
+            String name = portable(folder.relativize(database.get()));
+            for (String archive : archives) {
+                if (!archive.equals(name + ".gz") && mayHoldSnapshot(folder.resolve(archive))) {
+                    throw SnapshotException.ambiguous(List.of(name, archive));
+                }
+            }
             return database.get();
         }
         return switch (archives.size()) {
@@ -62,6 +68,15 @@ final class BackupFolder {
             case 1 -> folder.resolve(archives.getFirst());
             default -> throw SnapshotException.ambiguous(archives);
         };
+    }
+
+    /** A damaged archive counts, so that an older backup cannot silently take its place. */
+    private static boolean mayHoldSnapshot(Path archive) throws IOException, InterruptedException {
+        try (DatabaseFile _ = DatabaseFile.open(archive, _ -> {})) {
+            return true;
+        } catch (SnapshotException e) {
+            return e.reason() != Reason.ARCHIVE && e.reason() != Reason.FOREIGN;
+        }
     }
 
     /** Returns the database if the folder is any folder of a data directory. Such a folder need not be searched. */

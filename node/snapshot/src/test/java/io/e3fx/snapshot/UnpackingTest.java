@@ -171,6 +171,17 @@ class UnpackingTest {
     }
 
     @Test
+    void compressedSnapshotBesideAnotherIsAmbiguous() throws Exception {
+        Path file = Files.write(folder.resolve("mon.db"), snapshot);
+        Files.write(folder.resolve("mon.db.gz"), gzip(snapshot));
+        Files.write(folder.resolve("certificates.zip"), zip("ca.pem", new byte[99]));
+        assertThat(SnapshotFile.locate(folder)).isEqualTo(file);
+
+        Files.write(folder.resolve("tue.db.gz"), gzip(snapshot));
+        assertThatThrownBy(() -> SnapshotFile.locate(folder)).hasMessageContaining("(mon.db, tue.db.gz)");
+    }
+
+    @Test
     void stopsSearchingFolderWithTooManyFiles() throws Exception {
         Path file = Files.write(folder.resolve("snapshot.db"), snapshot);
         for (int i = 1; i < BackupFolder.MAX_ENTRIES; i++) {

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.client.Bytes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -62,6 +63,9 @@ enum JsonShape {
         private boolean isOneLine;
         private boolean isDbx;
 
+        /** The value of a top-level field {@code key}. */
+        private String key = "";
+
         void read(JsonParser in) {
             while (paths.size() < MAX_PATHS && in.nextToken() != null) {
                 int line = JsonReader.line(in);
@@ -105,7 +109,12 @@ enum JsonShape {
                     && (rootCount > 1
                             || has("/mod_revision:literal")
                             || isGatewayEntry()
-                            || (isOneLine && has("/value:\\w+") && allMatch(ENTRY_PATH)));
+                            || (isKeyAPath() && has("/value:\\w+") && allMatch(ENTRY_PATH)));
+        }
+
+        /** Otherwise a single object is a configuration with two settings. An export has several lines. */
+        private boolean isKeyAPath() {
+            return Base64Evidence.isEncodedPath(Bytes.of(key)) || (isOneLine && key.startsWith("/"));
         }
 
         /** An export of keys with these names would be sorted, and so not start with {@code key}. */
@@ -139,6 +148,7 @@ enum JsonShape {
                         case VALUE_NULL -> ":null";
                         default -> ":literal";
                     });
+            key = path.equalsIgnoreCase("/key") && token == JsonToken.VALUE_STRING ? in.getString() : key;
             isDbx |= path.equals("/format") && in.getString().equals("dbx-etcd-bundle");
             if (!token.isStructStart() || depth == MAX_DEPTH) {
                 in.skipChildren();

@@ -163,7 +163,8 @@ final class NestedKeys {
     private void observe(Level mapping, Scalar kind, String text) {
         DumpEntry.Field field = DumpEntry.Field.of(name);
         mapping.hasKey |= field == DumpEntry.Field.KEY;
-        mapping.hasAbsoluteKey |= field == DumpEntry.Field.KEY && text.startsWith("/");
+        mapping.hasAbsoluteKey |=
+                field == DumpEntry.Field.KEY && (text.startsWith("/") || Base64Evidence.isEncodedPath(Bytes.of(text)));
         mapping.hasValue |= field == DumpEntry.Field.VALUE;
         // An export of keys that have these names holds neither lists nor numbers.
         mapping.hasRevision |= field == DumpEntry.Field.REVISION && (listDepth > 0 || kind == Scalar.LITERAL);

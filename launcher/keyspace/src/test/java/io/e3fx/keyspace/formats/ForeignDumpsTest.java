@@ -38,6 +38,7 @@ class ForeignDumpsTest {
                 "{\n'key':'L2FwcC9tb2Rl','mod_revision':2,'value':'ZmFzdA=='\n}",
                 "{\n'key':'L2FwcC9tb2Rl','create_revision':'2','mod_revision':'2','value':'ZmFzdA=='\n}",
                 "{'key':'/app/mode','value':'fast'}\n",
+                "{\n'key':'L2FwcC9tb2Rl',\n'value':'ZmFzdA=='\n}",
                 "{'header':{'revision':2},'kvs':[{'key':'/app/mode','value':'fast'}],'count':1}",
                 "[{'key':'/app/mode','value':'ZmFzdA==','encoding':'base64'}]",
                 "[{'key':'/app/mode','flags':0,'value':'ZmFzdA=='}]",
@@ -86,10 +87,17 @@ class ForeignDumpsTest {
             NESTED_DUMP    | x.json | {'Header':{},'Events':[{'kv':{'key':'L2E=','mod_revision':2}}]}
             NESTED_DUMP    | x.json | {'items':[{'key':'/a','value':'1'}]}
             NESTED_DUMP    | x.yaml | {kvs: [{key: L2E=, mod_revision: 2, value: MQ==}]}
+            NESTED_DUMP    | x.yaml | {kvs: [{key: L2FwcC94, value: MQ==}]}
             ETCDCTL_OUTPUT | x.yaml | 'ClusterID' : 14841639068965178418
             """)
     void rejectsWhatItCannotReadFaithfully(String fault, String name, String text) {
         assertThatThrownBy(() -> read(name, text)).hasMessage(fault);
+    }
+
+    @Test
+    void settingsNamedKeyAndValueStayTwoKeys() throws Exception {
+        assertThat(read("x.json", "{'key':'abc','value':'def'}").entries())
+                .containsExactly(new FileEntry("key", "abc"), new FileEntry("value", "def"));
     }
 
     @Test

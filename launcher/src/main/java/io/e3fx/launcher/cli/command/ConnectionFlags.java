@@ -196,6 +196,10 @@ public final class ConnectionFlags {
         String source = typed(option).isPresent() ? option : variableName(option);
         try {
             Duration time = value(option).map(TimeSpan::parse).orElse(usual);
+            if (time.isZero() && typed(option).isEmpty()) {
+                // The variable is meant for etcdctl, where 0 disables the timeout.
+                return usual;
+            }
             if (!time.isPositive()) {
                 throw invalid(source + " must be positive");
             }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The meaning of etcdctl's TLS and login flags, for every command that takes them.
@@ -36,14 +37,17 @@ public record ConnectionSettings(Function<String, Optional<String>> flags) {
     }
 
     /**
-     * Parses comma-separated addresses. One without a scheme uses https if any flag asks for TLS.
+     * Parses comma-separated addresses. One without a scheme uses https if there is a TLS file, or the transport must be
+     * secure. As in etcdctl, skipping verification does not ask for TLS.
      *
      * @throws IllegalArgumentException with a message for the user
      */
     public List<Endpoint> endpoints(String urls) {
         return Endpoint.parseList(
                 urls,
-                tlsFiles().isConfigured() || !isEnabled("--insecure-transport").orElse(true));
+                Stream.of("--cacert", "--cert", "--key")
+                                .anyMatch(flag -> text(flag).isPresent())
+                        || !isEnabled("--insecure-transport").orElse(true));
     }
 
     /** Returns the login, if there is a user. With {@code --password}, a colon is part of the user's name. */

@@ -72,8 +72,15 @@ final class Claim implements AutoCloseable {
             throws EtcdException, V3CommandException, IOException, InterruptedException {
         KeyValue own = line.join(lease, value);
         var _ = workers.submit(() -> {
-            line.awaitDeletion(own);
-            return lost.complete(true);
+            try {
+                line.awaitDeletion(own);
+                return lost.complete(true);
+            } finally {
+                // If the key can no longer be watched, nothing proves that the claim still holds.
+                if (!workers.isShutdown()) {
+                    lost.complete(true);
+                }
+            }
         });
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         Future<RangeResponse> turn = workers.submit(() -> {

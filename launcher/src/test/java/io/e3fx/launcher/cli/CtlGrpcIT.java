@@ -103,6 +103,20 @@ class CtlGrpcIT {
                 .startsWith("{");
     }
 
+    @Test
+    void variablesMeantForAnotherClusterDoNotSwitchTlsOn() throws Exception {
+        startEtcd("http");
+        String endpoints = " --endpoints=127.0.0.1:" + ports.getFirst();
+        environment.put("ETCDCTL_INSECURE_SKIP_TLS_VERIFY", "true");
+        environment.put("ETCDCTL_COMMAND_TIMEOUT", "0");
+        assertThat(run("du" + endpoints).status()).isZero();
+
+        environment.put("ETCDCTL_CACERT", pem("ca"));
+        assertThat(run("bench --load=put --connections=1 --rounds=1 --time=10ms" + endpoints)
+                        .status())
+                .isZero();
+    }
+
     /** Uses a separate process, so that names resolve from a hosts file and JVM warnings are visible. */
     @Test
     void writeSkipsEndpointWithUnknownHost() throws Exception {

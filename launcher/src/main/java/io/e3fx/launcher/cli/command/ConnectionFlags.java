@@ -40,6 +40,7 @@ public final class ConnectionFlags {
     private final CommandContext context;
     private final Duration defaultTimeout;
     private final ConnectionSettings settings = new ConnectionSettings(this::value);
+    private boolean readsVariables = true;
     private CommandSpec command = CommandSpec.create();
     private @Nullable String typedPassword;
 
@@ -47,6 +48,12 @@ public final class ConnectionFlags {
     public ConnectionFlags(CommandContext context, Duration defaultTimeout) {
         this.context = context;
         this.defaultTimeout = defaultTimeout;
+    }
+
+    /** Takes no defaults from the variables, for a command whose scripts rely on that. */
+    public ConnectionFlags withoutVariables() {
+        readsVariables = false;
+        return this;
     }
 
     @Spec
@@ -73,7 +80,8 @@ public final class ConnectionFlags {
     }
 
     private void add(String label, String description, String... names) {
-        OptionSpec.Builder option = OptionSpec.builder(names).description(description);
+        OptionSpec.Builder option = OptionSpec.builder(names)
+                .description(readsVariables ? description : description.replaceAll(" \\(default: \\$.*\\)", ""));
         command.addOption((label.isEmpty()
                         ? option.type(Boolean.class)
                         : option.type(String.class).paramLabel(label))
@@ -214,7 +222,7 @@ public final class ConnectionFlags {
         if (option.equals("--password") && value("--user").orElse("").contains(":")) {
             return typed(option);
         }
-        return typed(option).or(() -> variable(option));
+        return typed(option).or(() -> variable(option).filter(_ -> readsVariables));
     }
 
     private Optional<String> typed(String option) {

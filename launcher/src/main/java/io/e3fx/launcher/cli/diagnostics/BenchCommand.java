@@ -125,7 +125,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     public BenchCommand(CommandContext context) {
         this.context = context;
-        this.connection = new ConnectionFlags(context, ClientLimits.defaults().responseTimeout());
+        this.connection = new ConnectionFlags(context, ClientLimits.defaults().responseTimeout()).withoutVariables();
     }
 
     /** One row of the report, with a result for each cluster. */

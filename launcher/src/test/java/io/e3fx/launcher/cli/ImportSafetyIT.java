@@ -76,6 +76,16 @@ class ImportSafetyIT {
     }
 
     @Test
+    void planWarnsOfLeftoverListItemsAndOversizedKeys() throws IOException {
+        assertThat(succeed("import", file("a.yaml", "{m: [a, b], n: [{x: 1}, {x: 2}], o: [1]}")))
+                .doesNotContain("warning");
+        assertThat(succeed("import", file("a.yaml", "{m: [a], n: [{x: 1}], o: [1]}")))
+                .contains("2 lists have more items", "m/1, n/1");
+        assertThat(succeed("import", file("large.env", keys(1, 1_600_000)), "--dry-run"))
+                .contains("1 key is larger than 1.5 MiB");
+    }
+
+    @Test
     void quotaCanBeIgnored() throws IOException {
         String file = file("large.env", keys(200, 100_000));
         assertThat(run("import", file, "--dry-run").status()).isEqualTo(1);

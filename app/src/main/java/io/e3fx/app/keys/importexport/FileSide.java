@@ -93,7 +93,7 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public String subject(String directory) {
-        return directory;
+        return directory.isEmpty() ? TreePath.ROOT.toString() : directory;
     }
 
     @Override

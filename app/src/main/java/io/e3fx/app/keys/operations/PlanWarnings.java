@@ -5,6 +5,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.ReadProgress;
 import java.util.List;
@@ -56,6 +57,7 @@ public final class PlanWarnings {
         int ignored = plan.ignoredTtlCount();
         return texts.join(
                 unreadable(plan, texts),
+                plan.with(OnExisting.OVERWRITE).size().warning(texts).orElse(""),
                 kept == 0 ? "" : texts.get("plan.keptLeases", kept),
                 ignored == 0 ? "" : texts.get("plan.ignoredTtls", ignored),
                 unrenewed == 0 ? "" : texts.get("plan.unrenewed", unrenewed),

@@ -17,6 +17,7 @@ final class EntryCollector {
     private final List<FileEntry> entries = new ArrayList<>();
     private final Set<Bytes> names = new HashSet<>();
     private final Losses.Collector losses = new Losses.Collector();
+    private final List<Bytes> listEnds = new ArrayList<>();
     private Naming naming = Naming.RELATIVE;
     private int count;
     private long totalBytes;
@@ -84,6 +85,14 @@ final class EntryCollector {
         }
     }
 
+    /** Notes the name that one more item of a list would have. */
+    void endList(String nextName) throws InvalidFileException {
+        charge(nextName.length());
+        if (listEnds.size() < FileLimits.MAX_KEYS) {
+            listEnds.add(Bytes.of(nextName));
+        }
+    }
+
     /** Reports content that yields no entry. Its name counts against the limit, because building it took time. */
     void skip(Loss loss, String name) throws InvalidFileException {
         charge(name.length());
@@ -118,6 +127,6 @@ final class EntryCollector {
     FileContents contents() {
         Losses.Collector all = new Losses.Collector(losses.losses());
         encodedName.ifPresent(name -> all.add(Loss.BASE64, name.text()));
-        return new FileContents(entries, naming, all.losses());
+        return new FileContents(entries, naming, all.losses(), listEnds);
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.client.Bytes;
 import java.util.List;
 
 /**
@@ -8,8 +9,9 @@ import java.util.List;
  * @param entries the keys in file order
  * @param naming whether names are absolute or relative to a directory
  * @param losses content that could not be represented as entries
+ * @param listEnds for each list that became keys, the name that one more item would have
  */
-public record FileContents(List<FileEntry> entries, Naming naming, Losses losses) {
+public record FileContents(List<FileEntry> entries, Naming naming, Losses losses, List<Bytes> listEnds) {
 
     public enum Naming {
         /** Names are relative to a directory. */
@@ -24,9 +26,10 @@ public record FileContents(List<FileEntry> entries, Naming naming, Losses losses
 
     public FileContents {
         entries = List.copyOf(entries);
+        listEnds = List.copyOf(listEnds);
     }
 
     FileContents(List<FileEntry> entries, Losses losses) {
-        this(entries, Naming.RELATIVE, losses);
+        this(entries, Naming.RELATIVE, losses, List.of());
     }
 }

@@ -60,6 +60,8 @@ public enum Loss {
     EMPTY_TOP,
     /** A whole key keeps its name, because it is already inside the directory into which other keys are moved. */
     ALREADY_INSIDE,
+    /** A list has more items at the destination than in the file. They stay, starting with the named one. */
+    LEFTOVER_ITEMS,
     /** The file has no keys. */
     NO_KEYS,
     /** Metadata of Git, the Finder or a Kubernetes volume is skipped. */

@@ -100,6 +100,9 @@ final class NestedKeys {
         } else if (level.size == 0 && !levels.isEmpty() && isFlattening()) {
             entries.skip(level.isList ? Loss.EMPTY_LIST : Loss.EMPTY_DIRECTORY, path.toString());
         }
+        if (level.isList && entries.lists() == ListMode.KEYS) {
+            entries.endList(path.toString() + separator + level.size);
+        }
         if (!level.isList || --listDepth > 0) {
             return;
         }

@@ -1,8 +1,10 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.FileContents.Naming;
+import java.util.List;
 
 /**
  * The rule that turns a name in a file and a prefix into a key, and {@linkplain #name its inverse}. Immutable.
@@ -66,6 +68,10 @@ record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSep
             return name;
         }
         return prefix.concat(name.has(0, separator) && !doublesSeparator ? name.slice(1, name.size()) : name);
+    }
+
+    List<Key> keys(List<Bytes> names) {
+        return names.stream().map(name -> new Key(key(name))).toList();
     }
 
     /** Returns the name that an export gives a key that starts with the prefix. */

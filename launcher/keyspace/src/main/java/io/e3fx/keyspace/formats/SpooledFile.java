@@ -1,7 +1,9 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
@@ -30,6 +32,7 @@ public final class SpooledFile implements AutoCloseable {
 
     private final char separator;
     private final Losses losses;
+    private final List<Key> listEnds;
     private long keyCount;
 
     /** Reads a file or a folder, and treats each name in it as a complete key. Blocks. */
@@ -62,6 +65,7 @@ public final class SpooledFile implements AutoCloseable {
                         placement.key(item.sortKey()), item.rank(), item.entry().withName(Bytes.EMPTY));
             }
             checkKeys(warnings);
+            listEnds = placement.keys(found.contents().listEnds());
             losses = found.contents().losses().plus(warnings.losses());
         } catch (UncheckedIOException e) {
             close();
@@ -115,6 +119,11 @@ public final class SpooledFile implements AutoCloseable {
     /** Returns the number of keys in all batches. */
     public long keyCount() {
         return keyCount;
+    }
+
+    /** Warns of list items at the destination that follow the last item in the file. Blocks. */
+    public Losses leftoverItems(BulkReads<?> destination) throws EtcdException, InterruptedException {
+        return LeftoverItems.find(destination, listEnds, separator);
     }
 
     public Losses losses() {

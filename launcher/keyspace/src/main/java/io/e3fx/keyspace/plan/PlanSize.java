@@ -13,10 +13,11 @@ import java.util.Optional;
  * @param bytes the size of the keys and values
  * @param storedBytes an estimate of the space that they take in etcd's database. An update takes as much as a new key,
  *     because the old revision stays until it is compacted.
+ * @param oversizedCount the number of puts that exceed etcd's default request size limit
  */
-public record PlanSize(long bytes, long storedBytes) {
+public record PlanSize(long bytes, long storedBytes, int oversizedCount) {
 
-    public static final PlanSize NONE = new PlanSize(0, 0);
+    public static final PlanSize NONE = new PlanSize(0, 0, 0);
 
     private static final int PAGE_BYTES = 4096;
 
@@ -42,11 +43,17 @@ public record PlanSize(long bytes, long storedBytes) {
         long together = Math.max(2, FILLED_BYTES / entry);
         long stored = Math.ceilDiv(together * entry, PAGE_BYTES) * PAGE_BYTES / together;
         // Branch pages and pages that await reuse add a few percent.
-        return new PlanSize(keyAndValueBytes, stored + stored / 20);
+        return new PlanSize(keyAndValueBytes, stored + stored / 20, keyAndValueBytes > MAX_REQUEST_BYTES ? 1 : 0);
     }
 
     public PlanSize plus(PlanSize other) {
-        return new PlanSize(bytes + other.bytes, storedBytes + other.storedBytes);
+        return new PlanSize(
+                bytes + other.bytes, storedBytes + other.storedBytes, oversizedCount + other.oversizedCount);
+    }
+
+    /** Warns of oversized puts. They are still sent, because etcd does not reveal its limit. */
+    public Optional<String> warning(Messages texts) {
+        return oversizedCount == 0 ? Optional.empty() : Optional.of(texts.get("size.oversized", oversizedCount));
     }
 
     /** Returns the worst overflow among the members whose quota is known. Any member can raise NOSPACE for all. */

@@ -18,6 +18,7 @@ import io.e3fx.keyspace.formats.FileContents;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyFiles;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.LeftoverItems;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -129,11 +130,14 @@ public final class TreePlanner {
         Bytes prefix = naming.prefix(directory);
         TreePath top = naming.top(prefix);
         KeyNaming.Wanted wanted = naming.wanted(contents, prefix, top, now);
+        Losses leftovers = naming.hasTextPaths()
+                ? Losses.NONE
+                : LeftoverItems.find(keys.inBulk(), wanted.listEnds(), naming.separator());
         return compare(
                 Transfer.to(kind, top, top),
                 wanted.subtree(),
                 wanted.mayOmit(),
-                contents.losses().plus(wanted.losses()),
+                contents.losses().plus(wanted.losses()).plus(leftovers),
                 scope);
     }
 

@@ -49,7 +49,10 @@ class ForeignDumpsTest {
     void readsTheSameKeyFromEachDump(String text) throws Exception {
         assertThat(read("dump", text))
                 .isEqualTo(new FileContents(
-                        List.of(new FileEntry("/app/mode", "fast")), FileContents.Naming.WHOLE, Losses.NONE));
+                        List.of(new FileEntry("/app/mode", "fast")),
+                        FileContents.Naming.WHOLE,
+                        Losses.NONE,
+                        List.of()));
     }
 
     @ParameterizedTest

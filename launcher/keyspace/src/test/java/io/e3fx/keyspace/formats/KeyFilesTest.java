@@ -194,7 +194,8 @@ class KeyFilesTest {
                 .isEqualTo(new FileContents(
                         List.of(new FileEntry("/a/b", "x"), new FileEntry("/c", "")),
                         FileContents.Naming.WHOLE,
-                        new Losses(Map.of(Loss.TTL, List.of("/c")), Map.of(Loss.TTL, 1))));
+                        new Losses(Map.of(Loss.TTL, List.of("/c")), Map.of(Loss.TTL, 1)),
+                        List.of()));
         assertRejected("x.json", "{\"kvs\":[{\"key\":\"L2E=\",\"value\":\"?\"}]}", Fault.UNCLEAR_VALUES, 1);
         assertRejected("x.json", "{\"a\":1,}", Fault.SYNTAX, 1);
         assertRejected("x.json", "{\n\"a\":NaN}", Fault.SYNTAX, 2, 8, "Non-standard token 'NaN'");
@@ -325,7 +326,7 @@ class KeyFilesTest {
                 {"header":{"cluster_id":"14841639068965178418","member_id":"10276657743932975437","revision":"1","raft_term":"2"}}
                 """;
         assertThat(read("range.json", text))
-                .isEqualTo(new FileContents(List.of(), FileContents.Naming.WHOLE, Losses.NONE));
+                .isEqualTo(new FileContents(List.of(), FileContents.Naming.WHOLE, Losses.NONE, List.of()));
     }
 
     @Test
@@ -361,7 +362,7 @@ class KeyFilesTest {
                 {"header":{"cluster_id":14841639068965178418,"member_id":10276657743932975437,"revision":1,"raft_term":2}}
                 """;
         assertThat(read("etcdctl-nothing-found.json", text))
-                .isEqualTo(new FileContents(List.of(), FileContents.Naming.WHOLE, Losses.NONE));
+                .isEqualTo(new FileContents(List.of(), FileContents.Naming.WHOLE, Losses.NONE, List.of()));
     }
 
     @ParameterizedTest

@@ -137,6 +137,7 @@ public final class ImportCommand implements Callable<Integer> {
                 V3Client client = target.connect();
                 progress) {
             keys.losses().describe(ENGLISH).forEach(context::warn);
+            keys.leftoverItems(client.keys().inBulk()).describe(ENGLISH).forEach(context::warn);
             FileImport run =
                     new FileImport(keys, setsTtls ? Plan.Kind.IMPORT : Plan.Kind.FROM_FILE, client, () -> false);
             run.onProgress(done -> progress.show("Checked", done, keys.keyCount()));
@@ -231,6 +232,7 @@ public final class ImportCommand implements Callable<Integer> {
                 members.stream().anyMatch(member -> member.quotaBytes().isPresent());
         context.print(List.of("Size: " + Sizes.text(size.bytes()) + " of keys and values"
                 + (isQuotaKnown ? "" : "; the cluster does not reveal its quota, so they may not fit")));
+        size.warning(ENGLISH).ifPresent(context::warn);
         Optional<String> overflow = size.overflow(members).map(found -> found.describe(ENGLISH));
         if (overflow.isPresent() && !ignoresQuota) {
             throw rejected(overflow.get() + " Free space or raise the quota, or pass --ignore-quota to write anyway.");

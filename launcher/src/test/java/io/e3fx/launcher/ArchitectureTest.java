@@ -27,7 +27,7 @@ class ArchitectureTest {
             cli: bench cli.cluster cli.command cli.completion cli.diagnostics cli.etcdctl cli.etcdctl.v2 \
                 cli.etcdctl.v3 cli.members cli.terminal cli.transfer cluster..
             cli.cluster: cli.command cli.eject cli.terminal cluster.. transfer
-            cli.command: cli.etcdctl cli.terminal cluster..
+            cli.command: cli.etcdctl cli.terminal cluster.. recovery
             cli.completion: cli.eject
             cli.diagnostics: bench cli.command cli.terminal cluster.. experiment health usage
             cli.eject: cluster..
@@ -37,7 +37,7 @@ class ArchitectureTest {
             cli.etcdctl.v3: cli.etcdctl cli.terminal
             cli.members: cli.command cli.terminal cluster..
             cli.terminal:
-            cli.transfer: cli.command cli.terminal cluster.. health transfer usage
+            cli.transfer: cli.command cli.eject cli.terminal cluster.. health recovery transfer usage
             cluster: transfer cluster.files cluster.logs cluster.owner cluster.ports cluster.process cluster.spec
             cluster.doctor: cluster cluster.ports cluster.process cluster.spec
             cluster.files: cluster.ports cluster.process cluster.spec
@@ -48,6 +48,7 @@ class ArchitectureTest {
             cluster.spec:
             experiment: cluster..
             health: usage
+            recovery: cluster..
             transfer:
             usage:
             """);

@@ -56,6 +56,9 @@ class ArchitectureTest {
     static final ArchRule machineUsesTheValuesOnly = onlyUses("machine", "v2", "v3", "cluster");
 
     @ArchTest
+    static final ArchRule recoveryUsesTheStoresAndTheirMessages = onlyUses("recovery", "api.v3", "machine", "v3");
+
+    @ArchTest
     static final ArchRule leaseUsesTheMachine = onlyUses("lease", "machine", "v3");
 
     @ArchTest

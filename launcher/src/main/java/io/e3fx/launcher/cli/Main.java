@@ -29,6 +29,7 @@ import io.e3fx.launcher.cli.members.MembershipCommands;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.transfer.ExportCommand;
 import io.e3fx.launcher.cli.transfer.ImportCommand;
+import io.e3fx.launcher.cli.transfer.RecoverCommand;
 import io.e3fx.launcher.cluster.UserCaches;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.NotRunningException;
@@ -163,6 +164,7 @@ public final class Main {
         commands.put("save", () -> new SaveCommand(context));
         commands.put("import", () -> new ImportCommand(context));
         commands.put("export", () -> new ExportCommand(context));
+        commands.put("recover", () -> new RecoverCommand(context));
         commands.put("eject", () -> new EjectCommand(context));
         commands.put("env", () -> new EnvCommand(context));
         commands.put("bench", () -> new BenchCommand(context));

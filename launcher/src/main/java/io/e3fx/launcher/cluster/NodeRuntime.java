@@ -89,6 +89,14 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
         return command;
     }
 
+    /** Returns a builder for a process that runs another main class of the node, without a member's JVM options. */
+    public ProcessBuilder tool(String mainClass, List<String> jvmOptions) {
+        List<String> command = new ArrayList<>(List.of(java().toString()));
+        command.addAll(jvmOptions);
+        command.addAll(List.of("-cp", nodeJar.toString(), mainClass));
+        return NodeCommand.processBuilder(command);
+    }
+
     private static Optional<Path> besideLauncher() {
         CodeSource source = NodeRuntime.class.getProtectionDomain().getCodeSource();
         if (source == null) {

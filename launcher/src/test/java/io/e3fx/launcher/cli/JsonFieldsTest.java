@@ -37,7 +37,8 @@ class JsonFieldsTest {
      */
     static List<String> listings() {
         return CommandHelpTest.commands().stream()
-                .filter(command -> !Set.of("bench", "du", "experiment").contains(command))
+                .filter(command ->
+                        !Set.of("bench", "du", "experiment", "recover").contains(command))
                 .filter(command -> CommandHelpTest.line()
                                 .getSubcommands()
                                 .get(command)

@@ -108,6 +108,11 @@ public final class AtomicFile implements Closeable {
         sync(target.resolveSibling("."));
     }
 
+    /** {@return the temporary file, for another process to write instead of {@link #out}} */
+    public Path temporary() {
+        return temporary;
+    }
+
     /** {@return an unbuffered stream to the temporary file; closing it has no effect} */
     public OutputStream out() {
         return new FilterOutputStream(Channels.newOutputStream(channel)) {

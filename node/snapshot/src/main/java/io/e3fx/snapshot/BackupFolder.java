@@ -89,7 +89,7 @@ final class BackupFolder {
     }
 
     /** Returns the files below the folder, in order. Follows links to files, but not to folders. */
-    private static List<Path> files(Path folder) throws IOException {
+    static List<Path> files(Path folder) throws IOException {
         List<Path> files = new ArrayList<>();
         Queue<Path> folders = new ArrayDeque<>(List.of(folder));
         for (int count = 0; !folders.isEmpty(); ) {
@@ -111,7 +111,7 @@ final class BackupFolder {
         return files.stream().sorted().toList();
     }
 
-    private static String portable(Path path) {
+    static String portable(Path path) {
         return path.toString().replace(File.separatorChar, '/');
     }
 }

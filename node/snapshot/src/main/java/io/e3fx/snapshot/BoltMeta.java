@@ -2,6 +2,9 @@ package io.e3fx.snapshot;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -46,20 +49,21 @@ record BoltMeta(int pageBytes, long rootPage, long pageCount, long transaction) 
     }
 
     /**
-     * Returns the newer of a database's two meta pages, ignoring an invalid one.
+     * Returns those of a database's two meta pages that are valid, the newer first.
      *
      * @param head the first bytes of the file
      */
-    static Optional<BoltMeta> newest(ByteBuffer head) {
-        Optional<BoltMeta> newest = at(head, 0);
+    static List<BoltMeta> valid(ByteBuffer head) {
+        List<BoltMeta> valid = new ArrayList<>(at(head, 0).stream().toList());
         for (int offset = MIN_PAGE_BYTES; offset <= MAX_PAGE_BYTES; offset *= 2) {
             BoltMeta second = at(head, offset).orElse(null);
             if (second != null && second.pageBytes == offset) {
-                return newest.filter(first -> first.transaction >= second.transaction)
-                        .or(() -> Optional.of(second));
+                valid.add(second);
+                break;
             }
         }
-        return newest;
+        valid.sort(Comparator.comparingLong(BoltMeta::transaction).reversed());
+        return valid;
     }
 
     private static Optional<BoltMeta> at(ByteBuffer head, int offset) {

@@ -18,8 +18,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,11 @@ final class DatabaseFile implements Closeable {
     private final @Nullable Unpacking unpacking;
 
     private DatabaseFile(Path path, @Nullable Unpacking unpacking) throws IOException {
-        this.meta = meta(head(path));
+        this(path, metas(head(path)).getFirst(), unpacking);
+    }
+
+    DatabaseFile(Path path, BoltMeta meta, @Nullable Unpacking unpacking) throws IOException {
+        this.meta = meta;
         this.length = Files.size(path);
         if (length < meta.databaseBytes()) {
             throw SnapshotException.truncated("it has " + length + " of " + meta.databaseBytes() + " bytes");
@@ -102,7 +106,7 @@ final class DatabaseFile implements Closeable {
      * archive is deleted after the check.
      */
     LaterWrites checkWal(long appliedIndex) throws InterruptedException {
-        LaterWrites writes = hasHash() ? new LaterWrites.None() : WalReader.laterWrites(path, appliedIndex);
+        LaterWrites writes = hasHash() ? new LaterWrites.None() : LaterWriteCount.of(path, appliedIndex);
         // Delete the files unpacked from the archive now, so that they are not left behind if the process is killed.
         // The database is already open, so it stays readable.
         if (unpacking != null) {
@@ -111,11 +115,12 @@ final class DatabaseFile implements Closeable {
         return writes;
     }
 
-    static BoltMeta meta(byte[] head) throws SnapshotException {
+    /** Returns the valid meta pages, the newer first. There is at least one. */
+    static List<BoltMeta> metas(byte[] head) throws SnapshotException {
         ByteBuffer bytes = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
-        Optional<BoltMeta> meta = BoltMeta.newest(bytes);
-        if (meta.isPresent()) {
-            return meta.get();
+        List<BoltMeta> metas = BoltMeta.valid(bytes);
+        if (!metas.isEmpty()) {
+            return metas;
         }
         if (BoltMeta.hasMagic(bytes)) {
             throw head.length < BoltMeta.BYTES

@@ -70,6 +70,13 @@ public final class SnapshotException extends IOException {
         return new SnapshotException(Reason.CORRUPT, "the snapshot is corrupt: " + detail);
     }
 
+    /** Returns the cause without the words that call the file a snapshot. */
+    public String detail() {
+        return String.valueOf(getMessage())
+                .replaceFirst("^(not an etcd snapshot|the snapshot is corrupt): ", "")
+                .replaceFirst("^the snapshot", "it");
+    }
+
     public Reason reason() {
         return reason;
     }

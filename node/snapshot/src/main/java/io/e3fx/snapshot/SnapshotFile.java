@@ -1,6 +1,10 @@
 package io.e3fx.snapshot;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.e3fx.messages.AlarmMember;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.snapshot.BoltReader.Page;
 import io.e3fx.snapshot.BoltWriter.Pair;
@@ -44,6 +48,10 @@ public final class SnapshotFile implements Closeable {
     }
 
     private SnapshotFile(DatabaseFile file) throws IOException, InterruptedException {
+        this(file, true);
+    }
+
+    private SnapshotFile(DatabaseFile file, boolean checksWal) throws IOException, InterruptedException {
         this.file = file;
         this.reader = new BoltReader(file);
         Map<String, Page> buckets = reader.buckets();
@@ -61,7 +69,7 @@ public final class SnapshotFile implements Closeable {
         long[] lastRevision = {0};
         reader.forLastLeaf(keys, entry -> lastRevision[0] = Buckets.revision(entry.key()));
         this.info = Buckets.info(rows, lastRevision[0]);
-        this.laterWrites = file.checkWal(info.raftIndex());
+        this.laterWrites = checksWal ? file.checkWal(info.raftIndex()) : new LaterWrites.Unknown();
     }
 
     static List<Pair> pairs(BoltReader reader, Page bucket) throws IOException, InterruptedException {
@@ -88,6 +96,31 @@ public final class SnapshotFile implements Closeable {
         DatabaseFile file = DatabaseFile.open(locate(path), _ -> {});
         try {
             return new SnapshotFile(file);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Counts the valid meta pages of a database. Each names the tree of one of the last two commits.
+     *
+     * @throws SnapshotException if there is none
+     */
+    public static int metaPageCount(Path database) throws IOException {
+        return DatabaseFile.metas(DatabaseFile.head(database)).size();
+    }
+
+    /**
+     * Opens a member's database without checking its WAL.
+     *
+     * @param age 0 for the newer valid meta page, or 1 for the older, whose pages a later commit may have reused
+     */
+    public static SnapshotFile openAtMetaPage(Path database, int age) throws IOException, InterruptedException {
+        var file = new DatabaseFile(
+                database, DatabaseFile.metas(DatabaseFile.head(database)).get(age), null);
+        try {
+            return new SnapshotFile(file, false);
         } catch (IOException | InterruptedException | RuntimeException e) {
             file.close();
             throw e;
@@ -166,6 +199,38 @@ public final class SnapshotFile implements Closeable {
      */
     public LaterWrites laterWrites() {
         return laterWrites;
+    }
+
+    /** Returns the members by ID. A file that e3fx wrote has none. After a restore, etcd 3.4 also keeps the former ones. */
+    public Map<Long, EtcdMember> members() throws IOException, InterruptedException {
+        Map<Long, EtcdMember> members = new HashMap<>();
+        try {
+            for (Pair row : rows("members")) {
+                long id = Long.parseUnsignedLong(new String(row.key(), UTF_8), 16);
+                members.put(id, EtcdMember.parse(id, ByteString.copyFrom(row.value())));
+            }
+        } catch (IOException | IllegalArgumentException _) {
+            throw SnapshotException.corrupt("a member is malformed");
+        }
+        return members;
+    }
+
+    /** Returns the active alarms. */
+    public List<AlarmMember> alarms() throws IOException, InterruptedException {
+        List<AlarmMember> alarms = new ArrayList<>();
+        try {
+            for (Pair row : rows("alarm")) {
+                alarms.add(AlarmMember.parseFrom(row.key()));
+            }
+        } catch (InvalidProtocolBufferException _) {
+            throw SnapshotException.corrupt("an alarm is malformed");
+        }
+        return alarms;
+    }
+
+    private List<Pair> rows(String bucket) throws IOException, InterruptedException {
+        Page root = reader.buckets().get(bucket);
+        return root == null ? List.of() : pairs(reader, root);
     }
 
     /** The size of the database, with its free pages. */

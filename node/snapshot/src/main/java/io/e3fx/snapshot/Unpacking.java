@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,7 +44,7 @@ final class Unpacking {
     private static final String GZIP = "\u001f\u008b";
     private static final String ZIP = "PK\3\4";
     private static final int TAR_MAGIC_OFFSET = 257;
-    private static final Pattern WAL = Pattern.compile("(.*/|)wal/(" + WalReader.NAME + ")");
+    private static final Pattern WAL = Pattern.compile("(.*/|)wal/(" + WalSegment.NAME + ")");
 
     private final Path folder;
     private final DoubleConsumer progress;
@@ -59,6 +60,12 @@ final class Unpacking {
      * and empty if the archive has WALs of several databases.
      */
     private @Nullable String walOwner;
+
+    /** Whether files are selected by their names in a data directory, instead of by their content. */
+    private boolean wantsMember;
+
+    /** The folder, within the archive, of the member whose files are unpacked. */
+    private @Nullable String member;
 
     private long totalBytes;
     private int keptCount;
@@ -78,6 +85,23 @@ final class Unpacking {
 
     /** Unpacks a file that starts with {@code head}, and returns the path of the database. */
     Path unpack(Path file, String head) throws IOException, InterruptedException {
+        read(file, head);
+        String databaseName = choice.selected()
+                .orElseThrow(() -> SnapshotException.archive("it is an archive without an uncompressed etcd database"));
+        if (!databaseName.equals(walOwner)) {
+            delete(folder.resolve("wal").toFile());
+        }
+        return Files.move(Objects.requireNonNull(databases.get(databaseName)), folder.resolve("snap/db"));
+    }
+
+    /** Unpacks the databases and the WAL of a data directory, and returns the folder of their folders, if there are any. */
+    Optional<Path> unpackMember(Path file, String head) throws IOException, InterruptedException {
+        wantsMember = true;
+        read(file, head);
+        return member == null ? Optional.empty() : Optional.of(folder);
+    }
+
+    private void read(Path file, String head) throws IOException, InterruptedException {
         String kind = head.startsWith(GZIP) ? "gzip" : head.startsWith(ZIP) ? "zip" : "tar";
         try {
             if (head.startsWith(ZIP)) {
@@ -90,12 +114,6 @@ final class Unpacking {
         } catch (ZipException e) {
             throw SnapshotException.corrupt("its " + kind + " data is invalid (" + e.getMessage() + ")");
         }
-        String databaseName = choice.selected()
-                .orElseThrow(() -> SnapshotException.archive("it is an archive without an uncompressed etcd database"));
-        if (!databaseName.equals(walOwner)) {
-            delete(folder.resolve("wal").toFile());
-        }
-        return Files.move(Objects.requireNonNull(databases.get(databaseName)), folder.resolve("snap/db"));
     }
 
     private void readZip(Path file) throws IOException, InterruptedException {
@@ -132,8 +150,10 @@ final class Unpacking {
                 }
                 // Read to the end of the stream, where gzip verifies its checksum.
                 var _ = copy(in, MAX_BYTES - totalBytes, OutputStream.nullOutputStream(), _ -> {});
+            } else if (wantsMember) {
+                return;
             } else {
-                long bytes = DatabaseFile.meta(head).databaseBytes();
+                long bytes = DatabaseFile.metas(head).getFirst().databaseBytes();
                 reserve(bytes);
                 var _ = copy(
                         in,
@@ -152,7 +172,9 @@ final class Unpacking {
         reserve(bytes);
         Matcher wal = WAL.matcher(name);
         long copied;
-        if (SnapshotChoice.isCandidate(name, peek(in, (int) Math.min(bytes, BoltMeta.BYTES)))) {
+        if (wantsMember) {
+            copied = copy(in, bytes, createMemberFile(name, bytes), done -> progress.accept(done / bytes));
+        } else if (SnapshotChoice.isCandidate(name, peek(in, (int) Math.min(bytes, BoltMeta.BYTES)))) {
             copied = copy(in, bytes, create("snap", UNPACKED, bytes), done -> progress.accept(done / bytes));
             addDatabase(name);
         } else if (wal.matches()) {
@@ -165,6 +187,19 @@ final class Unpacking {
         if (copied < bytes) {
             throw new EOFException();
         }
+    }
+
+    private OutputStream createMemberFile(String name, long bytes) throws IOException {
+        Matcher file = DataDirectory.FILE.matcher(name);
+        if (!file.matches()) {
+            return OutputStream.nullOutputStream();
+        }
+        if (member != null && !member.equals(file.group(1))) {
+            throw SnapshotException.ambiguous(List.of(member, file.group(1)));
+        }
+        member = file.group(1);
+        String path = file.group(2);
+        return create(path.substring(0, path.indexOf('/')), path.substring(path.indexOf('/') + 1), bytes);
     }
 
     /** Keeps the database that has just been unpacked if it may be selected. Otherwise the next one overwrites it. */

@@ -29,7 +29,8 @@ class UnpackingTest {
     private static final String WAL_NAME = "wal/0000000000000000-0000000000000000.wal";
 
     /** A WAL that contains one put, at Raft index 16,383. */
-    private static final byte[] WAL = HexFormat.of().parseHex("0b00000000000000" + "08021a07" + "18ff7f22022200");
+    private static final byte[] WAL =
+            new WalWriter().entry(2, 16_383, WalWriter.PUT).cut();
 
     private final byte[] snapshot;
     private final byte[] database;

@@ -29,6 +29,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.DoubleConsumer;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
@@ -41,8 +42,11 @@ public final class EtcdSnapshots {
 
     /** Encodes the state as a file for {@code etcdctl snapshot save}. Takes time in proportion to the data. */
     public static SnapshotStream write(Applied applied) {
-        V3Store store = applied.state().v3();
-        AuthStore auth = applied.state().v3Auth();
+        return write(applied.state().v3(), applied.state().v3Auth(), applied.raftIndex(), applied.raftTerm());
+    }
+
+    /** Encodes the stores as they are after the given Raft entry. */
+    public static SnapshotStream write(V3Store store, AuthStore auth, long raftIndex, long raftTerm) {
         var info = new SnapshotInfo(
                 store.revision(),
                 Math.max(0, store.keyspace().compactedRevision()),
@@ -54,8 +58,8 @@ public final class EtcdSnapshots {
                         auth.revision(),
                         auth.users().values().stream().map(EtcdSnapshots::user).toList(),
                         auth.roles().values().stream().map(EtcdSnapshots::role).toList()),
-                applied.raftIndex(),
-                applied.raftTerm(),
+                raftIndex,
+                raftTerm,
                 "");
         List<KeyValue> history = history(store.keyspace());
         return new SnapshotStream(info, () -> changes(history.iterator()));
@@ -139,8 +143,25 @@ public final class EtcdSnapshots {
         long[] bytes = {0};
         file.forEachChange(_ -> {}, change -> bytes[0] += version(change).bytes());
         heap.checkKeysFit(bytes[0]);
+        V3Store store = readStore(file, _ -> {});
+        boolean hasCheckpoints =
+                store.leases().byId().values().stream().anyMatch(lease -> lease.checkpointSeconds() > 0);
+        return new State(
+                hasCheckpoints ? DataFormat.THREE : DataFormat.TWO,
+                members,
+                Optional.empty(),
+                TreePMap.empty(),
+                State.initial(members).v2(),
+                store,
+                auth(info.auth()));
+    }
+
+    /** Loads the keys, their history and the leases. */
+    public static V3Store readStore(SnapshotFile file, DoubleConsumer progress)
+            throws IOException, InterruptedException {
+        SnapshotInfo info = file.info();
         List<KeyValue> log = new ArrayList<>();
-        file.forEachChange(_ -> {}, change -> log.add(version(change)));
+        file.forEachChange(progress, change -> log.add(version(change)));
         TreePMap<Long, V3Lease> leases = TreePMap.empty();
         for (SnapshotInfo.Lease lease : info.leases()) {
             leases = leases.plus(
@@ -152,18 +173,9 @@ public final class EtcdSnapshots {
                             Math.max(0, lease.remainingSeconds()),
                             TreePSet.empty()));
         }
-        boolean hasCheckpoints = leases.values().stream().anyMatch(lease -> lease.checkpointSeconds() > 0);
         // Free all compacted versions, because etcd may have saved the snapshot before it finished a compaction.
-        V3Store store = V3Store.restored(keyspace(log, info), new V3Leases(leases, leases.size(), 0), SpaceQuota.FREE)
+        return V3Store.restored(keyspace(log, info), new V3Leases(leases, leases.size(), 0), SpaceQuota.FREE)
                 .swept(Integer.MAX_VALUE);
-        return new State(
-                hasCheckpoints ? DataFormat.THREE : DataFormat.TWO,
-                members,
-                Optional.empty(),
-                TreePMap.empty(),
-                State.initial(members).v2(),
-                store,
-                auth(info.auth()));
     }
 
     private static Keyspace keyspace(List<KeyValue> log, SnapshotInfo info) {
@@ -195,7 +207,7 @@ public final class EtcdSnapshots {
                 kv.getLease());
     }
 
-    private static AuthStore auth(SnapshotInfo.Auth auth) {
+    public static AuthStore auth(SnapshotInfo.Auth auth) {
         TreePMap<String, V3User> users = TreePMap.empty();
         for (SnapshotInfo.User user : auth.users()) {
             // etcd accepts any text as a password hash. If the text is not a bcrypt hash, no password matches.

@@ -15,7 +15,7 @@ import org.pcollections.TreePSet;
  */
 public record V3Lease(long id, long ttlSeconds, long grantSequence, long checkpointSeconds, TreePSet<ByteString> keys) {
     /** The ID that means "no lease". */
-    static final long NONE = 0;
+    public static final long NONE = 0;
 
     /** etcd's limit, about 285 years. */
     static final long MAX_TTL_SECONDS = 9_000_000_000L;

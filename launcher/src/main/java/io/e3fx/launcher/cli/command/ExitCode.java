@@ -15,5 +15,8 @@ public final class ExitCode {
     /** An experiment completed and the cluster recovered, but an observation differed from the expected result. */
     public static final int UNEXPECTED = 5;
 
+    /** A recovery wrote its file, which may lack acknowledged writes or be inexact. */
+    public static final int PARTIAL = 6;
+
     private ExitCode() {}
 }

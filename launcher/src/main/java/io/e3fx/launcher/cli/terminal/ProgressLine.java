@@ -39,6 +39,16 @@ public final class ProgressLine implements AutoCloseable {
         }
     }
 
+    /** Shows a line such as "Recovering (25%)", for a share from 0 to 1. */
+    public synchronized void show(String verb, double share) {
+        long step = (long) (100 * share);
+        if (console.isTerminal() && (step != shownStep || !verb.equals(shownVerb))) {
+            shownVerb = verb;
+            shownStep = step;
+            draw(verb + " (" + step + "%)");
+        }
+    }
+
     /** Erases the line. Call this before printing anything else; the next {@link #show} draws it again. */
     public synchronized void clear() {
         if (width > 0) {

@@ -41,12 +41,16 @@ final class Alarms {
                 this::handle);
     }
 
-    private void handle(Call call, AlarmRequest request, Responder<AlarmResponse> responder) {
-        Optional<Alarm.Kind> kind = switch (request.getAlarm()) {
+    static Optional<Alarm.Kind> kind(AlarmType type) {
+        return switch (type) {
             case NOSPACE -> Optional.of(Alarm.Kind.NOSPACE);
             case CORRUPT -> Optional.of(Alarm.Kind.CORRUPT);
             case NONE, UNRECOGNIZED -> Optional.empty();
         };
+    }
+
+    private void handle(Call call, AlarmRequest request, Responder<AlarmResponse> responder) {
+        Optional<Alarm.Kind> kind = kind(request.getAlarm());
         if (request.getAction() == AlarmRequest.AlarmAction.GET) {
             list(call, responder, alarm -> kind.orElse(alarm.kind()) == alarm.kind());
         } else {

@@ -198,7 +198,7 @@ final class PasswordHashing {
      * breaks are ignored, as in Go. As in etcd, the decoded content need not be a bcrypt hash; such content matches no
      * password.
      */
-    private static Optional<V3PasswordHash> decode(String hashedPassword) {
+    static Optional<V3PasswordHash> decode(String hashedPassword) {
         String base64 = hashedPassword.replaceAll("[\r\n]", "");
         if (base64.length() % 4 != 0) {
             return Optional.empty();

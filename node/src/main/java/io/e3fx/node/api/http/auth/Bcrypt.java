@@ -61,6 +61,11 @@ public final class Bcrypt {
         return submit(() -> convert.apply(BCrypt.hashpw(truncated(password), BCrypt.gensalt(VERSION, cost, random))));
     }
 
+    /** Hashes a password on this thread, with etcd's default cost. */
+    public static String hashNow(byte[] password) {
+        return BCrypt.hashpw(truncated(password), BCrypt.gensalt(VERSION, DEFAULT_COST));
+    }
+
     /** Checks whether the password matches the hash. */
     public CompletableFuture<Boolean> check(byte[] password, String hash) {
         return submit(() -> BCrypt.checkpw(truncated(password), hash));

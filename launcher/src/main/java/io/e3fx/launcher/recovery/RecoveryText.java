@@ -1,0 +1,113 @@
+package io.e3fx.launcher.recovery;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.task.Messages;
+import io.e3fx.snapshot.Damage;
+import io.e3fx.snapshot.recovery.RecoveryListing;
+import io.e3fx.snapshot.recovery.RecoveryReport;
+import io.e3fx.snapshot.recovery.RecoveryReport.Caveat;
+import java.nio.file.Path;
+import java.text.MessageFormat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.ResourceBundle;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The sentences about a recovery, which the command line shares with the app. Immutable. */
+public record RecoveryText(Messages texts) {
+    public static final String BUNDLE = "io.e3fx.launcher.recovery.recovery";
+
+    public static final RecoveryText ENGLISH = new RecoveryText((name, arguments) -> new MessageFormat(
+                    ResourceBundle.getBundle(BUNDLE, Locale.ROOT).getString(name), Locale.ROOT)
+            .format(arguments));
+
+    /**
+     * Clients may have seen later revisions than the recovered one, and how much later is unknown. This is the bump that
+     * etcd's documentation suggests, which covers a week of 1,500 writes a second.
+     */
+    public static final long REVISION_BUMP = 1_000_000_000;
+
+    /** Says what was done, in order, except for the caveats. Advice to prefer the other members comes first. */
+    public List<String> steps(RecoveryReport report) {
+        List<String> lines = new ArrayList<>();
+        if (report.member().voterCount() > 1) {
+            lines.add(texts.get("recovery.peers", report.member().voterCount()));
+        }
+        lines.addAll(damage(report.damage()));
+        RecoveryReport.Start start = report.start();
+        lines.add(texts.get("recovery.start." + start.source(), plain(start.index()), plain(start.revision())));
+        lines.add(texts.get("recovery.replayed", report.replayedCount()));
+        lines.add(texts.get("recovery.result", report.keyCount(), plain(report.revision())));
+        return lines;
+    }
+
+    public List<String> damage(List<Damage> all) {
+        return all.stream()
+                .map(damage -> texts.get("recovery.damage", damage.file(), damage.detail()))
+                .toList();
+    }
+
+    public List<String> caveats(RecoveryReport report) {
+        return report.caveats().stream().map(caveat -> caveat(caveat, report)).toList();
+    }
+
+    private String caveat(Caveat caveat, RecoveryReport report) {
+        return texts.get(
+                "recovery.caveat." + caveat,
+                report.unknownCommitCount(),
+                plain(report.certainRevision()),
+                plain(report.start().revision()));
+    }
+
+    public String reach(RecoveryListing listing) {
+        return texts.get(
+                "recovery.reach",
+                listing.reach().stream()
+                        .map(range -> texts.get("recovery.range", plain(range.first()), plain(range.last())))
+                        .collect(Collectors.joining(", ")));
+    }
+
+    public String cause(RecoveryListing.Deletion deletion) {
+        return texts.get("recovery.cause." + deletion.cause());
+    }
+
+    /** Returns the deleted key, or the first and the last. Unusual names are quoted. */
+    public String keys(RecoveryListing.Deletion deletion) {
+        return deletion.count() == 1
+                ? key(deletion.firstKey())
+                : texts.get("recovery.range", key(deletion.firstKey()), key(deletion.lastKey()));
+    }
+
+    /** Returns the words of the command that restores the snapshot as a cluster of one member. */
+    public static List<String> restoreCommand(RecoveryReport report, Path file) {
+        RecoveryReport.Member member = report.member();
+        String name = member.name().isEmpty() ? "default" : member.name();
+        List<String> urls = member.peerUrls().isEmpty() ? List.of("http://localhost:2380") : member.peerUrls();
+        return Stream.of(
+                        "etcdutl",
+                        "snapshot",
+                        "restore",
+                        file.toString(),
+                        "--data-dir=restored.etcd",
+                        "--name=" + name,
+                        urls.stream()
+                                .map(url -> name + "=" + url)
+                                .collect(Collectors.joining(",", "--initial-cluster=", "")),
+                        "--initial-advertise-peer-urls=" + String.join(",", urls),
+                        "--bump-revision=" + REVISION_BUMP,
+                        "--mark-compacted")
+                .toList();
+    }
+
+    private static String key(ByteString key) {
+        return Bytes.of(key.toByteArray()).toString();
+    }
+
+    /** Revisions and indexes have no digit grouping, so that they can be pasted into a command. */
+    private static String plain(long number) {
+        return Long.toString(number);
+    }
+}

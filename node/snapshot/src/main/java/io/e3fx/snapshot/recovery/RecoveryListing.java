@@ -1,0 +1,43 @@
+package io.e3fx.snapshot.recovery;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.snapshot.Damage;
+import java.io.Serializable;
+import java.util.List;
+
+/**
+ * The revisions that can be recovered, and the largest deletions among them. It holds no values. Immutable.
+ *
+ * @param reach ascending, and not adjacent
+ * @param deletions those that removed most keys first
+ */
+public record RecoveryListing(List<Damage> damage, List<Revisions> reach, List<Deletion> deletions)
+        implements Serializable {
+
+    public RecoveryListing {
+        damage = List.copyOf(damage);
+        reach = List.copyOf(reach);
+        deletions = List.copyOf(deletions);
+    }
+
+    /** A range of revisions, including both ends. */
+    public record Revisions(long first, long last) implements Serializable {}
+
+    public enum Cause {
+        DELETE,
+        /** A lease was revoked or expired. */
+        REVOKE,
+        /** The deletion is known only from a database's history, which records neither requests nor users. */
+        UNKNOWN
+    }
+
+    /**
+     * A revision that deleted keys. The one before it is within reach.
+     *
+     * @param firstKey the lowest of the {@code count} deleted keys
+     * @param lastKey the highest
+     * @param user empty if the request had none, or it is unknown
+     */
+    public record Deletion(long revision, Cause cause, ByteString firstKey, ByteString lastKey, long count, String user)
+            implements Serializable {}
+}

@@ -1,0 +1,101 @@
+package io.e3fx.node.recovery;
+
+import io.e3fx.messages.AlarmMember;
+import io.e3fx.node.api.v3.LoggedRequest;
+import io.e3fx.node.machine.EtcdSnapshots;
+import io.e3fx.node.v3.KeyValue;
+import io.e3fx.node.v3.Keyspace;
+import io.e3fx.snapshot.EtcdMember;
+import io.e3fx.snapshot.SnapshotFile;
+import io.e3fx.snapshot.SnapshotInfo;
+import io.e3fx.snapshot.WalRun;
+import io.e3fx.snapshot.recovery.RecoveryReport.Source;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoubleConsumer;
+
+/**
+ * A state from which the WAL might be replayed. Only {@link #load} shows whether it is sound.
+ *
+ * @param name the file's name, for reports of damage
+ * @param file absent for the empty store
+ * @param run the entries that continue it
+ */
+record StartingPoint(
+        Source source, String name, Optional<SnapshotFile> file, Map<Long, EtcdMember> members, Optional<WalRun> run) {
+
+    /** The index of the last entry that the state reflects. */
+    long index() {
+        return file.map(SnapshotFile::info).map(SnapshotInfo::raftIndex).orElse(0L);
+    }
+
+    long term() {
+        return file.map(SnapshotFile::info).map(SnapshotInfo::raftTerm).orElse(0L);
+    }
+
+    long revision() {
+        return file.map(SnapshotFile::info).map(SnapshotInfo::revision).orElse(1L);
+    }
+
+    long oldestRevision() {
+        return Math.max(
+                1,
+                file.map(SnapshotFile::info)
+                        .map(SnapshotInfo::compactedRevision)
+                        .orElse(0L));
+    }
+
+    /** The index of the last entry that a replay from here reaches. */
+    long lastIndex() {
+        return run.map(WalRun::lastIndex).orElse(index());
+    }
+
+    /**
+     * Reads the whole state.
+     *
+     * @throws IOException if it is not sound
+     */
+    Stores load(DoubleConsumer progress) throws IOException, InterruptedException {
+        if (file.isEmpty()) {
+            return Stores.EMPTY;
+        }
+        Stores stores = new Stores(
+                EtcdSnapshots.readStore(file.get(), progress),
+                EtcdSnapshots.auth(file.get().info().auth()),
+                false);
+        requireEveryRevision(stores.store().keyspace());
+        for (AlarmMember stored : file.get().alarms()) {
+            for (var alarm : LoggedRequest.alarm(stored).stream().toList()) {
+                stores = stores.apply(new LoggedRequest.AlarmChange(alarm, true));
+            }
+        }
+        return term() == 0 && run.isPresent() ? withLoggedAlarms(stores, run.get()) : stores;
+    }
+
+    /** Each revision changes a key, so a revision without a row shows that a page is damaged or was reused. */
+    private void requireEveryRevision(Keyspace keyspace) throws IOException {
+        long previous = oldestRevision();
+        for (KeyValue change : keyspace.changes(previous + 1)) {
+            if (change.modRevision() > previous + 1) {
+                break;
+            }
+            previous = change.modRevision();
+        }
+        if (previous != keyspace.revision()) {
+            throw new IOException("its history lacks revision " + (previous + 1));
+        }
+    }
+
+    /** etcd 3.4, which stores no term, stores an alarm without updating the index. Its alarms may thus be too new. */
+    private Stores withLoggedAlarms(Stores loaded, WalRun log) throws IOException, InterruptedException {
+        Stores stores = loaded;
+        for (long index = log.firstIndex(); index <= index(); index++) {
+            WalRun.Entry entry = log.entry(index);
+            if (entry.isRequest() && LoggedRequest.isAlarm(entry.data())) {
+                stores = stores.apply(LoggedRequest.decode(entry.data()));
+            }
+        }
+        return stores;
+    }
+}

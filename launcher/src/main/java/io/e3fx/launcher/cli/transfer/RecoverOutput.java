@@ -46,7 +46,10 @@ final class RecoverOutput {
         Table table = new Table("REVISION", "KEYS", "CAUSE", "USER", "RANGE");
         for (RecoveryListing.Deletion deletion : listing.deletions()) {
             table.row(Stream.of(
-                            String.valueOf(deletion.revision()),
+                            deletion.revision()
+                                    + (deletion.lastRevision() > deletion.revision()
+                                            ? " to " + deletion.lastRevision()
+                                            : ""),
                             String.valueOf(deletion.count()),
                             ENGLISH.cause(deletion),
                             deletion.user().isEmpty()
@@ -59,7 +62,7 @@ final class RecoverOutput {
         lines.add("");
         lines.addAll(table.lines(context.colours()));
         lines.add("");
-        lines.add("To recover the state before the first of these, pass OUT and --revision "
+        lines.add("To recover the state before the top row, pass OUT and --revision "
                 + (listing.deletions().getFirst().revision() - 1) + ".");
         return lines;
     }
@@ -105,6 +108,7 @@ final class RecoverOutput {
     private static JsonObject json(RecoveryListing.Deletion deletion) {
         return JsonObject.EMPTY
                 .with("revision", deletion.revision())
+                .with("lastRevision", deletion.lastRevision())
                 .with("cause", name(deletion.cause()))
                 .with("keys", deletion.count())
                 .with("firstKey", text(deletion.firstKey()))

@@ -32,12 +32,21 @@ public record RecoveryListing(List<Damage> damage, List<Revisions> reach, List<D
     }
 
     /**
-     * A revision that deleted keys. The one before it is within reach.
+     * A revision that deleted keys, or a series of similar ones. Other writes may lie between those of a series.
      *
+     * @param revision the first that deleted a key; the one before it is within reach
+     * @param lastRevision the same, unless it is a series
      * @param firstKey the lowest of the {@code count} deleted keys
      * @param lastKey the highest
      * @param user empty if the request had none, or it is unknown
      */
-    public record Deletion(long revision, Cause cause, ByteString firstKey, ByteString lastKey, long count, String user)
+    public record Deletion(
+            long revision,
+            long lastRevision,
+            Cause cause,
+            ByteString firstKey,
+            ByteString lastKey,
+            long count,
+            String user)
             implements Serializable {}
 }

@@ -1,11 +1,15 @@
 package io.e3fx.launcher.recovery;
 
+import com.google.protobuf.ByteString;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.snapshot.DataDirectory;
 import io.e3fx.snapshot.LaterWrites;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.Wal;
 import io.e3fx.snapshot.recovery.RecoveryException;
+import io.e3fx.snapshot.recovery.RecoveryException.Reason;
+import io.e3fx.snapshot.recovery.RecoveryListing;
 import io.e3fx.snapshot.recovery.RecoveryReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +19,8 @@ import java.util.function.DoubleConsumer;
 
 /**
  * The most complete state of whatever the user names as a backup. A data directory is recovered into a temporary file,
- * which only the user can read, and which closing deletes. Immutable.
+ * which only the user can read, and which is deleted on closing or when the JVM exits. Immutable. The static methods
+ * block, report progress from 0 to 1, and are cancelled by interruption.
  *
  * @param file what to open with {@link SnapshotFile}: the recovered file, or else the path that the user gave
  * @param report present if {@code file} was recovered
@@ -24,47 +29,114 @@ import java.util.function.DoubleConsumer;
 public record Backup(Path file, Optional<RecoveryReport> report, Optional<RecoveryException> refusal)
         implements AutoCloseable {
 
+    /** The revision that stands for the last one that can be recovered. */
+    public static final long NEWEST = 0;
+
+    /** Recovers a data directory if its database is unreadable, or may lack writes that are in its WAL. */
+    public static Backup open(Path path, DoubleConsumer progress) throws InterruptedException {
+        return openNewest(path, true, progress);
+    }
+
     /**
-     * Recovers a data directory if its database is unreadable, or may lack writes that are in its WAL. Blocks; interrupt
-     * the thread to cancel.
+     * Recovers a data directory even if its database is complete, so that there is a report.
+     *
+     * @throws IOException only for a revision other than {@link #NEWEST}, for which the database cannot stand in
      */
-    public static Backup open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
-        Optional<DataDirectory> found = directoryWithWal(path, progress);
+    public static Backup recover(Path path, long revision, DoubleConsumer progress)
+            throws IOException, InterruptedException {
+        if (revision == NEWEST) {
+            return openNewest(path, false, progress);
+        }
+        try (DataDirectory directory = require(path, progress)) {
+            return recover(directory, revision, progress);
+        }
+    }
+
+    /** Lists the revisions of a data directory that can be recovered, and the largest deletions below a prefix. */
+    public static RecoveryListing list(Path path, ByteString prefix, DoubleConsumer progress)
+            throws IOException, InterruptedException {
+        try (DataDirectory directory = require(path, progress)) {
+            return new DeadMember(directory).list(prefix, progress);
+        }
+    }
+
+    /** Whether writing the file would change the backup at {@code path}. */
+    public static boolean isChangedBy(Path path, Path file) throws IOException, InterruptedException {
+        if (isSame(file, path) || isSame(file, located(path))) {
+            return true;
+        }
+        Path folder = file.toAbsolutePath().resolveSibling(".");
+        boolean isUnpacked = Files.isDirectory(path) || path.toRealPath().endsWith(Path.of("snap", "db"));
+        Optional<DataDirectory> found = isUnpacked ? find(path, _ -> {}) : Optional.empty();
+        return found.isPresent()
+                && (isSame(folder, found.get().wal())
+                        || isSame(folder, found.get().database().resolveSibling(".")));
+    }
+
+    private static boolean isSame(Path one, Path other) throws IOException {
+        return Files.exists(one) && Files.exists(other) && Files.isSameFile(one, other);
+    }
+
+    private static Backup openNewest(Path path, boolean mayUseDatabase, DoubleConsumer progress)
+            throws InterruptedException {
+        Optional<DataDirectory> found = findUnpacking(path, progress);
         if (found.isEmpty()) {
             return asGiven(path, Optional.empty());
         }
         try (DataDirectory directory = found.get()) {
-            return isComplete(directory)
+            return Wal.files(directory.wal()).isEmpty() || (mayUseDatabase && isComplete(directory))
                     ? asGiven(path, Optional.empty())
-                    : recover(new DeadMember(directory), 0, progress);
-        } catch (RecoveryException refusal) {
-            return asGiven(path, Optional.of(refusal));
+                    : recover(directory, NEWEST, progress);
+        } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            return asGiven(
+                    path,
+                    Optional.of(
+                            e instanceof RecoveryException refusal
+                                    ? refusal
+                                    : new RecoveryException(Reason.FAILED, ClusterException.reason(e))));
         }
     }
 
-    /** Returns the data directory at the path, if there is exactly one and it has a WAL. The caller closes it. */
-    public static Optional<DataDirectory> directoryWithWal(Path path, DoubleConsumer progress)
+    private static DataDirectory require(Path path, DoubleConsumer progress)
+            throws RecoveryException, InterruptedException {
+        return findUnpacking(path, progress)
+                .orElseThrow(() -> new RecoveryException(Reason.FAILED, path + " has no readable data directory"));
+    }
+
+    /** Finds the data directory at the path, or in the only archive of a folder. The caller closes it. */
+    private static Optional<DataDirectory> findUnpacking(Path path, DoubleConsumer progress)
             throws InterruptedException {
-        Optional<DataDirectory> found = Optional.empty();
+        Optional<DataDirectory> found = find(path, progress);
+        return found.isEmpty() && Files.isDirectory(path) ? find(located(path), progress) : found;
+    }
+
+    private static Optional<DataDirectory> find(Path path, DoubleConsumer progress) throws InterruptedException {
         try {
-            found = DataDirectory.open(path, progress);
-            if (found.isPresent() && !Wal.files(found.get().wal()).isEmpty()) {
-                return found;
-            }
+            return DataDirectory.open(path, progress);
         } catch (IOException _) {
             // Opening the path as a snapshot reports the problem, if it matters there.
+            return Optional.empty();
         }
-        found.ifPresent(DataDirectory::close);
-        return Optional.empty();
     }
 
-    /** Recovers a member at a revision, or at the newest for 0. */
-    public static Backup recover(DeadMember member, long revision, DoubleConsumer progress)
+    private static Path located(Path path) throws InterruptedException {
+        try {
+            return SnapshotFile.locate(path);
+        } catch (IOException _) {
+            return path;
+        }
+    }
+
+    private static Backup recover(DataDirectory directory, long revision, DoubleConsumer progress)
             throws IOException, InterruptedException {
         Path file = Files.createTempFile("e3fx-recovered-", ".db");
-        file.toFile().deleteOnExit();
         try {
-            return new Backup(file, Optional.of(member.recover(file, revision, progress)), Optional.empty());
+            file.toFile().deleteOnExit();
+            RecoveryReport report = new DeadMember(directory).recover(file, revision, progress);
+            return new Backup(file, Optional.of(report), Optional.empty());
         } catch (IOException | InterruptedException | RuntimeException e) {
             Files.deleteIfExists(file);
             throw e;
@@ -90,7 +162,10 @@ public record Backup(Path file, Optional<RecoveryReport> report, Optional<Recove
         return new Backup(path, Optional.empty(), refusal);
     }
 
-    /** Deletes a recovered file. Windows cannot delete it while it is open; it then goes when the process exits. */
+    /**
+     * Deletes a recovered file. A reader that has opened it can continue. Windows cannot delete it while it is open; it
+     * then goes with the next call, or when the JVM exits.
+     */
     @Override
     public void close() {
         if (report.isPresent()) {

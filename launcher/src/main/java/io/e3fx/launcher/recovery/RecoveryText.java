@@ -39,9 +39,21 @@ public record RecoveryText(Messages texts) {
         lines.addAll(damage(report.damage()));
         RecoveryReport.Start start = report.start();
         lines.add(texts.get("recovery.start." + start.source(), plain(start.index()), plain(start.revision())));
-        lines.add(texts.get("recovery.replayed", report.replayedCount()));
-        lines.add(texts.get("recovery.result", report.keyCount(), plain(report.revision())));
+        lines.addAll(outcome(report));
         return lines;
+    }
+
+    /** Says how much of the WAL was replayed, and with what result. */
+    public List<String> outcome(RecoveryReport report) {
+        return List.of(
+                texts.get("recovery.replayed", report.replayedCount()),
+                texts.get("recovery.result", report.keyCount(), plain(report.revision())));
+    }
+
+    /** Returns the caveats, and then the damage. */
+    public List<String> warnings(RecoveryReport report) {
+        return Stream.concat(caveats(report).stream(), damage(report.damage()).stream())
+                .toList();
     }
 
     public List<String> damage(List<Damage> all) {

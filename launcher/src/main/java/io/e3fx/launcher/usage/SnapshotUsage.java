@@ -18,8 +18,11 @@ public final class SnapshotUsage {
     /**
      * Returns the space that the keys with the prefix use. The {@link Space} in the result covers the whole file,
      * regardless of the prefix.
+     *
+     * @param databaseBytes the size of the member's database, from which that of a recovered file differs; 0 if unknown
      */
-    public static Usage of(SnapshotIndex index, Bytes prefix, char separator) throws InterruptedException {
+    public static Usage of(SnapshotIndex index, long databaseBytes, Bytes prefix, char separator)
+            throws InterruptedException {
         long revision = index.file().info().revision();
         // Order the rows so that each key's newest row comes last: list the deletions before the live rows, then sort
         // stably by key.
@@ -54,7 +57,9 @@ public final class SnapshotUsage {
                 tally.mostRewritten(),
                 Optional.empty(),
                 false,
-                Optional.of(Space.ofSnapshot(index.file().databaseBytes(), liveBytes, historyBytes)));
+                databaseBytes == 0
+                        ? Optional.empty()
+                        : Optional.of(Space.ofSnapshot(databaseBytes, liveBytes, historyBytes)));
     }
 
     private static long bytesOfAllVersions(Row newest) {

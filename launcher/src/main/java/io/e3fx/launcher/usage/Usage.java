@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param mostRewritten the existing keys that were written more than once, ranked by their number of writes
  * @param member the member that reported {@code space}; absent for a snapshot
  * @param isRestricted whether the user may read only part of the prefix; only that part is counted
- * @param space the database size and quota; absent if the member does not report them to this user
+ * @param space the database size and quota; absent if the member does not report them to this user, or if a
+ *     recovery does not show them
  */
 public record Usage(
         long revision,

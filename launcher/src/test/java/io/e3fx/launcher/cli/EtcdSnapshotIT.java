@@ -20,9 +20,7 @@ import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,42 +107,6 @@ class EtcdSnapshotIT {
             writeAndCompact(client);
             etcdctl(etcd.endpoints().getFirst(), "--user=root:secret defrag");
             assertThat(range(client, revision)).isNotEmpty();
-        }
-    }
-
-    @Test
-    void warnsOfWritesThatAreOnlyInTheWal() throws Exception {
-        Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "the real etcd is installed");
-        Path data = home.resolve("source/etcd1");
-        Path database = data.resolve("member/snap/db");
-        Path earlier = home.resolve("earlier.db");
-        putAndStop(1);
-        assertThat(CommandRun.of(home, "du", "--file", data.toString()).err()).isEmpty();
-        Files.copy(database, earlier);
-        putAndStop(3);
-        // Simulate a crash before etcd committed the latest writes to its database.
-        Files.copy(earlier, database, StandardCopyOption.REPLACE_EXISTING);
-
-        for (Path path : List.of(data, database)) {
-            CommandRun du = CommandRun.of(home, "du", "--file", path.toString());
-            assertThat(du.status()).isZero();
-            assertThat(du.err()).contains("WAL has 3 writes");
-        }
-        assertThat(CommandRun.of(home, "du", "--file", earlier.toString()).err())
-                .contains("WAL could not be checked");
-        ClusterFixture.prepare(home.resolve("clusters/copy"));
-        CommandRun up = CommandProcess.run(home, "up", "copy", "--detach", "--from", data.toString());
-        assertThat(up.status()).as(up.out() + up.err()).isZero();
-        assertThat(up.out()).contains("WAL has 3 writes");
-    }
-
-    private void putAndStop(int count) throws Exception {
-        try (RealEtcdCluster etcd = RealEtcdCluster.start(home.resolve("source"), 1)) {
-            for (int i = 0; i < count; i++) {
-                etcdctl(etcd.endpoints().getFirst(), "put key value");
-            }
-            // Defragmenting makes etcd commit pending writes to its database.
-            etcdctl(etcd.endpoints().getFirst(), "defrag");
         }
     }
 

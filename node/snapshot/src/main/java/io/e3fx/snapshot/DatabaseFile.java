@@ -147,6 +147,10 @@ final class DatabaseFile implements Closeable {
         return meta;
     }
 
+    long length() {
+        return length;
+    }
+
     boolean hasHash() {
         return length % SECTOR_BYTES == HASH_BYTES;
     }

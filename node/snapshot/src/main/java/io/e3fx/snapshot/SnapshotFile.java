@@ -10,6 +10,7 @@ import io.e3fx.snapshot.BoltReader.Page;
 import io.e3fx.snapshot.BoltWriter.Pair;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -275,6 +276,17 @@ public final class SnapshotFile implements Closeable {
             return KeyValue.parseFrom(value);
         } catch (InvalidProtocolBufferException _) {
             throw DatabaseFile.changed();
+        }
+    }
+
+    /** Writes the whole file, which may have been deleted since it was opened. */
+    public void copyTo(OutputStream out, DoubleConsumer progress) throws IOException, InterruptedException {
+        long length = file.length();
+        for (long done = 0; done < length; done += DatabaseFile.BUFFER_BYTES) {
+            DatabaseFile.checkInterrupted();
+            out.write(file.read(done, (int) Math.min(DatabaseFile.BUFFER_BYTES, length - done))
+                    .array());
+            progress.accept((double) done / length);
         }
     }
 

@@ -61,7 +61,8 @@ public final class StorageTool implements Tool {
         Bytes prefix = session.access().start().prefix();
         char separator = session.access().separator();
         return session.snapshot()
-                .<StorageViewModel.Source>map(index -> _ -> SnapshotUsage.of(index, prefix, separator))
+                .<StorageViewModel.Source>map(index -> _ -> SnapshotUsage.of(
+                        index, session.snapshotSummary().orElseThrow().databaseBytes(), prefix, separator))
                 .or(() -> session.usageScan().map(scan -> progress -> scan.run(prefix, separator, progress)));
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.launcher.cli.command.BackupFile;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.Interruption;
@@ -12,7 +13,6 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
-import io.e3fx.snapshot.LaterWrites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,7 +72,8 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description = "Restore the cluster from an etcd snapshot or a file written by 'save'.")
+            description =
+                    "Restore the cluster from an etcd snapshot, an etcd data directory or a file written by 'save'.")
     private Optional<Path> from = Optional.empty();
 
     @Mixin
@@ -94,11 +95,11 @@ public final class RunCommand implements Callable<Integer> {
         try (Interruption _ = new Interruption();
                 TemporaryCluster cluster = new TemporaryCluster()) {
             wanted = options.withMemberFlags(wanted, context, List.of(), List.of());
-            wanted.checkSnapshot();
-            if (from.isPresent()) {
-                context.warnOfLaterWrites(from.get(), LaterWrites.of(from.get()));
+            ClusterLayout layout;
+            try (BackupFile backup = new BackupFile(context)) {
+                wanted = backup.complete(wanted);
+                layout = cluster.start(wanted.withSeed(options.readSeed(context::warn)), NodeRuntime.find());
             }
-            ClusterLayout layout = cluster.start(wanted.withSeed(options.readSeed(context::warn)), NodeRuntime.find());
             return await(start(cluster.home(), layout));
         } catch (ClusterException e) {
             if (Thread.currentThread().isInterrupted()) {

@@ -1,9 +1,11 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.launcher.cli.command.BackupFile;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.AuthSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -15,7 +17,6 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
-import io.e3fx.snapshot.LaterWrites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,18 +148,24 @@ public final class UpCommand implements Callable<Integer> {
                         known.exists() ? known.readStatus().layout().settings().memberFlags() : List.of();
                 requestedSpec = options.withMemberFlags(requestedSpec, context, stored, unsetFlags);
             }
-            if (from.isPresent()) {
-                requestedSpec.checkSnapshot();
-                requireOutsideCluster(from.get(), known);
-                context.warnOfLaterWrites(from.get(), LaterWrites.of(from.get()));
+            Optional<ClusterSettings> running;
+            LocalCluster opened;
+            try (BackupFile backup = new BackupFile(context)) {
+                requestedSpec = backup.complete(requestedSpec);
+                if (from.isPresent()) {
+                    requireOutsideCluster(from.get(), known);
+                }
+                requestedSpec = requestedSpec.withSeed(options.readSeed(context::warn));
+                if (fresh && known.exists()) {
+                    yes.confirmWipe(context, known);
+                    known.wipe(KnownCluster.Extent.DATA);
+                }
+                running = runningSettings(known, requestedSpec);
+                // Opening unpacks and copies a backup, which Ctrl+C must not leave behind.
+                try (Interruption _ = from.isPresent() ? new Interruption() : null) {
+                    opened = LocalCluster.open(known.folder(), requestedSpec, NodeRuntime.find(), report);
+                }
             }
-            requestedSpec = requestedSpec.withSeed(options.readSeed(context::warn));
-            if (fresh && known.exists()) {
-                yes.confirmWipe(context, known);
-                known.wipe(KnownCluster.Extent.DATA);
-            }
-            Optional<ClusterSettings> running = runningSettings(known, requestedSpec);
-            LocalCluster opened = LocalCluster.open(known.folder(), requestedSpec, NodeRuntime.find(), report);
             shutdown.closeOnExit(opened);
             running.ifPresent(before ->
                     report.settingsPending(known.name(), before, opened.layout().settings()));

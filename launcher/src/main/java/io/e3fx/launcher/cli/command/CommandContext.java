@@ -6,7 +6,6 @@ import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.os.OperatingSystem;
-import io.e3fx.snapshot.LaterWrites;
 import io.e3fx.text.SimilarWord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,11 +39,6 @@ public record CommandContext(Console console, Map<String, String> environment, C
 
     public void warn(String warning) {
         console.err().println("e3fx: warning: " + warning);
-    }
-
-    /** Warns on standard error if the database at {@code path} may lack writes that are in its WAL. */
-    public void warnOfLaterWrites(Path path, LaterWrites writes) {
-        writes.warning(path).ifPresent(this::warn);
     }
 
     /**

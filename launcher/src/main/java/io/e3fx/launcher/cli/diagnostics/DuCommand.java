@@ -20,6 +20,7 @@ import io.e3fx.launcher.usage.SnapshotUsage;
 import io.e3fx.launcher.usage.Usage;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotIndex;
+import io.e3fx.snapshot.recovery.RecoveryReport;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -126,9 +127,14 @@ public final class DuCommand implements Callable<Integer> {
     }
 
     private Usage read(Path path) throws CommandFailure, IOException, InterruptedException {
-        SnapshotIndex index = BackupFile.open(path, context);
-        try (SnapshotFile _ = index.file()) {
-            return SnapshotUsage.of(index, Bytes.of(prefix), target.separator());
+        try (BackupFile backup = new BackupFile(context)) {
+            SnapshotIndex index = backup.index(path);
+            try (SnapshotFile _ = index.file()) {
+                long databaseBytes = backup.report()
+                        .map(RecoveryReport::databaseBytes)
+                        .orElse(index.file().databaseBytes());
+                return SnapshotUsage.of(index, databaseBytes, Bytes.of(prefix), target.separator());
+            }
         }
     }
 

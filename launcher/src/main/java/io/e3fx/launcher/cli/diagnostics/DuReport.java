@@ -44,7 +44,10 @@ record DuReport(Usage usage, int depth, int top) {
         lines.add("");
         lines.addAll(usage.space()
                 .map(this::space)
-                .orElse(List.of("The member does not report its database size to this user.")));
+                .orElse(List.of(
+                        usage.isSnapshot()
+                                ? "The size of the member's database is unknown."
+                                : "The member does not report its database size to this user.")));
         return lines;
     }
 

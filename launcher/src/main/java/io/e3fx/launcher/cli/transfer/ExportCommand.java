@@ -24,6 +24,7 @@ import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cli.terminal.ProgressLine;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.recovery.Backup;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.io.IOException;
@@ -125,14 +126,17 @@ public final class ExportCommand implements Callable<Integer> {
             throw options.invalid("specify only one of a local cluster, --endpoints and --file");
         }
         options.validate();
-        SnapshotIndex index = BackupFile.open(path, context);
-        try (SnapshotFile _ = index.file();
-                V3Client client = new V3Client(index, ClientOptions.defaults().withSeparator(options.separator()))) {
-            if (Files.exists(file) && Files.isSameFile(file, SnapshotFile.locate(path))) {
-                throw failed(file + " is the backup: specify another output file");
+        if (Files.exists(path) && Backup.isChangedBy(path, file)) {
+            throw failed(file + " is the backup, or part of it: specify another output file");
+        }
+        try (BackupFile source = new BackupFile(context)) {
+            SnapshotIndex index = source.index(path);
+            try (SnapshotFile _ = index.file();
+                    V3Client client =
+                            new V3Client(index, ClientOptions.defaults().withSeparator(options.separator()))) {
+                checkFile(wanted);
+                export(client, path.toString(), wanted);
             }
-            checkFile(wanted);
-            export(client, path.toString(), wanted);
         }
     }
 

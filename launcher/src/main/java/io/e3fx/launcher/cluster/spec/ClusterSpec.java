@@ -102,6 +102,11 @@ public record ClusterSpec(
                 members, OptionalInt.of(port), hostWhitelist, memory, snapshot, security, memberFlags, seed);
     }
 
+    public ClusterSpec withSnapshot(SavedCluster file) {
+        return new ClusterSpec(
+                members, basePort, hostWhitelist, memory, Optional.of(file), security, memberFlags, seed);
+    }
+
     public ClusterSpec withSeed(Optional<SpooledFile> keys) {
         return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, security, memberFlags, keys);
     }

@@ -29,7 +29,7 @@ public final class RealEtcdCluster implements AutoCloseable {
     private final Map<Integer, Process> processes = new HashMap<>();
 
     /** Prepares the members on free ports, without starting them. */
-    RealEtcdCluster(Path folder, int members) throws IOException {
+    public RealEtcdCluster(Path folder, int members) throws IOException {
         List<Integer> ports = ClusterFixture.freePorts(2 * members);
         this.folder = Files.createDirectories(folder);
         this.peerPorts = ports.subList(0, members);
@@ -103,12 +103,12 @@ public final class RealEtcdCluster implements AutoCloseable {
     }
 
     /** The member's command line, which may be changed before it starts. A later flag overrides an earlier one. */
-    List<String> command(int member) {
+    public List<String> command(int member) {
         return commands.get(member);
     }
 
     /** The flags that {@code etcd} and {@code etcdctl snapshot restore} share, for peers reached at these ports. */
-    List<String> bootstrapFlags(int member, List<Integer> ports) {
+    public List<String> bootstrapFlags(int member, List<Integer> ports) {
         return List.of(
                 "--name=" + name(member),
                 "--data-dir=" + dataDirectory(member),
@@ -118,15 +118,15 @@ public final class RealEtcdCluster implements AutoCloseable {
                         .collect(Collectors.joining(",", "--initial-cluster=", "")));
     }
 
-    List<Integer> peerPorts() {
+    public List<Integer> peerPorts() {
         return peerPorts;
     }
 
-    Path dataDirectory(int member) {
+    public Path dataDirectory(int member) {
         return folder.resolve(name(member));
     }
 
-    void startMember(int member) throws IOException {
+    public void startMember(int member) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command(member))
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve(name(member) + ".log").toFile());
@@ -134,7 +134,7 @@ public final class RealEtcdCluster implements AutoCloseable {
         processes.put(member, builder.start());
     }
 
-    void kill(int member) {
+    public void kill(int member) {
         processes.get(member).destroyForcibly().onExit().join();
     }
 

@@ -8,6 +8,8 @@ import io.e3fx.node.v3.V3Lease;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.snapshot.WalRun;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -17,50 +19,84 @@ import java.util.List;
 final class HistoryCheck {
     private static final int ENOUGH_REVISIONS = 64;
 
+    /** So many writes are not expected to fail without one that succeeds, unless an alarm is active. */
+    private static final int MAX_FAILED_WRITES = 16;
+
     enum Result {
         AGREES,
         DIFFERS,
-        /** The log and the history have no write in common to compare. */
+        /** The log and the history have no put in common to compare. */
         UNKNOWN
     }
 
     private HistoryCheck() {}
 
-    /** Walks both backwards. An entry may have failed, and so left no revision; but each revision needs its entry. */
-    static Result compare(Stores stores, long index, WalRun log) throws IOException, InterruptedException {
-        Keyspace keyspace = stores.store().keyspace();
-        long revision = keyspace.revision();
-        boolean mayReject = stores.auth().isEnabled()
-                || !stores.store().spaceQuota().alarms().isEmpty();
-        boolean hasPassedWrite = false;
-        for (long at = index; at >= log.firstIndex() && keyspace.revision() - revision < ENOUGH_REVISIONS; at--) {
-            List<KeyValue> rows = rows(keyspace, revision);
-            if (rows.isEmpty() && revision > 1) {
-                // The rest of the history is compacted.
-                break;
-            }
-            WalRun.Entry entry = log.entry(at);
-            LoggedRequest logged =
-                    entry.isRequest() ? LoggedRequest.decode(entry.data()) : LoggedRequest.Other.NO_EFFECT;
-            mayReject |= logged instanceof LoggedRequest.Auth || logged instanceof LoggedRequest.AlarmChange;
+    /**
+     * Walks both backwards. Each revision needs its entry. An entry that fits a revision may still have failed, so the
+     * walk follows every number of revisions that the entries so far can have made.
+     *
+     * @param isWholeLog whether the log begins with an empty store
+     */
+    static Result compare(Stores stores, long index, WalRun log, boolean isWholeLog)
+            throws IOException, InterruptedException {
+        List<List<KeyValue>> revisions = newestRevisions(stores.store().keyspace());
+        boolean isWholeHistory = revisions.size() == stores.revision() - 1;
+        boolean hasAlarm = stores.hasAlarm();
+        boolean hasAuth = stores.auth().isEnabled();
+        BitSet counts = new BitSet();
+        counts.set(0);
+        int writes = 0;
+        for (long at = index; at >= log.firstIndex() && (isWholeHistory || !counts.get(revisions.size())); at--) {
+            LoggedRequest logged = LoggedRequest.of(log.entry(at));
+            hasAlarm |= logged instanceof LoggedRequest.AlarmChange;
+            hasAuth |= logged instanceof LoggedRequest.Auth;
             if (logged instanceof LoggedRequest.Store(var request, var _)) {
-                if (!rows.isEmpty() && rows.stream().allMatch(row -> mayWrite(request, row))) {
-                    revision--;
-                } else if (!mayReject && alwaysSucceeds(request)) {
-                    return Result.DIFFERS;
-                } else {
-                    hasPassedWrite |= request instanceof V3Request.Op<?> && request.needsSpace();
+                BitSet next = advance(counts, request, revisions);
+                if (hasAlarm || hasAuth || !alwaysSucceeds(request)) {
+                    next.or(counts);
                 }
+                if (next.isEmpty()) {
+                    return Result.DIFFERS;
+                }
+                writes += request instanceof V3Request.Op<?> && request.needsSpace() && !hasAlarm ? 1 : 0;
+                counts = next;
             }
         }
-        if (revision < keyspace.revision()) {
-            return Result.AGREES;
+        int matched = counts.length() - 1;
+        // Any revoke fits any deletion, so only a put is evidence.
+        boolean hasPut =
+                revisions.subList(0, matched).stream().flatMap(List::stream).anyMatch(row -> !row.isDeletion());
+        if (matched == revisions.size()) {
+            return hasPut ? Result.AGREES : Result.UNKNOWN;
         }
-        return hasPassedWrite && !mayReject ? Result.DIFFERS : Result.UNKNOWN;
+        // The remaining revisions are older than the log, or foreign.
+        boolean isPlausible = writes <= MAX_FAILED_WRITES * (matched + 1);
+        if (isWholeLog || (!isPlausible && !hasPut)) {
+            return Result.DIFFERS;
+        }
+        return hasPut && isPlausible ? Result.AGREES : Result.UNKNOWN;
     }
 
-    private static List<KeyValue> rows(Keyspace keyspace, long revision) {
-        return revision < keyspace.compactedRevision() ? List.of() : Deletions.changes(keyspace, revision);
+    /** Returns the rows of the newest revisions that are not compacted, newest first. */
+    private static List<List<KeyValue>> newestRevisions(Keyspace keyspace) {
+        List<List<KeyValue>> revisions = new ArrayList<>();
+        long oldest = Math.max(keyspace.compactedRevision(), keyspace.revision() - ENOUGH_REVISIONS + 1);
+        for (long revision = keyspace.revision(); revision >= Math.max(2, oldest); revision--) {
+            revisions.add(Deletions.changes(keyspace, revision));
+        }
+        // Only the compacted revision can have lost its rows.
+        revisions.removeIf(List::isEmpty);
+        return revisions;
+    }
+
+    /** Returns the possible numbers of revisions if the request has made one. */
+    private static BitSet advance(BitSet counts, V3Request<?> request, List<List<KeyValue>> revisions) {
+        BitSet next = new BitSet();
+        counts.stream()
+                .filter(count -> count < revisions.size()
+                        && revisions.get(count).stream().allMatch(row -> mayWrite(request, row)))
+                .forEach(count -> next.set(count + 1));
+        return next;
     }
 
     private static boolean mayWrite(V3Request<?> request, KeyValue row) {

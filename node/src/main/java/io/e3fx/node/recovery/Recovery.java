@@ -220,6 +220,7 @@ public final class Recovery {
         }
         addIf(unknownCount > 0, Caveat.UNKNOWN_COMMIT, caveats);
         addIf(replay.stores().isUncertain(), Caveat.UNCERTAIN_REPLAY, caveats);
+        addIf(start.source() == Source.BASE && !points.isBaseVerified(), Caveat.UNVERIFIED_BASE, caveats);
         addIf(revision < start.revision(), Caveat.LATER_LEASES, caveats);
         addIf(replay.hasV2Writes(), Caveat.V2_KEYS, caveats);
         return new RecoveryReport(

@@ -41,12 +41,15 @@ record Replay(
     Replay until(long lastIndex, long maxRevision, BiConsumer<LoggedRequest, Stores> revisions, DoubleConsumer progress)
             throws IOException, InterruptedException {
         Replay done = this;
+        LaggingIndex lag = new LaggingIndex(index);
         while (done.index < lastIndex) {
             WalRun run = start.run().orElseThrow();
             WalRun.Entry entry = run.entry(done.index + 1);
-            LoggedRequest request =
-                    entry.isRequest() ? LoggedRequest.decode(entry.data()) : LoggedRequest.Other.NO_EFFECT;
+            LoggedRequest request = LoggedRequest.of(entry);
             Stores next = done.stores.apply(request);
+            if (start.term() == 0 && lag.mayHaveWritten(entry.index(), request, done.stores, next, run)) {
+                next = next.uncertain();
+            }
             if (next.revision() > maxRevision) {
                 break;
             }

@@ -30,8 +30,14 @@ record StartingPoint(
         return file.map(SnapshotFile::info).map(SnapshotInfo::raftIndex).orElse(0L);
     }
 
+    /** The term of that entry; 0 if unknown, as with etcd 3.4. */
     long term() {
-        return file.map(SnapshotFile::info).map(SnapshotInfo::raftTerm).orElse(0L);
+        return file.map(SnapshotFile::info).map(StartingPoint::termOf).orElse(0L);
+    }
+
+    /** etcd 3.4 never updates a term that came with a restored snapshot. */
+    static long termOf(SnapshotInfo info) {
+        return info.clusterVersion().matches("3\\.[0-4]\\..*") ? 0 : info.raftTerm();
     }
 
     long revision() {
@@ -70,7 +76,9 @@ record StartingPoint(
                 stores = stores.apply(new LoggedRequest.AlarmChange(alarm, true));
             }
         }
-        return term() == 0 && run.isPresent() ? withLoggedAlarms(stores, run.get()) : stores;
+        // A file that e3fx wrote has neither members nor alarms.
+        boolean needsLog = term() == 0 || members.isEmpty();
+        return needsLog && run.isPresent() ? LaggingIndex.rewound(stores, index(), run.get()) : stores;
     }
 
     /** Each revision changes a key, so a revision without a row shows that a page is damaged or was reused. */
@@ -85,17 +93,5 @@ record StartingPoint(
         if (previous != keyspace.revision()) {
             throw new IOException("its history lacks revision " + (previous + 1));
         }
-    }
-
-    /** etcd 3.4, which stores no term, stores an alarm without updating the index. Its alarms may thus be too new. */
-    private Stores withLoggedAlarms(Stores loaded, WalRun log) throws IOException, InterruptedException {
-        Stores stores = loaded;
-        for (long index = log.firstIndex(); index <= index(); index++) {
-            WalRun.Entry entry = log.entry(index);
-            if (entry.isRequest() && LoggedRequest.isAlarm(entry.data())) {
-                stores = stores.apply(LoggedRequest.decode(entry.data()));
-            }
-        }
-        return stores;
     }
 }

@@ -30,11 +30,14 @@ import java.util.function.DoubleConsumer;
 
 /** Finds a member's starting points, decides which are sound, and collects the damage. Confined to one thread. */
 final class StartingPoints implements Closeable {
+    private static final String DIFFERS = "its newest revisions are not those of the WAL";
+
     private final Wal wal;
     private final List<StartingPoint> points = new ArrayList<>();
     private final List<SnapshotFile> files = new ArrayList<>();
     private final SequencedSet<Damage> damage = new LinkedHashSet<>();
     private boolean isWalElsewhere;
+    private boolean isBaseVerified;
 
     StartingPoints(Wal wal) {
         this.wal = wal;
@@ -51,9 +54,8 @@ final class StartingPoints implements Closeable {
             add(Source.RECEIVED_DATABASE, Path.of(received), 0);
         }
         damage.addAll(wal.damage());
-        // A restore marks its log between the entries of term 1 and 2. A run that spans them cannot have lost the mark.
         wal.runs().stream()
-                .filter(run -> !wal.isRestored() && run.contains(1) && run.term(run.lastIndex()) > 1)
+                .filter(this::isWhole)
                 .forEach(run -> points.add(
                         new StartingPoint(Source.EMPTY_STORE, "", Optional.empty(), Map.of(), Optional.of(run))));
         if (!request.base().isEmpty()) {
@@ -61,6 +63,16 @@ final class StartingPoints implements Closeable {
         }
         points.sort(
                 Comparator.comparingLong(StartingPoint::lastIndex).reversed().thenComparing(StartingPoint::source));
+    }
+
+    /** A restore marks its log between the entries of term 1 and 2. A run that spans them cannot have lost the mark. */
+    private boolean isWhole(WalRun run) {
+        return !wal.isRestored() && run.contains(1) && run.term(run.lastIndex()) > 1;
+    }
+
+    /** Whether the base's history shows that it belongs to the WAL, and not to a cluster with the same IDs. */
+    boolean isBaseVerified() {
+        return isBaseVerified;
     }
 
     /** Returns the candidates that have not proved unsound, with those that reach furthest first. */
@@ -123,7 +135,7 @@ final class StartingPoints implements Closeable {
             throws IOException, InterruptedException {
         files.add(file);
         long index = file.info().raftIndex();
-        long term = file.info().raftTerm();
+        long term = StartingPoint.termOf(file.info());
         // An entry that is not known to be committed may belong to a log that the database's leader has replaced.
         Optional<WalRun> run = wal.runAfter(index)
                 .filter(log -> term == 0
@@ -165,8 +177,7 @@ final class StartingPoints implements Closeable {
         }
         HistoryCheck.Result history;
         try {
-            history = HistoryCheck.compare(
-                    base.load(_ -> {}), base.index(), base.run().get());
+            history = compare(base, base.load(_ -> {}));
         } catch (IOException e) {
             throw mismatch("the base cannot be read: " + detail(e));
         }
@@ -174,7 +185,15 @@ final class StartingPoints implements Closeable {
                 || (history == HistoryCheck.Result.UNKNOWN && base.members().isEmpty())) {
             throw mismatch("the base is a backup of another cluster: its newest revisions are not in the WAL");
         }
+        isBaseVerified = history == HistoryCheck.Result.AGREES;
         points.add(base);
+    }
+
+    private HistoryCheck.Result compare(StartingPoint point, Stores stores) throws IOException, InterruptedException {
+        Optional<WalRun> log = point.run();
+        return log.isEmpty()
+                ? HistoryCheck.Result.UNKNOWN
+                : HistoryCheck.compare(stores, point.index(), log.get(), isWhole(log.get()));
     }
 
     private RecoveryException mismatch(String message) {
@@ -185,12 +204,17 @@ final class StartingPoints implements Closeable {
     Optional<Replay> load(StartingPoint point, DoubleConsumer progress) throws InterruptedException {
         try {
             Stores stores = point.load(progress);
-            if (point.source() == Source.OTHER_META_PAGE && point.run().isPresent()) {
-                if (HistoryCheck.compare(stores, point.index(), point.run().get()) == HistoryCheck.Result.DIFFERS) {
-                    throw new IOException("its newest revisions are not those of the WAL");
-                }
+            if (point.source() == Source.BASE || compare(point, stores) != HistoryCheck.Result.DIFFERS) {
+                return Optional.of(Replay.of(point, stores));
             }
-            return Optional.of(Replay.of(point, stores));
+            boolean isReplaceable = points.stream()
+                    .anyMatch(other -> (other.source() == Source.EMPTY_STORE || other.source() == Source.BASE)
+                            && other.lastIndex() >= point.lastIndex());
+            if (isReplaceable || point.source() == Source.OTHER_META_PAGE) {
+                throw new IOException(DIFFERS);
+            }
+            damage.add(new Damage(point.name(), DIFFERS));
+            return Optional.of(Replay.of(point, stores.uncertain()));
         } catch (IOException e) {
             points.remove(point);
             if (point.source() != Source.OTHER_META_PAGE) {

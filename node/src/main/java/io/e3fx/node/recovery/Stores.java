@@ -39,11 +39,15 @@ record Stores(V3Store store, AuthStore auth, boolean isUncertain) {
     Stores apply(LoggedRequest logged) {
         return switch (logged) {
             case LoggedRequest.Store(var request, var caller) -> seenBy(caller).apply(request, caller);
-            case LoggedRequest.Auth(var change, var caller) -> seenBy(caller).apply(change, caller);
+            case LoggedRequest.Auth(var change, var caller) -> seenBy(caller).apply(change.get(), caller);
             case LoggedRequest.AlarmChange(var alarm, boolean isActive) -> {
                 var alarms = store.spaceQuota().alarms();
-                yield with(
+                Stores next = with(
                         new SpaceQuota(isActive ? alarms.plus(alarm) : alarms.minus(alarm), SpaceQuota.FREE.quotas()));
+                // Until it restarts, etcd obeys only the last change of two kinds of alarm.
+                yield isActive && alarms.stream().anyMatch(other -> other.kind() != alarm.kind())
+                        ? next.uncertain()
+                        : next;
             }
             case LoggedRequest.Checkpoints(var remaining) -> checkpoint(remaining);
             case LoggedRequest.Other other -> other == LoggedRequest.Other.UNKNOWN ? uncertain() : this;
@@ -60,17 +64,31 @@ record Stores(V3Store store, AuthStore auth, boolean isUncertain) {
 
     private Stores apply(V3AuthChange change, Caller caller) {
         AuthStore.Transition done = auth.apply(change, caller);
-        // Only older releases grant a range that holds no key.
-        if (done.rejection().isEmpty()
-                && change instanceof V3AuthChange.GrantPermission grant
-                && isEmpty(grant.permission().keys())) {
-            return uncertain();
+        if (done.rejection().isPresent()) {
+            boolean mayHavePassed = hasAlarm()
+                    && auth.apply(change, new Caller.Member()).rejection().isEmpty();
+            return mayHavePassed ? uncertain() : this;
         }
-        return new Stores(store, done.next(), isUncertain);
+        boolean isUnusual = change instanceof V3AuthChange.GrantPermission grant && isUnusual(grant);
+        return new Stores(store, done.next(), isUncertain || isUnusual);
     }
 
-    private static boolean isEmpty(KeyRange keys) {
-        return keys.key().isEmpty() || !keys.contains(keys.key());
+    /** From an alarm until their next restart, etcd 3.4 and 3.5 check no permissions when they apply a request. */
+    boolean hasAlarm() {
+        return !store.spaceQuota().alarms().isEmpty();
+    }
+
+    /**
+     * Only older releases grant a range that holds no key. And etcd may keep a permission that is granted again with
+     * another type, if a second one starts at the same key.
+     */
+    private boolean isUnusual(V3AuthChange.GrantPermission grant) {
+        KeyRange keys = grant.permission().keys();
+        var granted = auth.role(grant.role()).orElseThrow().permissions();
+        boolean mayKeepBoth = granted.containsKey(keys)
+                && granted.get(keys) != grant.permission().type()
+                && granted.keySet().stream().anyMatch(other -> other.key().equals(keys.key()) && !other.equals(keys));
+        return keys.key().isEmpty() || keys.isEmpty() || mayKeepBoth;
     }
 
     private Stores apply(V3Request<?> request, Caller caller) {
@@ -78,16 +96,34 @@ record Stores(V3Store store, AuthStore auth, boolean isUncertain) {
         boolean isChecked = request instanceof V3Request.Op<?>
                 || (request instanceof V3Request.LeaseRevoke(long id) && hasKeys(id));
         if (!isChecked || auth.rejection(caller, request, store.leases()).isEmpty()) {
-            return execute(request);
+            Stores done = execute(request);
+            boolean mayDiffer = done.revision() == revision()
+                    && request instanceof V3Request.Txn txn
+                    && operations(txn).anyMatch(op -> op instanceof V3Request.Range range && range.revision() != 0);
+            return mayDiffer && mayWrite(request) ? done.uncertain() : done;
         }
         // Only newer releases let root revoke a lease with an outdated auth revision.
         if (request instanceof V3Request.LeaseRevoke && isRoot(caller)) {
             return execute(request).uncertain();
         }
-        // Older releases check neither nested transactions, nor the lease and the previous value of a put.
-        boolean passedOnce = request instanceof V3Request.Txn txn
-                && auth.rejection(caller, checkedByAll(txn), store.leases()).isEmpty();
-        return passedOnce ? uncertain() : this;
+        boolean mayHavePassed = hasAlarm() || (request instanceof V3Request.Txn txn && passesSomeRelease(txn, caller));
+        return mayHavePassed && mayWrite(request) ? uncertain() : this;
+    }
+
+    /**
+     * Whether the request makes a revision where no client waits for it: on another member, or after a restart. There,
+     * etcd removes a transaction's ranges, which thus cannot fail.
+     */
+    private boolean mayWrite(V3Request<?> request) {
+        Stores done = execute(
+                request instanceof V3Request.Txn txn
+                        ? new V3Request.Txn(txn.compare(), withoutRanges(txn.success()), withoutRanges(txn.failure()))
+                        : request);
+        return done.revision() > revision() || done.isUncertain;
+    }
+
+    private static List<V3Request.Op<?>> withoutRanges(List<V3Request.Op<?>> ops) {
+        return ops.stream().filter(op -> !(op instanceof V3Request.Range)).toList();
     }
 
     private boolean hasKeys(long id) {
@@ -100,16 +136,17 @@ record Stores(V3Store store, AuthStore auth, boolean isUncertain) {
                 && auth.user(user.name()).filter(V3User::hasRootRole).isPresent();
     }
 
-    private static V3Request.Txn checkedByAll(V3Request.Txn txn) {
-        return new V3Request.Txn(
-                txn.compare(),
-                operations(txn)
-                        .filter(op -> !(op instanceof V3Request.Txn))
-                        .<V3Request.Op<?>>map(op -> op instanceof V3Request.Put put
-                                ? new V3Request.Put(put.key(), put.value(), V3Lease.NONE, Set.of())
-                                : op)
-                        .toList(),
-                List.of());
+    /** Older releases check neither nested transactions, nor the lease and the previous value of a put. */
+    private boolean passesSomeRelease(V3Request.Txn txn, Caller caller) {
+        List<V3Request.Op<?>> checked = operations(txn)
+                .filter(op -> op instanceof V3Request.Put || op instanceof V3Request.DeleteRange)
+                .<V3Request.Op<?>>map(op -> op instanceof V3Request.Put put
+                        ? new V3Request.Put(put.key(), put.value(), V3Lease.NONE, Set.of())
+                        : op)
+                .toList();
+        return (checked.isEmpty() && txn.compare().isEmpty())
+                || auth.rejection(caller, new V3Request.Txn(txn.compare(), checked, List.of()), store.leases())
+                        .isEmpty();
     }
 
     static Stream<V3Request.Op<?>> operations(V3Request.Txn txn) {

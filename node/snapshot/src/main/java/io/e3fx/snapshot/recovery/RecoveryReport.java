@@ -68,6 +68,8 @@ public record RecoveryReport(
         UNKNOWN_COMMIT,
         /** A request's outcome depends on etcd's release, or the replay disagrees with other evidence. */
         UNCERTAIN_REPLAY,
+        /** The base and the WAL have no put in common, so it might be a backup of another cluster with the same IDs. */
+        UNVERIFIED_BASE,
         /** The keys come from a database's history. Leases, users and roles have no history, and so are newer. */
         LATER_LEASES,
         /** The WAL has writes of v2 keys, which a snapshot does not hold. */

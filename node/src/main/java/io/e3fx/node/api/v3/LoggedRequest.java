@@ -16,17 +16,20 @@ import io.e3fx.node.v3.V3AuthChange;
 import io.e3fx.node.v3.V3PasswordHash;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.snapshot.Fields;
+import io.e3fx.snapshot.WalRun;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A request in etcd's WAL, in the terms of our stores. The log also holds the requests that failed. Immutable. */
 public sealed interface LoggedRequest {
 
     record Store(V3Request<?> request, Caller caller) implements LoggedRequest {}
 
-    record Auth(V3AuthChange change, Caller caller) implements LoggedRequest {}
+    /** An auth change. It is built on demand, because a password in the log of etcd 3.4 must be hashed. */
+    record Auth(Supplier<V3AuthChange> change, Caller caller) implements LoggedRequest {}
 
     record AlarmChange(Alarm alarm, boolean isActive) implements LoggedRequest {}
 
@@ -36,17 +39,26 @@ public sealed interface LoggedRequest {
     enum Other implements LoggedRequest {
         /** It changes no key, lease, account or alarm. */
         NO_EFFECT,
+        /** A member has started, and publishes its attributes through the v2 store, as it does before etcd 3.6. */
+        MEMBER_START,
         V2_WRITE,
         UNKNOWN
     }
 
+    static LoggedRequest of(WalRun.Entry entry) {
+        return entry.isRequest() ? decode(entry.data()) : Other.NO_EFFECT;
+    }
+
     /** Decodes the data of a normal entry: an {@code InternalRaftRequest}, whose field numbers are used here. */
-    static LoggedRequest decode(ByteString data) {
+    private static LoggedRequest decode(ByteString data) {
         try {
             Fields request = Fields.parse(data);
             if (request.has(2)) {
                 // A v2 request, which is wrapped unless it has a path of its own. Clients' keys are below /1.
                 Fields v2 = request.has(3) ? request : Fields.parse(request.bytes(2));
+                if (text(v2, 3).startsWith("/0/members/")) {
+                    return Other.MEMBER_START;
+                }
                 boolean isWrite = !v2.bytes(2).toStringUtf8().endsWith("GET")
                         && v2.bytes(3).toStringUtf8().startsWith("/1");
                 return isWrite ? Other.V2_WRITE : Other.NO_EFFECT;
@@ -66,10 +78,10 @@ public sealed interface LoggedRequest {
         }
     }
 
-    /** Whether the entry is an alarm request. This is much faster than decoding it. */
-    static boolean isAlarm(ByteString data) throws IOException {
-        Fields request = Fields.parse(data);
-        return request.has(10) && !request.has(2);
+    /** Whether the entry is an alarm request or a lease grant. This is much faster than decoding it. */
+    static boolean isAlarmOrGrant(WalRun.Entry entry) throws IOException {
+        Fields request = Fields.parse(entry.isRequest() ? entry.data() : ByteString.EMPTY);
+        return (request.has(8) || request.has(10)) && !request.has(2);
     }
 
     private static LoggedRequest decode(int field, ByteString body, Caller caller) throws IOException {
@@ -89,9 +101,13 @@ public sealed interface LoggedRequest {
             case 10 -> alarmChange(AlarmRequest.parseFrom(body));
             case 11 -> checkpoints(Fields.parse(body));
             case 3, 1012, 1013, 1102, 1106, 1107, 1202, 1300, 1301, 1302, 9900 -> Other.NO_EFFECT;
+            case 1100, 1103 ->
+                passwordChange(field == 1100, Fields.parse(body))
+                        .<LoggedRequest>map(change -> new Auth(change, caller))
+                        .orElse(Other.UNKNOWN);
             default ->
                 authChange(field, body)
-                        .<LoggedRequest>map(change -> new Auth(change, caller))
+                        .<LoggedRequest>map(change -> new Auth(() -> change, caller))
                         .orElse(Other.UNKNOWN);
         };
     }
@@ -130,12 +146,7 @@ public sealed interface LoggedRequest {
         return switch (field) {
             case 1000 -> Optional.of(new V3AuthChange.Enable());
             case 1011 -> Optional.of(new V3AuthChange.Disable());
-            case 1100 ->
-                Fields.parse(request.bytes(3)).number(1) != 0
-                        ? Optional.of(new V3AuthChange.AddUser(name, Optional.empty()))
-                        : password(request, 4).map(hash -> new V3AuthChange.AddUser(name, Optional.of(hash)));
             case 1101 -> Optional.of(new V3AuthChange.DeleteUser(name));
-            case 1103 -> password(request, 3).map(hash -> new V3AuthChange.ChangePassword(name, hash));
             case 1104 -> Optional.of(new V3AuthChange.GrantRole(name, text(request, 2)));
             case 1105 -> Optional.of(new V3AuthChange.RevokeRole(name, text(request, 2)));
             case 1200 -> Optional.of(new V3AuthChange.AddRole(name));
@@ -150,11 +161,24 @@ public sealed interface LoggedRequest {
         };
     }
 
+    private static Optional<Supplier<V3AuthChange>> passwordChange(boolean isNewUser, Fields request)
+            throws IOException {
+        String name = text(request, 1);
+        if (isNewUser && Fields.parse(request.bytes(3)).number(1) != 0) {
+            return Optional.of(() -> new V3AuthChange.AddUser(name, Optional.empty()));
+        }
+        return password(request, isNewUser ? 4 : 3)
+                .map(hash -> () -> isNewUser
+                        ? new V3AuthChange.AddUser(name, Optional.of(hash.get()))
+                        : new V3AuthChange.ChangePassword(name, hash.get()));
+    }
+
     /** etcd 3.4 logs the password itself, in field 2. Later releases log its hash. */
-    private static Optional<V3PasswordHash> password(Fields request, int hashField) {
+    private static Optional<Supplier<V3PasswordHash>> password(Fields request, int hashField) {
         return request.bytes(2).isEmpty() || request.has(hashField)
-                ? PasswordHashing.decode(text(request, hashField))
-                : Optional.of(new V3PasswordHash(Bcrypt.hashNow(request.bytes(2).toByteArray())));
+                ? PasswordHashing.decode(text(request, hashField)).map(hash -> () -> hash)
+                : Optional.of(
+                        () -> new V3PasswordHash(Bcrypt.hashNow(request.bytes(2).toByteArray())));
     }
 
     private static String text(Fields fields, int id) {

@@ -1,0 +1,204 @@
+package io.e3fx.launcher.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.launcher.cluster.RealEtcdCluster;
+import io.e3fx.launcher.recovery.RecoveryJudge.Outcome;
+import io.e3fx.messages.AuthRoleAddRequest;
+import io.e3fx.messages.AuthRoleGrantPermissionRequest;
+import io.e3fx.messages.CompactionRequest;
+import io.e3fx.messages.Compare;
+import io.e3fx.messages.DeleteRangeRequest;
+import io.e3fx.messages.LeaseGrantRequest;
+import io.e3fx.messages.Permission;
+import io.e3fx.messages.PutRequest;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.TxnRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sequences that random requests rarely produce, in which a plain replay differs from real etcd. */
+class RecoveryTrapsIT {
+    private static final String ROOT = EtcdUnderTest.ROOT;
+    private static final Set<Outcome> EXACT = Set.of(Outcome.EXACT);
+
+    @TempDir
+    Path folder;
+
+    private final EtcdHistory history = new EtcdHistory();
+    private EtcdUnderTest etcd;
+    private RandomRequests requests;
+
+    @BeforeEach
+    void start() throws Exception {
+        assumeTrue(RealEtcdCluster.isInstalled(), "etcd is not installed");
+        etcd = new EtcdUnderTest(folder, 1, "--backend-batch-interval=1h");
+        etcd.start(0);
+        requests = new RandomRequests(new Random(1), etcd, history, true);
+        etcd.read("KV/Put", put("k"));
+    }
+
+    @AfterEach
+    void stop() {
+        Optional.ofNullable(etcd).ifPresent(EtcdUnderTest::close);
+    }
+
+    @Test
+    void deleteWithoutPermissionDuringNoSpace() throws Exception {
+        requests.enableAuth();
+        requests.setFull(true);
+        etcd.send(
+                RandomRequests.ALICE,
+                "KV/DeleteRange",
+                DeleteRangeRequest.newBuilder().setKey(text("k")));
+
+        exactOrUncertain(kill().withoutDatabase());
+    }
+
+    @Test
+    void anonymousNestedTransaction() throws Exception {
+        requests.enableAuth();
+        var nested = RequestOp.newBuilder().setRequestTxn(txn(put("n")));
+        etcd.send(EtcdUnderTest.ANONYMOUS, "KV/Txn", TxnRequest.newBuilder().addSuccess(nested));
+
+        exactOrUncertain(kill().withoutDatabase());
+    }
+
+    @Test
+    void transactionWithAFutureRangeBeforeARestart() throws Exception {
+        var range = RangeRequest.newBuilder().setKey(text("k")).setRevision(100);
+        assertThat(etcd.send(
+                        ROOT,
+                        "KV/Txn",
+                        txn(put("n")).addSuccess(RequestOp.newBuilder().setRequestRange(range))))
+                .isFalse();
+        etcd.kill(0);
+        etcd.start(0);
+
+        exactOrUncertain(kill().withoutDatabase());
+    }
+
+    @Test
+    void putBeforeItsLeaseIsGranted() throws Exception {
+        putAndThenGrant();
+
+        exactOrUncertain(kill());
+    }
+
+    @Test
+    void putBeforeItsLeaseIsGrantedAndARestart() throws Exception {
+        putAndThenGrant();
+        etcd.kill(0);
+        etcd.start(0);
+
+        exactOrUncertain(kill().withoutDatabase());
+    }
+
+    private void putAndThenGrant() throws Exception {
+        assertThat(etcd.send(ROOT, "KV/Put", put("n").setLease(5))).isFalse();
+        etcd.read("Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setID(5).setTTL(3600));
+        // A snapshot commits the database.
+        etcd.saveSnapshot("commit.db");
+    }
+
+    @Test
+    void permissionGrantedAgainBesideOneWithTheSameKey() throws Exception {
+        etcd.read("Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName("r"));
+        grant("b", Permission.Type.READ);
+        grant("c", Permission.Type.WRITE);
+        grant("c", Permission.Type.READ);
+
+        exactOrUncertain(kill().withoutDatabase());
+    }
+
+    private void grant(String end, Permission.Type type) throws Exception {
+        var permission =
+                Permission.newBuilder().setKey(text("a")).setRangeEnd(text(end)).setPermType(type);
+        etcd.read(
+                "Auth/RoleGrantPermission",
+                AuthRoleGrantPermissionRequest.newBuilder().setName("r").setPerm(permission));
+    }
+
+    @Test
+    void acceptsABaseAfterAFailedRepetitionOfAPut() throws Exception {
+        var isAbsent = Compare.newBuilder().setKey(text("k")).setVersion(0);
+        etcd.read("KV/Txn", txn(put("k")).addCompare(isAbsent));
+        etcd.read("KV/Put", put("n"));
+        Path base = etcd.saveSnapshot("base.db");
+
+        judge(false).check("base", kill().withoutDatabase(), base, 0, EXACT);
+    }
+
+    @Test
+    void recognizesATwinsDatabaseAndBase() throws Exception {
+        etcd.read("KV/Txn", txn(put("twin")));
+        etcd.read("KV/Put", put("same"));
+        Path twin = etcd.saveSnapshot("twin.db");
+        etcd.kill(0);
+        etcd.discardDirectory();
+        etcd.start(0);
+        for (String key : List.of("own1", "own2", "same", "later")) {
+            etcd.read("KV/Txn", txn(put(key)));
+        }
+        MemberFiles own = kill();
+
+        RecoveryJudge judge = judge(false);
+        judge.check("database", new MemberFiles(Files.readAllBytes(twin), own.segments()), EXACT);
+        judge.check("base", own.withoutDatabase(), twin, 0, Set.of(Outcome.REFUSED));
+    }
+
+    @Test
+    void baseThatNothingTiesToTheLogIsNotExact() throws Exception {
+        Path first = etcd.saveSnapshot("first.db");
+        etcd.read("KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(text("k")));
+        etcd.read("KV/Compact", CompactionRequest.newBuilder().setRevision(3).setPhysical(true));
+        Path beforeRestore = etcd.saveSnapshot("second.db");
+        etcd.kill(0);
+        etcd.restore(first);
+        for (int i = 0; i < 6; i++) {
+            etcd.read("KV/Txn", txn(put("n" + i)));
+        }
+
+        judge(false)
+                .check("base", kill().withoutDatabase(), beforeRestore, 0, Set.of(Outcome.PARTIAL, Outcome.REFUSED));
+    }
+
+    private MemberFiles kill() throws Exception {
+        history.observe(etcd, true, true);
+        etcd.kill(0);
+        return MemberFiles.read(etcd.directory(0));
+    }
+
+    private void exactOrUncertain(MemberFiles files) throws Exception {
+        judge(true).check("recovery", files, EXACT);
+    }
+
+    private RecoveryJudge judge(boolean isAmbiguous) throws IOException {
+        return new RecoveryJudge(folder, history, isAmbiguous, new EnumMap<>(Outcome.class));
+    }
+
+    private static TxnRequest.Builder txn(PutRequest.Builder put) {
+        return TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put));
+    }
+
+    private static PutRequest.Builder put(String key) {
+        return PutRequest.newBuilder().setKey(text(key)).setValue(text("v"));
+    }
+
+    private static ByteString text(String text) {
+        return ByteString.copyFromUtf8(text);
+    }
+}

@@ -47,7 +47,8 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
      * Checks with the peers that an initial member is starting for the first time.
      *
      * @throws RemovedException if the member has been removed
-     * @throws IOException if the member has already started with another data directory
+     * @throws IOException if the member has already started with another data directory, or a peer was restored from
+     *     other data
      */
     DataFolder.BootstrapResult bootstrapNew(Identity identity) throws IOException {
         MemberId id = identity.memberId();
@@ -60,6 +61,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
                 initialMembership.member(id).map(ClusterMember::peerUrls).orElse(List.of()));
         for (ClusterInfo info : fetch.apply(others, TIMEOUT)) {
             if (info.membership().clusterId().equals(initialMembership.clusterId())) {
+                checkSameOrigin(info, identity);
                 checkIsNew(info, id);
             }
             // Also look for this member by peer URL. The ID derived from the flags is wrong if the member joined after
@@ -71,6 +73,16 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
             }
         }
         return new DataFolder.BootstrapResult(identity, Optional.empty());
+    }
+
+    private static void checkSameOrigin(ClusterInfo peer, Identity identity) throws IOException {
+        if (!peer.initialMembers()
+                .peerClusterId()
+                .equals(identity.initialMembers().peerClusterId())) {
+            throw new IOException("member " + identity.memberId()
+                    + " and a running peer were not restored from the same snapshot: stop all members and restore each"
+                    + " from one file, or remove this member and add it again with an empty data directory");
+        }
     }
 
     private static void checkIsNew(ClusterInfo info, MemberId id) throws IOException {

@@ -4,12 +4,16 @@ import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
+import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.config.ConfigException;
 import io.e3fx.node.config.NodeConfig;
 import io.e3fx.node.config.NodeUrl;
+import io.e3fx.node.machine.Heap;
+import io.e3fx.node.raft.InitialSnapshot;
 import io.e3fx.node.storage.DataFolder;
 import io.e3fx.node.storage.Identity;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Derives this member's identity from its flags. */
-record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap) implements DataFolder.IdentitySource {
+record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap, Heap heap) implements DataFolder.IdentitySource {
     @Override
     public String name() {
         return config.name();
@@ -37,6 +41,21 @@ record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap) implements Dat
         } catch (ConfigException e) {
             throw new IOException(e.line(), e);
         }
+    }
+
+    @Override
+    public DataFolder.BootstrapResult confirm(Identity restored) throws IOException {
+        if (config.storage().forcesNewCluster()
+                && restored.initialMembership().members().size() > 1) {
+            throw new IOException("--force-new-cluster cannot be used on the first start after a restore of several"
+                    + " members: restore again, with only this member in --initial-cluster");
+        }
+        return bootstrap.bootstrapNew(restored);
+    }
+
+    @Override
+    public long stateDigest(Path database, Membership members) throws IOException {
+        return InitialSnapshot.ofRestore(database).stateDigest(members, heap);
     }
 
     private Identity initialMember(DataId data) throws ConfigException {

@@ -55,7 +55,6 @@ import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -127,7 +126,7 @@ final class Node implements AutoCloseable {
         DataFolder folder = closeOnStop(DataFolder.open(
                 config.storage().dataDir(),
                 config.storage().walDir(),
-                new ConfiguredIdentity(config, Bootstrap.overTheNetwork(peerRequests)),
+                new ConfiguredIdentity(config, Bootstrap.overTheNetwork(peerRequests), heap),
                 startedAt));
         Identity identity = folder.identity();
         RaftSettings.Port port = new RaftSettings.Port(
@@ -137,14 +136,16 @@ final class Node implements AutoCloseable {
             folder.clearRemoved();
         }
         checkNotRemoved(folder, settings, peerRequests);
-        Optional<Path> initial = config.storage().initialSnapshot();
+        Optional<InitialSnapshot> initial = folder.restoredDatabase()
+                .map(InitialSnapshot::ofRestore)
+                .or(() -> config.storage().initialSnapshot().map(InitialSnapshot::new));
         if (initial.isPresent()) {
-            new InitialSnapshot(initial.get()).restore(settings);
+            initial.get().restore(settings);
         }
         State initialState = State.initial(identity.initialMembership());
         log.info(
                 "starting name={} member={} cluster={} data={}",
-                identity.name(),
+                config.name(),
                 identity.memberId(),
                 initialState.membership().clusterId(),
                 config.storage().dataDir());
@@ -172,7 +173,7 @@ final class Node implements AutoCloseable {
 
         Readiness readiness = new Readiness(settings.timing().requestTimeout());
         ServedMember member = new ServedMember(
-                new ServedMember.Self(identity.memberId(), identity.name(), startedAt, commandLine),
+                new ServedMember.Self(identity.memberId(), config.name(), startedAt, commandLine),
                 consensus,
                 consensus.administration(),
                 stats,
@@ -198,7 +199,7 @@ final class Node implements AutoCloseable {
 
         Command.Publish publication = new Command.Publish(
                 identity.memberId(),
-                identity.name(),
+                config.name(),
                 apiSettings.advertisedClientUrls(),
                 identity.dataId(),
                 heap.keyCapacityBytes(),

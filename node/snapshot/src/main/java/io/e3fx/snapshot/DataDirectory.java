@@ -26,6 +26,13 @@ public final class DataDirectory implements AutoCloseable {
     /** Matches the path of a member's file. The groups are the member's folder, and the path below it. */
     static final Pattern FILE = Pattern.compile("(.*/|)(wal/" + WalSegment.NAME + "|snap/(?:db|" + RECEIVED + "))");
 
+    /**
+     * The name of a folder in {@code member/wal} that marks etcd's files as stale, because an e3fx member has continued
+     * from them. etcd takes it for a WAL segment, and exits with an error that shows this name. A regular file would not
+     * do, because etcd may repair that as a torn write.
+     */
+    public static final String SUPERSEDED = "0000000000000001-0000000000000000.wal.e3fx-has-newer-data.wal";
+
     private final Path member;
     private final @Nullable Unpacking unpacking;
 
@@ -54,6 +61,9 @@ public final class DataDirectory implements AutoCloseable {
             found = Optional.of(new DataDirectory(real.resolve("../..").normalize(), null));
         } else {
             found = Files.isRegularFile(real) ? inArchive(real, progress) : Optional.empty();
+        }
+        if (found.isPresent()) {
+            checkNotSuperseded(found.get().member);
         }
         if (found.isPresent() && found.get().isV2Backup()) {
             found.get().close();
@@ -98,6 +108,12 @@ public final class DataDirectory implements AutoCloseable {
             if (member.isEmpty()) {
                 unpacking.delete();
             }
+        }
+    }
+
+    static void checkNotSuperseded(Path member) throws SnapshotException {
+        if (Files.exists(member.resolve("wal").resolve(SUPERSEDED))) {
+            throw SnapshotException.superseded();
         }
     }
 

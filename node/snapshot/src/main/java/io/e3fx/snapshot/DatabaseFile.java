@@ -74,6 +74,10 @@ final class DatabaseFile implements Closeable {
         if (!Files.readAttributes(path, BasicFileAttributes.class).isRegularFile()) {
             throw SnapshotException.foreign("it is not a regular file");
         }
+        Path real = path.toRealPath();
+        if (real.endsWith(Path.of("snap", "db"))) {
+            DataDirectory.checkNotSuperseded(real.resolve("../..").normalize());
+        }
         String head = new String(head(path), ISO_8859_1);
         if (!Unpacking.isPacked(head)) {
             return openUnpacked(path);

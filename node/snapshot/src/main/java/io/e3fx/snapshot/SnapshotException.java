@@ -11,6 +11,8 @@ public final class SnapshotException extends IOException {
         FOREIGN,
         /** The file was written by {@code e3fx save}. */
         E3FX_SAVE,
+        /** The files are stale, because an e3fx member has continued from them. */
+        SUPERSEDED,
         /** The file is an archive that the user has to extract. */
         ARCHIVE,
         /** The folder has no snapshot, or too many files to search. */
@@ -52,6 +54,13 @@ public final class SnapshotException extends IOException {
                 "it contains several snapshots (" + list
                         + "); specify one of them, after extracting it if it is in an archive",
                 list);
+    }
+
+    static SnapshotException superseded() {
+        return new SnapshotException(
+                Reason.SUPERSEDED,
+                "it belongs to an e3fx member, whose data is newer than etcd's files; start the member and run"
+                        + " \"etcdctl snapshot save\"");
     }
 
     static SnapshotException foreign(String detail) {

@@ -170,6 +170,9 @@ final class Unpacking {
 
     private void readEntry(String name, long bytes, BufferedInputStream in) throws IOException, InterruptedException {
         reserve(bytes);
+        if (name.contains(DataDirectory.SUPERSEDED)) {
+            throw SnapshotException.superseded();
+        }
         Matcher wal = WAL.matcher(name);
         long copied;
         if (wantsMember) {

@@ -45,6 +45,12 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
      * @throws IllegalArgumentException if there is no member, a member has no URL, or two members share a URL
      */
     public static Membership initial(Map<String, ? extends Collection<MemberUrl>> peerUrlsByName, String token) {
+        return initial(
+                peerUrlsByName, name -> MemberId.initial(Objects.requireNonNull(peerUrlsByName.get(name)), token));
+    }
+
+    static Membership initial(
+            Map<String, ? extends Collection<MemberUrl>> peerUrlsByName, Function<String, MemberId> idOfName) {
         if (peerUrlsByName.isEmpty()) {
             throw new IllegalArgumentException("a cluster needs at least one member");
         }
@@ -58,7 +64,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         }
         PSortedMap<MemberId, ClusterMember> members = TreePMap.empty();
         for (var initialMember : peerUrlsByName.entrySet()) {
-            var id = MemberId.initial(initialMember.getValue(), token);
+            var id = idOfName.apply(initialMember.getKey());
             members = members.plus(
                     id, ClusterMember.unstarted(id, initialMember.getKey(), List.copyOf(initialMember.getValue())));
         }

@@ -14,13 +14,17 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Encodes a {@link ClusterInfo} for the peer port and for storage. */
 public final class ClusterInfoCodec {
-    private static final int VERSION = 3;
+    /** The newest version, which is written only for a cluster that was bootstrapped from etcd's restore. */
+    private static final int VERSION = 4;
+
+    private static final int WITHOUT_RESTORE = 3;
 
     /** The encoding version that is written if there are no learners, so that older releases can read the data. */
     private static final int WITHOUT_LEARNERS = 2;
@@ -38,8 +42,10 @@ public final class ClusterInfoCodec {
         Encoder out = new Encoder(bytes);
         try {
             boolean hasLearners = clusterInfo.membership().members().stream().anyMatch(ClusterMember::isLearner);
-            out.tag(hasLearners ? VERSION : WITHOUT_LEARNERS);
             InitialMembers initialMembers = clusterInfo.initialMembers();
+            Optional<InitialMembers.Restore> restore = initialMembers.restore();
+            int version = restore.isPresent() ? VERSION : hasLearners ? WITHOUT_RESTORE : WITHOUT_LEARNERS;
+            out.tag(version);
             out.text(initialMembers.token());
             out.number(initialMembers.peerUrlsByName().size());
             for (Map.Entry<String, List<MemberUrl>> initialMember :
@@ -62,8 +68,14 @@ public final class ClusterInfoCodec {
                         .getOrDefault(member, new DataId(0))
                         .value());
             }
-            if (hasLearners) {
+            if (version > WITHOUT_LEARNERS) {
                 MembershipCodec.writeLearners(out, clusterInfo.membership());
+            }
+            if (restore.isPresent()) {
+                for (String name : initialMembers.peerUrlsByName().keySet()) {
+                    out.number(initialMembers.id(name).value());
+                }
+                out.number(restore.get().stateDigest());
             }
         } catch (IOException e) {
             throw new UncheckedIOException("unexpected I/O error on a byte array", e);
@@ -101,12 +113,20 @@ public final class ClusterInfoCodec {
             for (int i = 0; i < seenCount; i++) {
                 seenDataIds.put(new MemberId(in.number()), new DataId(in.number()));
             }
-            if (version == VERSION) {
+            if (version > WITHOUT_LEARNERS) {
                 membership = MembershipCodec.readLearners(in, membership);
+            }
+            Optional<InitialMembers.Restore> restore = Optional.empty();
+            if (version > WITHOUT_RESTORE) {
+                Map<String, MemberId> ids = new HashMap<>();
+                for (String name : peerUrlsByName.keySet()) {
+                    ids.put(name, new MemberId(in.number()));
+                }
+                restore = Optional.of(new InitialMembers.Restore(ids, in.number()));
             }
             in.requireEnd();
             return new ClusterInfo(
-                    new InitialMembers(token, peerUrlsByName), membership, raftIndex, voters, seenDataIds);
+                    new InitialMembers(token, peerUrlsByName, restore), membership, raftIndex, voters, seenDataIds);
         } catch (IOException | IllegalArgumentException e) {
             throw new CorruptDataException("invalid cluster info", e);
         }

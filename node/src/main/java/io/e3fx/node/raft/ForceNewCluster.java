@@ -60,8 +60,7 @@ public final class ForceNewCluster {
         this.settings = settings;
         this.self = settings.self().member();
         this.initialMembers = settings.cluster().initialMembers();
-        this.group =
-                RaftConsensus.groupId(initialMembers.membership().clusterId()).getUuid();
+        this.group = RaftConsensus.groupId(initialMembers.peerClusterId()).getUuid();
         this.ratisFolder = settings.storage().log().resolve(group.toString()).resolve("current");
         this.pendingFile = settings.storage().peers().resolveSibling("force-new-cluster.pending");
         this.doneFile = settings.storage().peers().resolveSibling("force-new-cluster.done");

@@ -1,5 +1,6 @@
 package io.e3fx.node.raft;
 
+import io.e3fx.files.Digests;
 import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.AppliedCodec;
@@ -17,9 +18,13 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,12 +32,23 @@ import org.slf4j.LoggerFactory;
 /**
  * A file from {@code e3fx save} or {@code etcdctl snapshot save} that provides the keys, leases, users and roles of a
  * new cluster. All initial members must use the same file.
+ *
+ * @param isRestore whether the file is the database that etcd's {@code snapshot restore} wrote into the data directory
  */
-public record InitialSnapshot(Path file) {
+public record InitialSnapshot(Path file, boolean isRestore) {
     private static final Logger log = LoggerFactory.getLogger(InitialSnapshot.class);
 
     /** The Raft term and index under which the snapshot is stored. They precede the new cluster's first log entry. */
     private static final TermIndex FIRST = TermIndex.valueOf(0, 0);
+
+    /** The value of {@code --initial-snapshot}. */
+    public InitialSnapshot(Path file) {
+        this(file, false);
+    }
+
+    public static InitialSnapshot ofRestore(Path database) {
+        return new InitialSnapshot(database, true);
+    }
 
     /**
      * Installs this snapshot if the member is bootstrapping a new cluster and has no log or snapshot of its own.
@@ -49,19 +65,53 @@ public record InitialSnapshot(Path file) {
             return;
         }
         try {
-            State first = read(settings.cluster().initialMembers().membership(), settings.heap());
-            var _ = snapshots.write(new Applied(first, FIRST.getIndex(), FIRST.getTerm()));
-        } catch (NoSuchFileException _) {
-            throw new FileNotFoundException("--initial-snapshot " + file + " does not exist");
-        } catch (CorruptDataException | SnapshotException e) {
-            throw new IOException("--initial-snapshot " + file + " cannot be read as a snapshot: " + e.getMessage(), e);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while reading --initial-snapshot " + file);
+            var _ = snapshots.write(first(settings.cluster().initialMembers().membership(), settings.heap()));
+        } catch (SnapshotException e) {
+            throw unreadable(e);
         }
     }
 
+    /**
+     * Returns a digest of the cluster's first state. Unlike the file's bytes, it is equal for all restores of a snapshot.
+     *
+     * @throws SnapshotException if the file is corrupt
+     */
+    public long stateDigest(Membership members, Heap heap) throws IOException {
+        MessageDigest digest = Digests.sha256();
+        AppliedCodec.write(first(members, heap), new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        return ByteBuffer.wrap(digest.digest()).getLong();
+    }
+
+    private Applied first(Membership members, Heap heap) throws IOException {
+        try {
+            return new Applied(read(members, heap), FIRST.getIndex(), FIRST.getTerm());
+        } catch (NoSuchFileException _) {
+            throw new FileNotFoundException(name() + " does not exist");
+        } catch (CorruptDataException e) {
+            throw unreadable(e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while reading " + name());
+        }
+    }
+
+    private IOException unreadable(Exception cause) {
+        return new IOException(name() + " cannot be read as a snapshot: " + cause.getMessage(), cause);
+    }
+
+    private String name() {
+        return (isRestore ? "the restored database " : "--initial-snapshot ") + file;
+    }
+
     private State read(Membership members, Heap heap) throws IOException, InterruptedException {
+        if (isRestore) {
+            if (Files.notExists(file)) {
+                throw new NoSuchFileException(file.toString());
+            }
+            try (SnapshotFile database = SnapshotFile.openAtMetaPage(file, 0)) {
+                return EtcdSnapshots.read(database, members, heap);
+            }
+        }
         try (SnapshotFile etcdSnapshot = SnapshotFile.open(file, _ -> {})) {
             etcdSnapshot.laterWrites().warning(file).ifPresent(log::warn);
             return EtcdSnapshots.read(etcdSnapshot, members, heap);

@@ -150,7 +150,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this.clock = clock;
         this.timing = settings.timing();
         State initial = State.initial(settings.cluster().initialMembers().membership());
-        ClusterId clusterId = initial.membership().clusterId();
+        ClusterId clusterId = settings.cluster().initialMembers().peerClusterId();
         this.groupId = groupId(clusterId);
         RaftSettings.Port port = settings.port();
         this.network = new PeerNetwork(Optional.of(self), port.tls(), port.faults(), PeerCalls.MAX_RESPONSE_BYTES);

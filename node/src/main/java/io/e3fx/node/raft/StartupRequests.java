@@ -64,7 +64,8 @@ public final class StartupRequests {
         Membership known = new KnownMembers(cluster.initialMembers(), peers, membership -> {}).membership();
         List<Call> calls = new ArrayList<>();
         for (ClusterMember member : known.members()) {
-            Handshake handshake = new Handshake(known.clusterId(), self.member(), self.dataId(), member.id());
+            Handshake handshake =
+                    new Handshake(cluster.initialMembers().peerClusterId(), self.member(), self.dataId(), member.id());
             if (!member.id().equals(self.member())) {
                 member.peerUrls().forEach(url -> calls.add(new Call(url, Optional.of(handshake))));
             }

@@ -2,19 +2,22 @@ package io.e3fx.node.storage;
 
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Folders;
+import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.cluster.Membership;
+import io.e3fx.snapshot.SnapshotException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +35,14 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code counters}: this member's read counters
  * <li>{@code admin-token}: grants admin access to the running member
  * </ul>
+ *
+ * <p>If the member was bootstrapped from {@link EtcdFiles}, they stay in {@code wal} and {@code snap}. Its log is then in
+ * a subdirectory of {@code wal}, and its snapshots are in {@code e3fx-snap}.
  */
 public final class DataFolder implements AutoCloseable {
     private static final String PEERS = "peers";
     private static final String REMOVED_MARKER = "left";
+    private static final String RESTORED_SNAPSHOTS = "e3fx-snap";
 
     private final Path member;
     private final Path log;
@@ -62,24 +69,37 @@ public final class DataFolder implements AutoCloseable {
     public static DataFolder open(Path dataDir, Optional<Path> walDir, IdentitySource source, Instant now)
             throws IOException {
         Path member = dataDir.toAbsolutePath().resolve("member");
-        Path log = walDir.map(Path::toAbsolutePath).orElseGet(() -> member.resolve("wal"));
+        Path file = member.resolve("identity");
+        EtcdFiles etcd =
+                new EtcdFiles(dataDir, walDir.map(Path::toAbsolutePath).orElseGet(() -> member.resolve("wal")));
         FileChannel lock = null;
         boolean opened = false;
         try {
+            // Reject etcd's directories before anything is created in them.
+            Optional<EtcdFiles.Restored> restored = Files.exists(file) ? Optional.empty() : etcd.read();
             Folders.createPrivate(member);
             lock = lock(member.resolve("lock"), dataDir);
-            boolean isFirstStart = !Files.exists(member.resolve("identity"));
-            Identity identity =
-                    identity(dataDir, log, member.resolve("identity"), source).startedAt(now.toEpochMilli());
+            Optional<Identity> known = Identity.read(file);
+            boolean isFirstStart = known.isEmpty();
+            Identity identity = (isFirstStart ? bootstrap(member, etcd, restored, source) : known.get())
+                    .startedAt(now.toEpochMilli());
+            Path log = identity.isRestored() ? etcd.memberLog() : etcd.wal();
             LogOwner owner = new LogOwner(log);
             if (isFirstStart) {
                 // Mark the log directory as this member's before writing the identity file. In the reverse order, a
                 // crash between the two writes would make the next start conclude that the log was lost.
                 owner.write(identity.dataId());
             } else {
+                checkOwner(dataDir, identity, source);
+                if (!identity.isRestored() && etcd.hasWal()) {
+                    throw etcd.rejected("also those of an e3fx member");
+                }
                 owner.check(identity);
+                if (identity.isRestored()) {
+                    etcd.checkUnchanged(identity.initialMembers(), source);
+                }
             }
-            identity.write(member.resolve("identity"));
+            identity.write(file);
             DataFolder folder = new DataFolder(member, log, identity, isFirstStart, lock);
             opened = true;
             return folder;
@@ -103,6 +123,20 @@ public final class DataFolder implements AutoCloseable {
          * @throws IOException if the flags do not yield a valid identity
          */
         BootstrapResult identify() throws IOException;
+
+        /**
+         * Bootstraps a member whose identity a restore has decided, instead of {@link #identify}.
+         *
+         * @throws IOException if its peers contradict that identity
+         */
+        BootstrapResult confirm(Identity restored) throws IOException;
+
+        /**
+         * Returns a digest of the state with which a cluster starts from etcd's database.
+         *
+         * @throws SnapshotException if the database is corrupt
+         */
+        long stateDigest(Path database, Membership members) throws IOException;
 
         /** Returns the member ID derived from the flags, if any. */
         Optional<MemberId> memberId();
@@ -130,7 +164,12 @@ public final class DataFolder implements AutoCloseable {
     }
 
     public Path snapshots() {
-        return member.resolve("snap");
+        return member.resolve(identity.isRestored() ? RESTORED_SNAPSHOTS : "snap");
+    }
+
+    /** Returns etcd's database, if this member bootstraps or was bootstrapped from it. */
+    public Optional<Path> restoredDatabase() {
+        return identity.isRestored() ? Optional.of(member.resolve("snap/db")) : Optional.empty();
     }
 
     /** Returns the file with this member's local, unreplicated counters. */
@@ -189,27 +228,45 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    private static Identity identity(Path dataDir, Path log, Path file, IdentitySource source) throws IOException {
-        Optional<Identity> known = Identity.read(file);
-        if (known.isEmpty()) {
-            if (hasEtcdFiles(log, file.resolveSibling("snap"))) {
-                throw new IOException("data directory " + dataDir
-                        + " contains etcd's own files, which a member cannot use in place: start a copy with 'e3fx up NAME --from "
-                        + dataDir + "', or use an empty directory with --initial-snapshot");
-            }
-            if (LogOwner.holdsData(log)
-                    || LogOwner.holdsData(file.resolveSibling("wal"))
-                    || LogOwner.holdsData(file.resolveSibling("snap"))) {
-                throw new IOException("data directory " + dataDir
-                        + " contains data, but member/identity is missing; restore that file, or start with an"
-                        + " empty directory");
-            }
-            BootstrapResult result = source.identify();
-            // Write the peers before the identity, because the identity file marks the bootstrap as complete.
-            writePeers(file.resolveSibling(PEERS), result.peers());
-            return result.identity();
+    /** Bootstraps a member whose directory has no identity. */
+    private static Identity bootstrap(
+            Path member, EtcdFiles etcd, Optional<EtcdFiles.Restored> restored, IdentitySource source)
+            throws IOException {
+        boolean holdsData = restored.isPresent()
+                ? etcd.memberLogHoldsData()
+                : LogOwner.holdsData(etcd.wal())
+                        || LogOwner.holdsData(member.resolve("wal"))
+                        || LogOwner.holdsData(member.resolve("snap"));
+        if (holdsData || LogOwner.holdsData(member.resolve(RESTORED_SNAPSHOTS))) {
+            throw new IOException("data directory " + etcd.dataDir()
+                    + " contains data, but member/identity is missing; restore that file, or start with an"
+                    + " empty directory");
         }
-        Identity identity = known.get();
+        BootstrapResult result = restored.isPresent() ? adopt(etcd, restored.get(), source) : source.identify();
+        // Write the peers before the identity, because the identity file marks the bootstrap as complete.
+        writePeers(member.resolve(PEERS), result.peers());
+        return result.identity();
+    }
+
+    /** Marks etcd's files as stale only after all checks, so that etcd can still start if this member cannot. */
+    private static BootstrapResult adopt(EtcdFiles etcd, EtcdFiles.Restored restored, IdentitySource source)
+            throws IOException {
+        long digest;
+        try {
+            digest = source.stateDigest(
+                    etcd.database(), restored.initialMembers(0).membership());
+        } catch (SnapshotException e) {
+            throw etcd.unreadable(e);
+        }
+        DataId data = new DataId(new SecureRandom().nextLong());
+        Identity identity = new Identity(restored.name(), restored.initialMembers(digest), Optional.empty(), data, 0);
+        checkOwner(etcd.dataDir(), identity, source);
+        BootstrapResult result = source.confirm(identity);
+        etcd.supersede();
+        return result;
+    }
+
+    private static void checkOwner(Path dataDir, Identity identity, IdentitySource source) throws IOException {
         // Compare the stored member ID with the ID derived from the flags, but only for an initial member. A member
         // that joined later may reuse an initial member's name, so its flags may yield that other member's ID.
         boolean belongsToOtherMember = source.memberId()
@@ -217,22 +274,13 @@ public final class DataFolder implements AutoCloseable {
                 .filter(claimed -> !claimed.equals(identity.memberId()))
                 .filter(claimed -> identity.initialMembership().member(claimed).isPresent())
                 .isPresent();
-        if (!identity.name().equals(source.name()) || belongsToOtherMember) {
+        // A restore without --name calls the member "default", so a restored member may take any unused name.
+        boolean acceptsName = identity.name().equals(source.name())
+                || (identity.isRestored()
+                        && !identity.initialMembers().peerUrlsByName().containsKey(source.name()));
+        if (!acceptsName || belongsToOtherMember) {
             throw new IOException("data directory " + dataDir + " belongs to member " + identity.name() + " ("
                     + identity.memberId() + "), not to " + source.name() + "; give each member its own --data-dir");
-        }
-        return identity;
-    }
-
-    private static boolean hasEtcdFiles(Path log, Path snapshots) throws IOException {
-        if (Files.exists(snapshots.resolve("db"))) {
-            return true;
-        }
-        if (!Files.isDirectory(log)) {
-            return false;
-        }
-        try (DirectoryStream<Path> segments = Files.newDirectoryStream(log, "*.wal")) {
-            return segments.iterator().hasNext();
         }
     }
 

@@ -38,6 +38,8 @@ public record Identity(
         DataId dataId,
         long incarnation) {
     private static final String INITIAL_MEMBER_PREFIX = "founder.";
+    private static final String RESTORED_ID_PREFIX = "restored-id.";
+    private static final String RESTORED_DIGEST = "restored-digest";
 
     public Identity {
         if (joinedMemberId.isEmpty() && !initialMembers.peerUrlsByName().containsKey(name)) {
@@ -51,8 +53,12 @@ public record Identity(
     }
 
     public MemberId memberId() {
-        return joinedMemberId.orElseGet(() -> MemberId.initial(
-                initialMembers.peerUrlsByName().getOrDefault(name, List.of()), initialMembers.token()));
+        return joinedMemberId.orElseGet(() -> initialMembers.id(name));
+    }
+
+    /** Whether this member was bootstrapped from etcd's files in its own data directory. */
+    boolean isRestored() {
+        return joinedMemberId.isEmpty() && initialMembers.restore().isPresent();
     }
 
     Identity startedAt(long nowMillis) {
@@ -84,7 +90,7 @@ public record Identity(
                     .map(text -> valid(MemberId.parse(text), "member"));
             return Optional.of(new Identity(
                     requiredProperty(properties, "name"),
-                    new InitialMembers(requiredProperty(properties, "token"), initialMembers),
+                    initialMembers(properties, initialMembers),
                     joinedMemberId,
                     valid(DataId.parse(requiredProperty(properties, "data")), "data"),
                     incarnation));
@@ -93,10 +99,33 @@ public record Identity(
         }
     }
 
+    private static InitialMembers initialMembers(Properties properties, SortedMap<String, List<MemberUrl>> urls) {
+        String digest = properties.getProperty(RESTORED_DIGEST);
+        if (digest == null) {
+            return new InitialMembers(requiredProperty(properties, "token"), urls);
+        }
+        Map<String, MemberId> ids = new TreeMap<>();
+        for (String name : urls.keySet()) {
+            String key = RESTORED_ID_PREFIX + name;
+            ids.put(name, valid(MemberId.parse(requiredProperty(properties, key)), key));
+        }
+        return new InitialMembers(
+                "", urls, Optional.of(new InitialMembers.Restore(ids, Long.parseUnsignedLong(digest, 16))));
+    }
+
     void write(Path file) throws IOException {
         Map<String, String> properties = new TreeMap<>();
         properties.put("name", name);
-        properties.put("token", initialMembers.token());
+        // Without a token, earlier releases reject the file instead of deriving wrong IDs.
+        initialMembers
+                .restore()
+                .ifPresentOrElse(
+                        restore -> {
+                            properties.put(RESTORED_DIGEST, Long.toHexString(restore.stateDigest()));
+                            restore.idsByName()
+                                    .forEach((member, id) -> properties.put(RESTORED_ID_PREFIX + member, id.text()));
+                        },
+                        () -> properties.put("token", initialMembers.token()));
         properties.put("incarnation", Long.toString(incarnation));
         properties.put("data", dataId.text());
         joinedMemberId.ifPresent(id -> properties.put("member", id.text()));

@@ -6,6 +6,7 @@ import io.e3fx.node.cluster.DataId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -38,7 +39,7 @@ record LogOwner(Path log) {
                 throw new IOException("the log in " + log + " belongs to another data directory, not to member "
                         + identity.memberId() + "; give each member its own --wal-dir");
             }
-        } else if (holdsData(log)) {
+        } else if (!identity.isRestored() && holdsData(log)) {
             write(identity.dataId()); // Add the owner file, which earlier releases did not write.
         } else {
             throw new IOException(
@@ -51,14 +52,18 @@ record LogOwner(Path log) {
     /**
      * Whether a directory contains data. Ignores the {@code lost+found} of a new disk, and the owner files that a
      * failed first start leaves behind.
+     *
+     * @param ignored further entries that are not data
      */
-    static boolean holdsData(Path folder) throws IOException {
+    static boolean holdsData(Path folder, String... ignored) throws IOException {
         if (!Files.exists(folder)) {
             return false;
         }
+        List<String> names = Stream.concat(Stream.of("lost+found", OWNER), Stream.of(ignored))
+                .flatMap(name -> Stream.of(name, name + ".tmp"))
+                .toList();
         try (Stream<Path> entries = Files.list(folder)) {
-            return entries.anyMatch(entry ->
-                    !entry.endsWith("lost+found") && !entry.endsWith(OWNER) && !entry.endsWith(OWNER + ".tmp"));
+            return entries.anyMatch(entry -> names.stream().noneMatch(entry::endsWith));
         }
     }
 }

@@ -11,6 +11,7 @@ import io.e3fx.node.cluster.Membership;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -60,9 +61,19 @@ class ClusterInfoCodecTest {
     }
 
     @Test
+    void usesVersionFourOnlyForRestoredCluster() {
+        var restore = new InitialMembers.Restore(Map.of("a", new MemberId(-1), "\u00e9", new MemberId(2)), -7);
+        var members = new InitialMembers("", INITIAL_MEMBERS.peerUrlsByName(), Optional.of(restore));
+        ClusterInfo restored = new ClusterInfo(members, members.membership(), 3, Set.of(), Map.of());
+        assertThat(ClusterInfoCodec.decode(ClusterInfoCodec.encode(restored))).isEqualTo(restored);
+        assertThat(ClusterInfoCodec.encode(restored)).startsWith(4);
+        assertThat(ClusterInfoCodec.encode(sample())).startsWith(2);
+    }
+
+    @Test
     void rejectsUnsupportedVersion() {
         byte[] other = ClusterInfoCodec.encode(sample());
-        other[0] = 4;
+        other[0] = 5;
         assertRejected(other);
     }
 

@@ -8,6 +8,7 @@ import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
+import io.e3fx.node.cluster.Membership;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -62,7 +63,8 @@ class DataFolderTest {
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> open(new Flags("a", "t", PAIR)))
                 .withMessageContaining(dataDir + " contains etcd's own files")
-                .withMessageContaining("e3fx up NAME --from " + dataDir);
+                .withMessageContaining("e3fx recover " + dataDir);
+        assertThat(member("lock")).doesNotExist();
         assertThat(member(file)).exists();
     }
 
@@ -171,7 +173,7 @@ class DataFolderTest {
     void rejoinedMemberKeepsNewIdOnRestartDespiteReusingInitialName() throws Exception {
         Identity rejoined =
                 new Identity("a", new InitialMembers("t", PAIR), Optional.of(new MemberId(77)), new DataId(5), 0);
-        DataFolder.IdentitySource flags = new DataFolder.IdentitySource() {
+        DataFolder.IdentitySource flags = new WithoutRestore() {
             @Override
             public String name() {
                 return "a";
@@ -378,10 +380,23 @@ class DataFolderTest {
         return List.of(new MemberUrl(text));
     }
 
+    /** Restored directories need etcd's tools, and are tested in {@code RestoredDirectoryIT}. */
+    private interface WithoutRestore extends DataFolder.IdentitySource {
+        @Override
+        default DataFolder.BootstrapResult confirm(Identity restored) {
+            throw new AssertionError("mistaken for a restored directory");
+        }
+
+        @Override
+        default long stateDigest(Path database, Membership members) {
+            throw new AssertionError("mistaken for a restored directory");
+        }
+    }
+
     /** The flags of a command line. */
     private record Flags(
             String name, String token, SortedMap<String, List<MemberUrl>> initialMembers, Optional<byte[]> peers)
-            implements DataFolder.IdentitySource {
+            implements WithoutRestore {
         Flags(String name, String token, SortedMap<String, List<MemberUrl>> initialMembers) {
             this(name, token, initialMembers, Optional.empty());
         }

@@ -106,7 +106,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         this.isAdmitted = parts.known().isAdmitted(self);
         this.handshakes = new Handshakes(
                 self,
-                settings.cluster().initialMembers().membership().clusterId(),
+                settings.cluster().initialMembers().peerClusterId(),
                 parts.links()::sendHandshake,
                 limits.handshakes(),
                 System::nanoTime);

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -35,6 +36,8 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Handles calls on the peer port, both Ratis's and our own.
@@ -43,6 +46,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  * address, one member could otherwise respond for two, and count twice towards a quorum.
  */
 public final class PeerCallHandler implements PeerServer.Service {
+    private static final Logger log = LoggerFactory.getLogger(PeerCallHandler.class);
+
+    private final AtomicBoolean hasReportedMismatch = new AtomicBoolean();
     private final ClusterId clusterId;
     private final int maxBatchBytes;
     private final Leader leader;
@@ -235,6 +241,11 @@ public final class PeerCallHandler implements PeerServer.Service {
             throw rejected("invalid handshake for this protocol version");
         }
         if (!handshake.cluster().equals(clusterId)) {
+            if (!hasReportedMismatch.getAndSet(true)) {
+                log.warn(
+                        "cluster ID mismatch: ignoring member {}, which belongs to another cluster or was not restored from the same snapshot",
+                        handshake.from());
+            }
             throw rejected("cluster ID mismatch");
         }
         if (!handshake.to().equals(host.member())) {

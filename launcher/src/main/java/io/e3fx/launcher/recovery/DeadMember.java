@@ -3,6 +3,8 @@ package io.e3fx.launcher.recovery;
 import com.google.protobuf.ByteString;
 import com.sun.management.OperatingSystemMXBean;
 import io.e3fx.snapshot.DataDirectory;
+import io.e3fx.snapshot.SnapshotException;
+import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.Wal;
 import io.e3fx.snapshot.recovery.RecoveryException;
 import io.e3fx.snapshot.recovery.RecoveryException.Reason;
@@ -13,6 +15,7 @@ import io.e3fx.text.Sizes;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleConsumer;
@@ -27,6 +30,9 @@ import java.util.stream.Stream;
  */
 public record DeadMember(DataDirectory directory, Path wal, Optional<Path> base) {
     private static final long MIN_HEAP_BYTES = 256 << 20;
+
+    /** What the member's store needs for one version of a key, apart from its name and value. */
+    private static final long VERSION_OVERHEAD_BYTES = 128;
 
     public DeadMember(DataDirectory directory) {
         this(directory, directory.wal(), Optional.empty());
@@ -49,10 +55,9 @@ public record DeadMember(DataDirectory directory, Path wal, Optional<Path> base)
 
     private Object run(RecoveryRequest.Goal goal, DoubleConsumer progress) throws IOException, InterruptedException {
         List<Path> received = directory.receivedDatabases();
-        long databaseBytes = Stream.concat(Stream.of(directory.database()), received.stream())
-                .mapToLong(file -> file.toFile().length())
-                .max()
-                .orElse(0);
+        Path database = Stream.concat(Stream.of(directory.database()), received.stream())
+                .max(Comparator.comparingLong(file -> file.toFile().length()))
+                .orElseThrow();
         long walBytes = Wal.files(wal).stream()
                 .mapToLong(file -> file.toFile().length())
                 .sum();
@@ -64,26 +69,44 @@ public record DeadMember(DataDirectory directory, Path wal, Optional<Path> base)
                         name(wal),
                         base.map(DeadMember::name).orElse(""),
                         goal),
-                heapBytes(databaseBytes, walBytes, base.isPresent(), machineBytes),
+                heapBytes(database, walBytes, base.isPresent(), machineBytes),
                 progress);
     }
 
     /**
      * Returns the heap's limit. Small keys take up to three times their stored size, and a base may be compressed.
      *
-     * @throws RecoveryException if the database cannot fit in three quarters of the machine's memory
+     * @throws RecoveryException if the database's keys cannot fit in three quarters of the machine's memory
      */
-    static long heapBytes(long databaseBytes, long walBytes, boolean hasBase, long machineBytes)
-            throws RecoveryException {
+    static long heapBytes(Path database, long walBytes, boolean hasBase, long machineBytes)
+            throws IOException, InterruptedException {
         long available = machineBytes / 4 * 3;
-        if (databaseBytes > available) {
-            throw new RecoveryException(
-                    Reason.TOO_LARGE,
-                    "the database has " + Sizes.text(databaseBytes) + " and must fit in memory, of which "
-                            + Sizes.text(available) + " can be used here");
+        long databaseBytes = database.toFile().length();
+        if (3 * databaseBytes > available) {
+            requireFit(database, available);
         }
         long wanted = Math.max(3 * databaseBytes, MIN_HEAP_BYTES + databaseBytes * 3 / 2 + 3 * walBytes);
         return hasBase ? available : Math.min(available, wanted);
+    }
+
+    /** Measures the keys, because a file may consist mostly of free pages. Stops as soon as they exceed the limit. */
+    private static void requireFit(Path database, long maxBytes) throws IOException, InterruptedException {
+        long[] bytes = {0};
+        try (SnapshotFile file = SnapshotFile.openAtMetaPage(database, 0)) {
+            file.forEachChange(_ -> {}, change -> {
+                bytes[0] += VERSION_OVERHEAD_BYTES
+                        + change.kv().getKey().size()
+                        + change.kv().getValue().size();
+                if (bytes[0] > maxBytes) {
+                    throw new RecoveryException(
+                            Reason.TOO_LARGE,
+                            "the database's keys need more than the " + Sizes.text(maxBytes)
+                                    + " of memory that can be used here; copy the directory to a larger machine");
+                }
+            });
+        } catch (SnapshotException _) {
+            // The recovery reports the damage, and looks for another starting point.
+        }
     }
 
     private static String name(Path path) {

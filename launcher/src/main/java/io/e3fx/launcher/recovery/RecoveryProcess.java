@@ -21,6 +21,8 @@ import java.util.function.DoubleConsumer;
 /** Runs one request in the node's {@code RecoveryMain}. */
 final class RecoveryProcess {
     private static final String MAIN_CLASS = "io.e3fx.node.recovery.RecoveryMain";
+    private static final long MAX_INITIAL_HEAP_BYTES = 3L << 30;
+    private static final long MAX_YOUNG_BYTES = 64 << 20;
 
     private RecoveryProcess() {}
 
@@ -40,6 +42,10 @@ final class RecoveryProcess {
         }
     }
 
+    /**
+     * The loaded keys all survive, so a large initial heap avoids futile marking. It takes memory only when it is used. A
+     * small young generation is reused instead of being paged in.
+     */
     private static ProcessBuilder builder(long heapBytes) throws RecoveryException {
         try {
             return NodeRuntime.find()
@@ -47,7 +53,13 @@ final class RecoveryProcess {
                             MAIN_CLASS,
                             List.of(
                                     "-Xmx" + (heapBytes >> 20) + "m",
+                                    "-Xms" + (Math.min(heapBytes, MAX_INITIAL_HEAP_BYTES) >> 20) + "m",
+                                    "-Xmn" + (Math.min(heapBytes / 8, MAX_YOUNG_BYTES) >> 20) + "m",
                                     "-XX:+UseG1GC",
+                                    // Only Linux has huge pages.
+                                    "-XX:+IgnoreUnrecognizedVMOptions",
+                                    "-XX:+UseTransparentHugePages",
+                                    "-Xlog:pagesize=off",
                                     "-XX:+UseCompactObjectHeaders",
                                     "-XX:+ExitOnOutOfMemoryError",
                                     "--sun-misc-unsafe-memory-access=allow"));

@@ -29,10 +29,29 @@ final class BoltWriter {
      */
     private static final int MAX_CHILDREN = 100;
 
+    /** An element of a leaf. Its value is encoded only when its page is written. */
+    interface Row {
+        byte[] key();
+
+        int valueBytes();
+
+        void writeValue(byte[] page, int offset);
+
+        default long leafBytes() {
+            return (long) ELEMENT_BYTES + key().length + valueBytes();
+        }
+    }
+
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    record Pair(byte[] key, byte[] value) {
-        long leafBytes() {
-            return (long) ELEMENT_BYTES + key.length + value.length;
+    record Pair(byte[] key, byte[] value) implements Row {
+        @Override
+        public int valueBytes() {
+            return value.length;
+        }
+
+        @Override
+        public void writeValue(byte[] page, int offset) {
+            System.arraycopy(value, 0, page, offset, value.length);
         }
     }
 
@@ -43,17 +62,18 @@ final class BoltWriter {
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Child(byte[] firstKey, long page) {}
 
-    private final Queue<Map.Entry<String, Iterable<Pair>>> buckets;
+    private final Queue<Map.Entry<String, Iterable<? extends Row>>> buckets;
     private final Queue<byte[]> ready = new ArrayDeque<>();
     private final List<Pair> roots = new ArrayList<>();
     private final List<Child> leaves = new ArrayList<>();
-    private @Nullable Iterator<Pair> pairs;
-    private @Nullable Pair pending;
+    private @Nullable Iterator<? extends Row> pairs;
+    private @Nullable Row pending;
     private long pageCount = 2;
     private long rootPage;
+    private boolean isCounting;
 
     /** Creates a writer. Each bucket's pairs must be sorted by key, comparing bytes as unsigned. */
-    BoltWriter(SortedMap<String, Iterable<Pair>> buckets) {
+    BoltWriter(SortedMap<String, Iterable<? extends Row>> buckets) {
         this.buckets = new ArrayDeque<>(buckets.entrySet());
     }
 
@@ -65,9 +85,15 @@ final class BoltWriter {
         return Optional.ofNullable(ready.poll());
     }
 
-    /** Returns the meta page. Call this only after {@link #next} has returned all pages. */
-    BoltMeta meta(long transaction) {
-        return new BoltMeta(PAGE_BYTES, rootPage, pageCount, transaction);
+    /** Returns the meta page of the database that a writer of these buckets produces. It encodes no values. */
+    static BoltMeta meta(SortedMap<String, Iterable<? extends Row>> buckets, long transaction) {
+        var counter = new BoltWriter(buckets);
+        counter.isCounting = true;
+        while (!counter.buckets.isEmpty()) {
+            counter.advance();
+            counter.ready.clear();
+        }
+        return new BoltMeta(PAGE_BYTES, counter.rootPage, counter.pageCount, transaction);
     }
 
     private void advance() {
@@ -75,7 +101,7 @@ final class BoltWriter {
             pairs = buckets.element().getValue().iterator();
             pending = pairs.hasNext() ? pairs.next() : null;
         }
-        List<Pair> leaf = new ArrayList<>();
+        List<Row> leaf = new ArrayList<>();
         long bytes = PAGE_HEADER_BYTES;
         // The first pair determines how many pages the leaf occupies. Add further pairs as long as they fit in those
         // pages.
@@ -113,17 +139,24 @@ final class BoltWriter {
         }
     }
 
-    private long leaf(List<Pair> elements, int flags) {
-        ByteBuffer page = page(
-                BoltMeta.LEAF,
-                elements.size(),
-                elements.stream().mapToLong(Pair::leafBytes).sum());
+    private long leaf(List<? extends Row> elements, int flags) {
+        long bytes = 0;
+        for (Row row : elements) {
+            bytes += row.leafBytes();
+        }
+        if (isCounting) {
+            long number = pageCount;
+            pageCount += pages(PAGE_HEADER_BYTES + bytes);
+            return number;
+        }
+        ByteBuffer page = page(BoltMeta.LEAF, elements.size(), bytes);
         int data = PAGE_HEADER_BYTES + elements.size() * ELEMENT_BYTES;
-        for (Pair pair : elements) {
+        for (Row pair : elements) {
             int position = data - page.position();
-            page.putInt(flags).putInt(position).putInt(pair.key().length).putInt(pair.value().length);
-            page.put(data, pair.key()).put(data + pair.key().length, pair.value());
-            data += pair.key().length + pair.value().length;
+            page.putInt(flags).putInt(position).putInt(pair.key().length).putInt(pair.valueBytes());
+            page.put(data, pair.key());
+            pair.writeValue(page.array(), page.arrayOffset() + data + pair.key().length);
+            data += pair.key().length + pair.valueBytes();
         }
         return page.getLong(0);
     }

@@ -3,17 +3,20 @@ package io.e3fx.snapshot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.Permission;
 import io.e3fx.snapshot.BoltWriter.Pair;
+import io.e3fx.snapshot.BoltWriter.Row;
 import io.e3fx.snapshot.SnapshotInfo.Auth;
 import io.e3fx.snapshot.SnapshotInfo.Lease;
 import io.e3fx.snapshot.SnapshotInfo.Role;
 import io.e3fx.snapshot.SnapshotInfo.User;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -176,8 +179,8 @@ final class Buckets {
      * Encodes all ten buckets. The member and alarm buckets stay empty, because a restore starts a new cluster, and an
      * old NOSPACE alarm would block its writes.
      */
-    static SortedMap<String, Iterable<Pair>> encode(SnapshotInfo info, Iterable<Change> changes) {
-        SortedMap<String, Iterable<Pair>> buckets = new TreeMap<>();
+    static SortedMap<String, Iterable<? extends Row>> encode(SnapshotInfo info, Iterable<Change> changes) {
+        SortedMap<String, Iterable<? extends Row>> buckets = new TreeMap<>();
         Stream.of("alarm", "members", "members_removed", CLUSTER).forEach(name -> buckets.put(name, List.of()));
         buckets.put(KEY, () -> rows(changes.iterator()));
         // Omit the storage version. If it is missing and a term is present, etcd 3.6 treats the file as written by etcd
@@ -201,7 +204,7 @@ final class Buckets {
         return buckets;
     }
 
-    private static Iterator<Pair> rows(Iterator<Change> changes) {
+    private static Iterator<Row> rows(Iterator<Change> changes) {
         return new Iterator<>() {
             private byte[] previous = {};
 
@@ -211,7 +214,7 @@ final class Buckets {
             }
 
             @Override
-            public Pair next() {
+            public Row next() {
                 Change change = changes.next();
                 byte[] key = revisionKey(change.revision(), change.subRevision(), change.isDeletion());
                 if (Arrays.compareUnsigned(previous, key) >= 0) {
@@ -221,9 +224,26 @@ final class Buckets {
                 KeyValue kv = change.isDeletion()
                         ? KeyValue.newBuilder().setKey(change.kv().getKey()).build()
                         : change.kv();
-                return new Pair(key, kv.toByteArray());
+                return new KeyRow(key, kv);
             }
         };
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    private record KeyRow(byte[] key, KeyValue kv) implements Row {
+        @Override
+        public int valueBytes() {
+            return kv.getSerializedSize();
+        }
+
+        @Override
+        public void writeValue(byte[] page, int offset) {
+            try {
+                kv.writeTo(CodedOutputStream.newInstance(page, offset, valueBytes()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 
     private static Pair row(Lease lease) {

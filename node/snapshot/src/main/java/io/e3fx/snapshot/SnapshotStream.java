@@ -1,7 +1,7 @@
 package io.e3fx.snapshot;
 
 import io.e3fx.files.Digests;
-import io.e3fx.snapshot.BoltWriter.Pair;
+import io.e3fx.snapshot.BoltWriter.Row;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -21,7 +21,7 @@ public final class SnapshotStream extends InputStream {
     private boolean isHashWritten;
 
     /**
-     * Creates a stream. Encodes everything once up front to count the pages, because the file header contains the page
+     * Creates a stream. Measures everything up front to count the pages, because the file header contains the page
      * count.
      *
      * @param info the snapshot's metadata. Its revision may be later than the last change only if the store is
@@ -33,17 +33,13 @@ public final class SnapshotStream extends InputStream {
         this(Buckets.encode(info, changes));
     }
 
-    SnapshotStream(SortedMap<String, Iterable<Pair>> buckets) {
-        var counted = new BoltWriter(buckets);
-        while (counted.next().isPresent()) {
-            // Discard the page: this first pass only counts the pages.
-        }
-        BoltMeta meta = counted.meta(2);
+    SnapshotStream(SortedMap<String, Iterable<? extends Row>> buckets) {
+        BoltMeta meta = BoltWriter.meta(buckets, 2);
         pages = new BoltWriter(buckets);
         databaseBytes = meta.databaseBytes();
         current = ByteBuffer.allocate(2 * meta.pageBytes())
                 .put(meta.encode(0))
-                .put(counted.meta(1).encode(1))
+                .put(new BoltMeta(meta.pageBytes(), meta.rootPage(), meta.pageCount(), 1).encode(1))
                 .flip();
         digest.update(current.array());
     }

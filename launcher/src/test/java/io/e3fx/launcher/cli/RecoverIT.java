@@ -44,11 +44,7 @@ class RecoverIT {
                     "--user=root:secret-password compact 5",
                     "--user=root:secret-password defrag",
                     "--user=root:secret-password put /last 4")) {
-                String command = "etcdctl --command-timeout=30s --endpoints="
-                        + etcd.endpoints().getFirst() + " " + line;
-                assertThat(CommandRun.of(folder, command.split(" ")).status())
-                        .as(line)
-                        .isZero();
+                etcdctl(etcd, line);
             }
         }
         try (DataDirectory directory = DataDirectory.open(source, _ -> {}).orElseThrow()) {
@@ -104,6 +100,31 @@ class RecoverIT {
 
         recover(0, out.toString(), "--wal-dir=" + moved);
         assertThat(exported()).contains("last", "other");
+    }
+
+    @Test
+    void listsSingleDeletesAsOneRowAndWarnsThatKubernetesMarksObjectsFirst() throws Exception {
+        assertThat(recover(0, "--list").out()).doesNotContain("Kubernetes");
+        source = folder.resolve("kubernetes");
+        try (RealEtcdCluster etcd = RealEtcdCluster.start(source, 1)) {
+            for (String line : List.of(
+                    "put /registry/pods/shop/a 1",
+                    "put /registry/secrets/shop/b 2",
+                    "del /registry/secrets/shop/b",
+                    "del /registry/pods/shop/a")) {
+                etcdctl(etcd, line);
+            }
+        }
+
+        assertThat(recover(0, "--list").out())
+                .containsPattern("4 to 5 +2 +delete")
+                .contains("--revision 3", "Kubernetes");
+    }
+
+    private void etcdctl(RealEtcdCluster etcd, String line) {
+        String command =
+                "etcdctl --command-timeout=30s --endpoints=" + etcd.endpoints().getFirst() + " " + line;
+        assertThat(CommandRun.of(folder, command.split(" ")).status()).as(line).isZero();
     }
 
     private List<String> files() throws IOException {

@@ -62,8 +62,12 @@ final class RecoverOutput {
         lines.add("");
         lines.addAll(table.lines(context.colours()));
         lines.add("");
-        lines.add("To recover the state before the top row, pass OUT and --revision "
-                + (listing.deletions().getFirst().revision() - 1) + ".");
+        RecoveryListing.Deletion top = listing.deletions().getFirst();
+        lines.add("To recover the state before the top row, pass OUT and --revision " + (top.revision() - 1) + ".");
+        if (top.firstKey().toStringUtf8().matches("(?s)/(registry|kubernetes\\.io)/.*")) {
+            lines.add("Kubernetes marks a namespace or a pod as Terminating before it deletes any key.");
+            lines.add("Recover a revision before that mark, or its controllers will delete the objects again.");
+        }
         return lines;
     }
 

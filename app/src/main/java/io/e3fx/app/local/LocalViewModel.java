@@ -137,17 +137,19 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
 
     /** Starts the cluster, with three members if it is new. */
     public void start(Consumer<List<Endpoint>> show) {
-        start(ClusterSpec.ANY, show);
+        start(ClusterSpec.ANY, () -> {}, show);
     }
 
     /**
      * Starts the cluster, creating it from {@code spec} if it is new.
      *
+     * @param release runs, on any thread, once the files of {@code spec} are no longer needed
      * @param show receives the client endpoints as soon as the processes have started. It is called again when the
      *     cluster is ready, if the endpoints have changed.
      */
-    public void start(ClusterSpec spec, Consumer<List<Endpoint>> show) {
+    public void start(ClusterSpec spec, Runnable release, Consumer<List<Endpoint>> show) {
         if (phase.get() != Phase.STOPPED) {
+            release.run();
             return;
         }
         phase.set(Phase.STARTING);
@@ -167,7 +169,13 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
             }
         });
         background.change(
-                () -> control.start(spec, this::prepared, spawned, events::add),
+                () -> {
+                    try {
+                        return control.start(spec, this::prepared, spawned, events::add);
+                    } finally {
+                        release.run();
+                    }
+                },
                 outcome -> started(outcome, showOnce),
                 defect -> {
                     if (isStarting()) {

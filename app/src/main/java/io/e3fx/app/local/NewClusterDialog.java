@@ -1,12 +1,9 @@
 package io.e3fx.app.local;
 
-import io.e3fx.app.connect.snapshot.LaterWritesBanner;
 import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
@@ -16,12 +13,11 @@ import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.launcher.cluster.spec.Security;
-import io.e3fx.snapshot.LaterWrites;
+import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -35,9 +31,16 @@ import javafx.stage.Window;
 /** Asks for the name and settings of a new cluster on this machine. */
 public final class NewClusterDialog extends RequestDialog {
 
+    /** Starts the new cluster. */
+    @FunctionalInterface
+    public interface Starter {
+        /** Must run {@code release}, which deletes a recovered snapshot, once that is no longer needed. */
+        void start(String name, ClusterSpec spec, Runnable release);
+    }
+
     private final List<String> taken;
     private final Texts texts;
-    private final BiConsumer<String, ClusterSpec> start;
+    private final Starter start;
     private final TextField name = new TextField();
     private final Label note = Nodes.paragraph("", "dialog-sentence");
     private final MemoryField memory;
@@ -45,15 +48,9 @@ public final class NewClusterDialog extends RequestDialog {
     private final CheckBox auth;
     private final FlagsField flags;
     private List<String> validFlags = List.of();
-    private final PathField snapshotField;
+    private final BackupField backup;
     private final SeedField seed;
-    private final Banner laterWrites = new Banner();
     private final Latest checking;
-
-    /**
-     * Whether the entered snapshot path has been checked for writes that are in the WAL but not yet in the database.
-     */
-    private boolean isChecked;
 
     private final ObjectProperty<Integer> members;
 
@@ -62,15 +59,16 @@ public final class NewClusterDialog extends RequestDialog {
      *
      * @param taken the names of existing clusters
      * @param snapshot the suggested snapshot to start from, if any
-     * @param start receives the name and the spec
+     * @param revision where the recovery of {@code snapshot} stops, or {@link Backup#NEWEST}
      */
     public NewClusterDialog(
             Window owner,
             List<String> taken,
             Optional<Path> snapshot,
+            long revision,
             Background background,
             Texts texts,
-            BiConsumer<String, ClusterSpec> start) {
+            Starter start) {
         super(owner, Icon.CLUSTER, texts.get("newCluster.title"), texts.get("local.start"), texts.get("cancel"));
         this.taken = taken;
         this.texts = texts;
@@ -97,10 +95,7 @@ public final class NewClusterDialog extends RequestDialog {
         members = new SimpleObjectProperty<>(snapshot.isEmpty() ? NewCluster.DEFAULT_SIZE : 1);
         Node sizes = Nodes.segmented(
                 NewCluster.SIZES, members, size -> ids.id(size.toString(), new ToggleButton(size.toString())));
-        snapshotField = new PathField("new-cluster-from", texts);
-        snapshotField.textField().setText(snapshot.map(Path::toString).orElse(""));
-        snapshotField.addChooser("snapshot.open.file", () -> snapshotField.openFile(owner));
-        snapshotField.addChooser("snapshot.open.directory", () -> snapshotField.openFolder(owner));
+        backup = new BackupField(owner, snapshot, revision, background, texts, this::showError);
         append(
                 field(texts.get("newCluster.name"), name),
                 field(texts.get("newCluster.members"), sizes),
@@ -110,35 +105,15 @@ public final class NewClusterDialog extends RequestDialog {
                 auth,
                 access,
                 flags,
-                field(texts.get("newCluster.from"), snapshotField),
-                laterWrites,
+                backup,
                 seed);
-        laterWrites.setId("new-cluster-later-writes");
         members.subscribe(size -> note.setText(texts.get("newCluster.remark", NewCluster.faultTolerance(size))));
-        snapshotField.textField().textProperty().subscribe(() -> {
-            checking.cancel();
-            showCheck(Optional.empty());
-        });
+        backup.warningProperty()
+                .subscribe(warns -> action().setText(texts.get(warns ? "newCluster.startAnyway" : "local.start")));
         onClosed(checking::cancel);
-        snapshot.ifPresent(path -> check(path, () -> {}));
-    }
-
-    /** Warns if the WAL has writes that are missing from the database; otherwise runs {@code ifComplete}. */
-    private void check(Path path, Runnable ifComplete) {
-        checking.run(() -> LaterWrites.of(path), writes -> {
-            showCheck(Optional.of(writes));
-            if (writes instanceof LaterWrites.None) {
-                ifComplete.run();
-            }
-        });
-    }
-
-    private void showCheck(Optional<LaterWrites> result) {
-        boolean wasWarning = laterWrites.isVisible();
-        isChecked = result.isPresent();
-        LaterWritesBanner.show(laterWrites, result.orElseGet(LaterWrites.None::new), texts);
-        if (laterWrites.isVisible() != wasWarning) {
-            action().setText(texts.get(wasWarning ? "local.start" : "newCluster.startAnyway"));
+        onClosed(backup::discard);
+        if (backup.needsReading()) {
+            backup.read(() -> {});
         }
     }
 
@@ -158,26 +133,22 @@ public final class NewClusterDialog extends RequestDialog {
     }
 
     private void start(String cluster) {
-        if (snapshotField.path().isEmpty()
-                && !snapshotField.textField().getText().isBlank()) {
-            showError(texts.get("snapshot.error.path"));
-            return;
-        }
         ClusterSpec spec;
         try {
             spec = new ClusterSpec(
                             OptionalInt.of(members.get()),
                             OptionalInt.empty(),
                             Optional.empty(),
-                            snapshotField.path().map(SavedCluster::new))
+                            backup.file().map(SavedCluster::new))
                     .withSecurity(new Security(tls.isSelected(), auth.isSelected()))
                     .withMemory(memory.value());
         } catch (IllegalArgumentException _) {
             showError(texts.get("clusterMemory.invalid"));
             return;
         }
-        if (spec.snapshot().isPresent() && !isChecked) {
-            check(spec.snapshot().get().file(), this::send);
+        if (backup.needsReading()) {
+            showError("");
+            backup.read(this::send);
             return;
         }
         List<String> typed = flags.value();
@@ -195,8 +166,9 @@ public final class NewClusterDialog extends RequestDialog {
             return;
         }
         ClusterSpec seeded = spec.withSeed(seed.take());
+        Runnable release = backup.take();
         close();
-        start.accept(cluster, typed.isEmpty() ? seeded : seeded.withMemberFlags(Optional.of(typed)));
+        start.start(cluster, typed.isEmpty() ? seeded : seeded.withMemberFlags(Optional.of(typed)), release);
     }
 
     private Optional<String> problem(List<String> typed) throws InterruptedException {

@@ -13,10 +13,15 @@ import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.launcher.recovery.Backup;
+import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotIndex;
+import io.e3fx.snapshot.recovery.RecoveryException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +35,10 @@ import java.util.function.DoubleConsumer;
  */
 public final class SnapshotSession implements KeyspaceSession {
 
+    /** The part of the progress that a recovery takes. */
+    private static final double RECOVERY_SHARE = 0.8;
+
+    private final Backup backup;
     private final SnapshotIndex index;
     private final SnapshotSummary summary;
     private final ConnectionSettings access;
@@ -38,19 +47,31 @@ public final class SnapshotSession implements KeyspaceSession {
     private final KeyAccess keys;
     private volatile Consumer<? super WatchUpdate> feed = _ -> {};
 
-    private SnapshotSession(Path path, SnapshotIndex index, char separator, Scheduler scheduler) {
+    private SnapshotSession(
+            Path path,
+            long requestedRevision,
+            Backup backup,
+            SnapshotIndex index,
+            char separator,
+            Scheduler scheduler) {
+        this.backup = backup;
         this.index = index;
         SnapshotFile file = index.file();
         long revision = file.info().revision();
         ByteString all = ByteString.copyFrom(new byte[1]);
         summary = new SnapshotSummary(
                 path,
+                requestedRevision,
                 revision,
                 file.info().compactedRevision(),
-                file.databaseBytes(),
+                backup.report()
+                        .map(report -> requestedRevision == Backup.NEWEST ? report.databaseBytes() : 0)
+                        .orElse(file.databaseBytes()),
                 index.count(all, all, revision),
                 file.hasHash(),
-                file.laterWrites());
+                file.laterWrites(),
+                backup.report(),
+                backup.refusal());
         access = ConnectionSettings.of(List.of(V3Client.SNAPSHOT))
                 .with(ApiVersion.V3)
                 .withSeparator(separator)
@@ -60,21 +81,49 @@ public final class SnapshotSession implements KeyspaceSession {
         keys = client.keys();
     }
 
+    /** Opens the newest state of a backup. */
+    public static SnapshotSession open(Path path, char separator, Scheduler scheduler, DoubleConsumer progress)
+            throws IOException, InterruptedException {
+        return open(path, Backup.NEWEST, separator, scheduler, progress);
+    }
+
     /**
-     * Verifies and indexes a file, using at most half of the free heap. This method blocks; interrupt the thread to
-     * cancel it.
+     * Recovers a data directory, and verifies and indexes a file, using at most half of the free heap. This method blocks;
+     * interrupt the thread to cancel it.
      *
      * @param path a snapshot, a member's database or a data directory
+     * @param revision where the recovery stops, or {@link Backup#NEWEST}
      * @param progress receives the progress from 0 to 1; called very often, on the calling thread
-     * @throws io.e3fx.snapshot.SnapshotException if the file is not a usable snapshot
+     * @throws SnapshotException if the file is not a usable snapshot
+     * @throws RecoveryException if a data directory cannot be recovered, and its database cannot stand in
      */
-    public static SnapshotSession open(Path path, char separator, Scheduler scheduler, DoubleConsumer progress)
+    public static SnapshotSession open(
+            Path path, long revision, char separator, Scheduler scheduler, DoubleConsumer progress)
+            throws IOException, InterruptedException {
+        if (!Files.exists(path)) {
+            throw new NoSuchFileException(path.toString());
+        }
+        // A recovered file is deleted as soon as it is open, so that it is not left behind if the app is killed.
+        try (Backup backup = Backup.recover(path, revision, share -> progress.accept(RECOVERY_SHARE * share))) {
+            double done = backup.report().isPresent() ? RECOVERY_SHARE : 0;
+            SnapshotIndex index = index(backup, scheduler, share -> progress.accept(done + (1 - done) * share));
+            return new SnapshotSession(path, revision, backup, index, separator, scheduler);
+        }
+    }
+
+    private static SnapshotIndex index(Backup backup, Scheduler scheduler, DoubleConsumer progress)
             throws IOException, InterruptedException {
         Runtime jvm = Runtime.getRuntime();
         long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
-        SnapshotIndex index =
-                SnapshotIndex.open(path, freeBytes / 2, task -> scheduler.start("snapshot-hash", task), progress);
-        return new SnapshotSession(path, index, separator, scheduler);
+        try {
+            return SnapshotIndex.open(
+                    backup.file(), freeBytes / 2, task -> scheduler.start("snapshot-hash", task), progress);
+        } catch (SnapshotException e) {
+            // A refusal that names the damage explains more than the database's error.
+            Optional<RecoveryException> refusal =
+                    backup.refusal().filter(found -> !found.damage().isEmpty());
+            throw refusal.isPresent() ? refusal.get() : e;
+        }
     }
 
     /** Returns an opener that passes this session to a single page, which is then responsible for closing it. */
@@ -168,6 +217,8 @@ public final class SnapshotSession implements KeyspaceSession {
             index.file().close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            backup.close();
         }
     }
 }

@@ -11,6 +11,7 @@ import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.recovery.Backup;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -172,24 +173,30 @@ final class ClusterTabs implements AutoCloseable {
         pane.getSelectionModel().select(tab);
     }
 
-    /** Shows a snapshot in a new tab. An open tab for the same path is replaced, because the file may have changed. */
+    /**
+     * Shows a snapshot in a new tab. An open tab for the same path and requested revision is replaced, because the file
+     * may have changed.
+     */
     void openSnapshot(SnapshotSummary snapshot, ClusterPages pages) {
-        Place place = new Place(snapshot.path(), Optional.empty());
+        Place place = new Place(List.of(snapshot.path(), snapshot.requestedRevision()), Optional.empty());
         pane.getTabs().stream()
                 .filter(tab -> place.equals(tab.getUserData()))
                 .findFirst()
                 .ifPresent(this::close);
-        Tab tab = new Tab(
-                find(snapshot.name()).isEmpty()
-                        ? snapshot.name()
-                        : snapshot.path().toString(),
-                pages);
+        String title = title(snapshot.name(), snapshot);
+        Tab tab = new Tab(find(title).isEmpty() ? title : title(snapshot.path().toString(), snapshot), pages);
         tab.setGraphic(new IconView(Icon.SAVE));
         tab.setOnClosed(_ -> closeContent(tab));
         tab.setUserData(place);
         showTotal(tab);
         pane.getTabs().add(tab);
         pane.getSelectionModel().select(tab);
+    }
+
+    private String title(String name, SnapshotSummary snapshot) {
+        return snapshot.requestedRevision() == Backup.NEWEST
+                ? name
+                : texts.get("recovered.tab", name, String.valueOf(snapshot.requestedRevision()));
     }
 
     /**

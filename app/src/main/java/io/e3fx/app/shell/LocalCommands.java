@@ -15,6 +15,7 @@ import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -73,18 +74,18 @@ final class LocalCommands implements LocalClustersView.Actions {
 
     /** Asks for a name and a size, and starts a new cluster. */
     void create() {
-        create(Optional.empty());
+        create(Optional.empty(), Backup.NEWEST);
     }
 
     /** Prompts for a new cluster, with the snapshot preselected as its initial data. */
-    void create(Optional<Path> snapshot) {
-        clusters.readNames(taken -> create(snapshot, taken));
+    void create(Optional<Path> snapshot, long revision) {
+        clusters.readNames(taken -> create(snapshot, revision, taken));
     }
 
-    private void create(Optional<Path> snapshot, List<String> taken) {
-        new NewClusterDialog(host.window(), taken, snapshot, background, texts, (name, spec) -> {
+    private void create(Optional<Path> snapshot, long revision, List<String> taken) {
+        new NewClusterDialog(host.window(), taken, snapshot, revision, background, texts, (name, spec, release) -> {
                     LocalViewModel cluster = clusters.named(name);
-                    cluster.start(spec, endpoints -> show(cluster, endpoints));
+                    cluster.start(spec, release, endpoints -> show(cluster, endpoints));
                     place.showStart(cluster);
                 })
                 .show();

@@ -34,6 +34,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.AppIcon;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -195,20 +196,25 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     /** Shows a snapshot, a member's database or a data directory in a read-only tab. */
     public void openSnapshot(Path file) {
-        snapshotDialog().open(file);
+        openSnapshot(file, Backup.NEWEST);
     }
 
-    private OpenSnapshotDialog snapshotDialog() {
+    @Override
+    public void openSnapshot(Path file, long revision) {
+        snapshotDialog(revision).open(file);
+    }
+
+    private OpenSnapshotDialog snapshotDialog(long revision) {
         return new OpenSnapshotDialog(
-                stage, settingsStore.separator(), context.background(), context.texts(), snapshot -> {
+                stage, revision, settingsStore.separator(), context.background(), context.texts(), snapshot -> {
                     tabs.openSnapshot(snapshot.summary(), new ClusterPages(snapshot, settingsStore, context, this));
                     focusPage();
                 });
     }
 
     @Override
-    public void startLocalCopy(Path snapshot) {
-        local.create(Optional.of(snapshot));
+    public void startLocalCopy(Path snapshot, long revision) {
+        local.create(Optional.of(snapshot), revision);
     }
 
     public Optional<Workspace> workspace() {
@@ -376,7 +382,9 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 .on(AppCommand.NEW_LOCAL, local::create)
                 .on(AppCommand.STOP_LOCAL, () -> local.selected(workspace()).stop())
                 .on(AppCommand.CONNECT, connections::add)
-                .on(AppCommand.OPEN_SNAPSHOT, () -> snapshotDialog().show())
+                .on(
+                        AppCommand.OPEN_SNAPSHOT,
+                        () -> snapshotDialog(Backup.NEWEST).show())
                 .on(AppCommand.CLOSE_TAB, this::closeTab)
                 .on(AppCommand.QUIT, () -> stage.fireEvent(new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST)))
                 .on(AppCommand.PREFERENCES, () -> PreferencesDialog.show(stage, theme, settingsStore, context.texts()))

@@ -2,6 +2,7 @@ package io.e3fx.app.ui;
 
 import io.e3fx.keyspace.task.Messages;
 import io.e3fx.launcher.health.FindingText;
+import io.e3fx.launcher.recovery.RecoveryText;
 import io.e3fx.launcher.transfer.TransferTexts;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
@@ -28,7 +29,8 @@ public final class Texts implements Messages {
         this.bundles = List.of(
                 bundle,
                 bundle(FindingText.BUNDLE, bundle.getLocale()),
-                bundle(TransferTexts.BUNDLE, bundle.getLocale()));
+                bundle(TransferTexts.BUNDLE, bundle.getLocale()),
+                bundle(RecoveryText.BUNDLE, bundle.getLocale()));
         this.suffixes = suffixes;
     }
 

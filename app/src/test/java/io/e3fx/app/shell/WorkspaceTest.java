@@ -191,7 +191,10 @@ class WorkspaceTest {
 
     private record StubHost(Window window) implements PagesHost {
         @Override
-        public void startLocalCopy(Path snapshot) {}
+        public void startLocalCopy(Path snapshot, long revision) {}
+
+        @Override
+        public void openSnapshot(Path snapshot, long revision) {}
 
         @Override
         public void toast(String message) {}

@@ -36,7 +36,13 @@ class TextsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"app/messages", "launcher/health/findings", "launcher/transfer/transfer"})
+    @ValueSource(
+            strings = {
+                "app/messages",
+                "launcher/health/findings",
+                "launcher/transfer/transfer",
+                "launcher/recovery/recovery"
+            })
     void chineseBundleHasSameKeysAndPlaceholders(String bundle) throws IOException {
         Properties english = read(bundle + ".properties");
         Properties chinese = read(bundle + "_zh_Hans.properties");

@@ -62,6 +62,9 @@ public record Backup(Path file, Optional<RecoveryReport> report, Optional<Recove
 
     /** Whether writing the file would change the backup at {@code path}. */
     public static boolean isChangedBy(Path path, Path file) throws IOException, InterruptedException {
+        if (!Files.exists(path)) {
+            return false;
+        }
         if (isSame(file, path) || isSame(file, located(path))) {
             return true;
         }

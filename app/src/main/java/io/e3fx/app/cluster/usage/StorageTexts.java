@@ -41,7 +41,7 @@ record StorageTexts(Texts texts, FailureMessages failureMessages) {
                 get("summary", root.keys(), Sizes.text(root.bytes()), usage.revision()),
                 root.name().isEmpty() ? "" : get("prefixOnly", root.name()),
                 usage.isRestricted() ? get("restricted") : "",
-                usage.space().isEmpty() ? get("noSpace") : "");
+                usage.space().isEmpty() ? get(usage.isSnapshot() ? "noSpace.recovered" : "noSpace") : "");
     }
 
     String database(Usage usage, Space space) {

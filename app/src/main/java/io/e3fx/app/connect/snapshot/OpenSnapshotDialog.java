@@ -5,63 +5,61 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.ui.Ticker;
 import io.e3fx.icons.Icon;
-import io.e3fx.snapshot.SnapshotException;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javafx.scene.Node;
-import javafx.scene.control.ProgressBar;
 import javafx.stage.Window;
-import javafx.util.Subscription;
 
 /** Prompts for a snapshot and opens it with a progress bar. Closing the dialog cancels the operation. */
 public final class OpenSnapshotDialog extends RequestDialog {
 
-    private static final Duration TICK = Duration.ofMillis(100);
-
+    private final long revision;
     private final char separator;
     private final Background background;
     private final Texts texts;
     private final Consumer<SnapshotSession> show;
     private final PathField path;
-    private final ProgressBar progress = new ProgressBar(0);
-    private final Ticker ticking;
-    private volatile double completedFraction;
-    private Subscription opening = Subscription.EMPTY;
+    private final BackupTask opening;
 
     /**
      * Creates the dialog.
      *
+     * @param revision where the recovery of a data directory stops, or {@link Backup#NEWEST}
      * @param separator the character between the segments of a key
      * @param show receives the session, and is responsible for closing it
      */
     public OpenSnapshotDialog(
-            Window owner, char separator, Background background, Texts texts, Consumer<SnapshotSession> show) {
+            Window owner,
+            long revision,
+            char separator,
+            Background background,
+            Texts texts,
+            Consumer<SnapshotSession> show) {
         super(owner, Icon.DIRECTORY_OPEN, texts, "snapshot.open");
+        this.revision = revision;
         this.separator = separator;
         this.background = background;
-        this.ticking = new Ticker(background.scheduler(), TICK, this::showProgress);
         this.texts = texts;
         this.show = show;
         path = new PathField("snapshot-path", texts);
         path.addChooser("snapshot.open.file", () -> path.openFile(owner));
         path.addChooser("snapshot.open.directory", () -> path.openFolder(owner));
-        progress.setId("snapshot-progress");
-        progress.setMaxWidth(Double.MAX_VALUE);
-        progress.setAccessibleText(texts.get("snapshot.open.progress"));
-        progress.setVisible(false);
-        append(message(texts.get("snapshot.open.sentence")), field(texts.get("snapshot.open.path"), path), progress);
-        widen();
-        onClosed(() -> {
-            ticking.stop();
-            opening.unsubscribe();
+        opening = new BackupTask(background, texts, new BackupTexts(texts)::failure, problem -> {
+            showError(problem);
+            path.textField().requestFocus();
         });
+        opening.runningProperty().subscribe(isRunning -> {
+            path.setDisable(isRunning);
+            action().setDisable(isRunning);
+        });
+        String sentence = revision == Backup.NEWEST
+                ? texts.get("snapshot.open.sentence")
+                : texts.get("snapshot.open.revision", String.valueOf(revision));
+        append(message(sentence), field(texts.get("snapshot.open.path"), path), opening.bar());
+        widen();
+        onClosed(opening::cancel);
     }
 
     /** Shows the dialog, and starts to open this file. */
@@ -83,55 +81,12 @@ public final class OpenSnapshotDialog extends RequestDialog {
 
     private void start(Path file) {
         showError("");
-        setBusy(true);
-        CompletableFuture<SnapshotSession> opened = new CompletableFuture<>();
-        Consumer<Optional<String>> finish = problem -> {
-            opening = Subscription.EMPTY;
-            setBusy(false);
-            problem.ifPresentOrElse(this::showError, () -> {
-                close();
-                show.accept(opened.join());
-            });
-        };
-        Subscription work = background.request(
-                () -> read(file, opened),
-                finish,
-                failure -> finish.accept(Optional.of(texts.get("problem.defect", failure.details()))));
-        // On cancellation, close the session in case the file has already been opened.
-        opening = work.and(() -> {
-            var _ = opened.thenAccept(SnapshotSession::close);
-        });
-    }
-
-    /** Opens the file. Returns the error message, if any. */
-    private Optional<String> read(Path file, CompletableFuture<SnapshotSession> opened) throws InterruptedException {
-        if (!Files.exists(file)) {
-            return Optional.of(texts.get("snapshot.error.missing"));
-        }
-        try {
-            opened.complete(
-                    SnapshotSession.open(file, separator, background.scheduler(), share -> completedFraction = share));
-            return Optional.empty();
-        } catch (SnapshotException e) {
-            return Optional.of(texts.get("snapshot.error." + e.reason(), e.candidates()));
-        } catch (IOException e) {
-            return Optional.of(texts.get("snapshot.error.unreadable", String.valueOf(e.getMessage())));
-        }
-    }
-
-    private void setBusy(boolean isBusy) {
-        completedFraction = 0;
-        showProgress();
-        progress.setVisible(isBusy);
-        path.setDisable(isBusy);
-        action().setDisable(isBusy);
-        ticking.setPlaying(isBusy);
-        if (!isBusy) {
-            path.textField().requestFocus();
-        }
-    }
-
-    private void showProgress() {
-        progress.setProgress(completedFraction);
+        opening.start(
+                progress -> SnapshotSession.open(file, revision, separator, background.scheduler(), progress),
+                session -> {
+                    close();
+                    show.accept(session);
+                },
+                SnapshotSession::close);
     }
 }

@@ -14,20 +14,21 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /** The strip above every page of a snapshot's tab, with a summary and the snapshot's actions. */
-public final class SnapshotStrip extends HBox {
+public final class SnapshotStrip extends VBox {
 
     public SnapshotStrip(SnapshotSummary snapshot, CommandTable commands, Banners banners, Texts texts) {
-        Label file = Nodes.label(texts.get("snapshot.file", snapshot.path()), "banner-title");
+        Label file = Nodes.label(
+                texts.get(snapshot.report().isPresent() ? "recovered.file" : "snapshot.file", snapshot.path()),
+                "banner-title");
         file.setId("snapshot-file");
         file.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         file.setTooltip(new Tooltip(snapshot.path().toString()));
         Label facts = Nodes.paragraph(
                 texts.get(
-                        "snapshot.facts",
+                        snapshot.report().isPresent() ? "recovered.facts" : "snapshot.facts",
                         snapshot.revision(),
                         snapshot.compactedRevision(),
                         Sizes.text(snapshot.databaseBytes()),
@@ -39,12 +40,17 @@ public final class SnapshotStrip extends HBox {
         Button restore = button(Icon.HISTORY, AppCommand.RESTORE_KEYS, commands, texts);
         restore.getStyleClass().add(Styles.ACCENT);
         getChildren()
-                .addAll(
+                .add(Nodes.row(
+                        "strip",
                         words,
                         restore,
                         button(Icon.COPY, AppCommand.COMPARE_WITH, commands, texts),
-                        button(Icon.START, AppCommand.LOCAL_COPY, commands, texts));
-        getStyleClass().add("strip");
+                        button(Icon.START, AppCommand.LOCAL_COPY, commands, texts)));
+        snapshot.refusal().ifPresent(refusal -> {
+            Banner refused = new Banner();
+            new BackupTexts(texts).show(refused, refusal);
+            getChildren().add(refused);
+        });
         Banner noDestination = new Banner();
         commands.denialProperty(AppCommand.RESTORE_KEYS)
                 .subscribe(denial -> denial.ifPresentOrElse(
@@ -61,6 +67,12 @@ public final class SnapshotStrip extends HBox {
                     Banner.Tone.WARNING, texts.get("snapshot.noHash.title"), texts.get("snapshot.noHash.sentence"));
             banners.add(Banners.Source.SNAPSHOT, warning);
         }
+    }
+
+    /** Adds the result of a recovery below the summary, where no other banner can displace it. */
+    public void addRecovery(RecoveryActions recovery, CommandTable commands) {
+        getChildren().add(recovery.banner());
+        commands.offer(recovery::paletteActions);
     }
 
     private static Button button(Icon icon, AppCommand command, CommandTable commands, Texts texts) {

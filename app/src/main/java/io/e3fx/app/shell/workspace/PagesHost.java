@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.page.PageHost;
+import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
@@ -20,6 +21,13 @@ public interface PagesHost extends PageHost {
     /** Switches to another open cluster and runs the action on its page. If there are several, the user chooses one. */
     void onOtherCluster(Workspace page, Consumer<Workspace> action);
 
-    /** Asks for a name and a size, and starts a local cluster with the data of a snapshot. */
-    void startLocalCopy(Path snapshot);
+    /** Asks for a name and a size, and starts a local cluster with the data that {@link #openSnapshot} would show. */
+    void startLocalCopy(Path snapshot, long revision);
+
+    /**
+     * Shows a backup in a read-only tab.
+     *
+     * @param revision where the recovery of a data directory stops, or {@link Backup#NEWEST}
+     */
+    void openSnapshot(Path snapshot, long revision);
 }

@@ -3,6 +3,7 @@ package io.e3fx.app.shell.workspace;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.cluster.members.MemberStrip;
 import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.connect.snapshot.RecoveryActions;
 import io.e3fx.app.connect.snapshot.SnapshotStrip;
 import io.e3fx.app.keys.editor.DetailsView;
 import io.e3fx.app.keys.editor.EditorViewModel;
@@ -35,6 +36,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.snapshot.SnapshotFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -165,7 +167,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         panes = new ToolPanes(keysPage, dividers.tools(), !isSnapshot(), context.texts());
         panes.setStrip(cluster.session()
                 .snapshotSummary()
-                .<Node>map(snapshot -> new SnapshotStrip(snapshot, commands, banners(), texts))
+                .<Node>map(snapshot -> snapshotStrip(snapshot, context, host))
                 .orElseGet(this::strip));
         banners().add(Banners.Source.CONNECTION, stale.banner());
         banners().add(Banners.Source.PRODUCTION, production.offer());
@@ -336,9 +338,24 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 : MenuItems.copyAs(items::item);
     }
 
-    private void registerSnapshot(SnapshotSummary snapshot, PagesHost host) {
+    private SnapshotStrip snapshotStrip(SnapshotSummary snapshot, PageContext context, PagesHost host) {
+        SnapshotStrip strip = new SnapshotStrip(snapshot, commands, banners(), texts);
+        SnapshotFile file = cluster.session().snapshot().orElseThrow().file();
+        snapshot.report()
+                .map(report -> new RecoveryActions(
+                        snapshot,
+                        report,
+                        file,
+                        host,
+                        context.background(),
+                        texts,
+                        revision -> host.openSnapshot(snapshot.path(), revision)))
+                .ifPresent(recovery -> strip.addRecovery(recovery, commands));
+        return strip;
+    }
 
-        commands.on(AppCommand.LOCAL_COPY, () -> host.startLocalCopy(snapshot.path()))
+    private void registerSnapshot(SnapshotSummary snapshot, PagesHost host) {
+        commands.on(AppCommand.LOCAL_COPY, () -> host.startLocalCopy(snapshot.path(), snapshot.requestedRevision()))
                 .on(AppCommand.RESTORE_KEYS, () -> {
                     List<TreePath> keys = operations.selected();
                     host.onOtherCluster(this, other -> other.follow(new Link.Restore(cluster, keys)));

@@ -126,7 +126,7 @@ public final class ExportCommand implements Callable<Integer> {
             throw options.invalid("specify only one of a local cluster, --endpoints and --file");
         }
         options.validate();
-        if (Files.exists(path) && Backup.isChangedBy(path, file)) {
+        if (Backup.isChangedBy(path, file)) {
             throw failed(file + " is the backup, or part of it: specify another output file");
         }
         try (BackupFile source = new BackupFile(context)) {

@@ -93,6 +93,27 @@ class SnapshotWindowTest extends KitWindow {
     }
 
     @Test
+    void restoreOffersEachOpenClusterByName() throws Exception {
+        put("/a", "1");
+        Path backup = home.resolve("backup.db");
+        KitSnapshots.save(cluster, backup);
+        connect();
+        cluster = kit.cluster();
+        connect();
+        openSnapshot(backup);
+
+        driver.click("#snapshot-restoreKeys");
+
+        driver.expect("the choice", () -> driver.isUsable("#other-cluster"));
+        assertThat(FxExtension.onFx(() ->
+                        driver.robot().lookup("#other-cluster").queryComboBox().getHeight()))
+                .isLessThan(50);
+        driver.click("#dialog-action");
+        driver.expect("the preview", () -> driver.showsPartly("The selected keys from backup.db"));
+        closeDialog();
+    }
+
+    @Test
     void restoresAnEarlierRevisionOfASnapshotWithItsTtls() throws Exception {
         long lease = cluster.grantLease(Duration.ofHours(1));
         long expired = cluster.grantLease(Duration.ofHours(1));

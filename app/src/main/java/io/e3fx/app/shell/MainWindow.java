@@ -321,12 +321,15 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         if (others.size() == 1) {
             shown.accept(others.getFirst());
         } else {
-            ComboBox<Workspace> choice = new Controls(page.texts(), "copyToCluster")
-                    .choice("cluster", others, other -> title(other.cluster()));
+            // A ComboBox would show a workspace itself instead of its label, because it is a node.
+            List<ShownCluster> clusters =
+                    others.stream().<ShownCluster>map(Workspace::cluster).toList();
+            ComboBox<ShownCluster> choice =
+                    new Controls(page.texts(), "copyToCluster").choice("cluster", clusters, this::title);
             choice.setId("other-cluster");
             new Form(stage, Icon.COPY, page.texts(), "copyToCluster")
                     .input(choice.getAccessibleText(), choice)
-                    .confirm(() -> shown.accept(choice.getValue()));
+                    .confirm(() -> shown.accept(others.get(clusters.indexOf(choice.getValue()))));
         }
     }
 

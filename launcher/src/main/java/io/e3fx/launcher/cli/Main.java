@@ -221,6 +221,10 @@ public final class Main {
         line.setOverwrittenOptionsAllowed(true);
         line.setParameterExceptionHandler((problem, args) -> reportUsageError(problem, console));
         line.setExecutionExceptionHandler((failure, _, _) -> {
+            if (failure instanceof InterruptedException) {
+                // The user pressed Ctrl+C, and the signal determines the exit status.
+                return ExitCode.FAILED;
+            }
             String message = Optional.ofNullable(failure.getMessage()).orElse(failure.toString());
             boolean isOurs = failure instanceof CommandFailure
                     || failure instanceof ClusterException

@@ -55,7 +55,7 @@ final class DeletesDialog extends RequestDialog {
         reach = ui.label("reach");
         range = ui.label("range", "dialog-path");
         table = ui.<Deletion>table("table", "title")
-                .column("revision", 110, row -> String.valueOf(row.revision()))
+                .column("revision", 100, row -> String.valueOf(row.revision()))
                 .sortedBy(Comparator.comparingLong(Deletion::revision))
                 .column("keys", 90, row -> Texts.number(row.count()))
                 .sortedBy(Comparator.comparingLong(Deletion::count))
@@ -66,9 +66,10 @@ final class DeletesDialog extends RequestDialog {
                         row -> row.user().isEmpty() ? "" : Bytes.of(row.user()).toString())
                 .column("range", 280, recovery::keys);
         // The range gets the remaining width.
-        table.getColumns().stream()
-                .limit(table.getColumns().size() - 1)
-                .forEach(column -> column.setMaxWidth(column.getPrefWidth()));
+        for (var column : table.getColumns().subList(0, table.getColumns().size() - 1)) {
+            column.setMinWidth(column.getPrefWidth());
+            column.setMaxWidth(column.getPrefWidth());
+        }
         Nodes.onKey(table, KeyCode.ENTER, this::send);
         table.selectedProperty().subscribe(row -> {
             action().setDisable(row.isEmpty());

@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.e3fx.node.recovery.RecoveryMain;
 import io.e3fx.testkit.PackageTable;
 import java.io.ByteArrayOutputStream;
 import java.time.Clock;
@@ -183,7 +184,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyMainPrints = noClasses()
             .that()
-            .doNotHaveFullyQualifiedName(Main.class.getName())
+            .doNotBelongToAnyOf(Main.class, RecoveryMain.class)
             .should()
             .accessField(System.class, "out")
             .orShould()

@@ -151,7 +151,8 @@ record MemberFiles(byte[] database, NavigableMap<String, byte[]> segments) {
         int inside = frames.get(frame) + Long.BYTES + 1;
         int boundary = Math.ceilDiv(inside, SECTOR_BYTES) * SECTOR_BYTES;
         byte[] changed = lastSegment();
-        Arrays.fill(changed, boundary < frames.get(frame + 1) ? boundary : inside, changed.length, (byte) 0);
+        Arrays.fill(
+                changed, boundary + Long.BYTES < frames.get(frame + 1) ? boundary : inside, changed.length, (byte) 0);
         return withLastSegment(changed);
     }
 

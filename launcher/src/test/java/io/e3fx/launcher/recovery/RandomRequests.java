@@ -80,7 +80,7 @@ final class RandomRequests {
             if (choice < 28) {
                 send(user, "KV/Put", put(true));
             } else if (choice < 36) {
-                send(user, "KV/DeleteRange", delete());
+                send(user, "KV/DeleteRange", delete(true));
             } else if (choice < 66) {
                 send(user, "KV/Txn", txn(isFree, 0));
             } else if (choice < 78) {
@@ -122,7 +122,7 @@ final class RandomRequests {
         for (int i = 0; i < 43; i++) {
             var txn = TxnRequest.newBuilder()
                     .addCompare(compare)
-                    .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete()));
+                    .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete(true)));
             assertThat(etcd.send(ROOT, "KV/Txn", txn)).isTrue();
         }
     }
@@ -219,11 +219,12 @@ final class RandomRequests {
                 String password = "password " + random.nextInt();
                 var change =
                         AuthUserChangePasswordRequest.newBuilder().setName(user).setPassword(password);
-                if (user.equals(ALICE)) {
+                if (!user.equals(ALICE)) {
+                    send(caller, "Auth/UserChangePassword", change);
+                } else if (chance(3)) {
+                    // This is rare, because each replay of etcd 3.4's log hashes the password again.
                     etcd.read("Auth/UserChangePassword", change);
                     etcd.setPassword(user, password);
-                } else {
-                    send(caller, "Auth/UserChangePassword", change);
                 }
             }
             case 3, 4 ->
@@ -282,7 +283,7 @@ final class RandomRequests {
     private TxnRequest.Builder txn(boolean isFree, int depth) {
         var txn = TxnRequest.newBuilder();
         for (int i = random.nextInt(isFree ? 0 : 1, 3); i > 0; i--) {
-            txn.addCompare(compare());
+            txn.addCompare(compare(isFree));
         }
         for (int i = random.nextInt(1, 4); i > 0; i--) {
             txn.addSuccess(operation(isFree, depth));
@@ -306,7 +307,7 @@ final class RandomRequests {
             long revision = isPinned ? random.nextLong(1, history.revision() + 5) : 0;
             return op.setRequestRange(RangeRequest.newBuilder().setKey(key()).setRevision(revision));
         }
-        return choice == 4 ? op.setRequestDeleteRange(delete()) : op.setRequestPut(put(isFree));
+        return choice == 4 ? op.setRequestDeleteRange(delete(isFree)) : op.setRequestPut(put(isFree));
     }
 
     /** Moves a nested transaction's puts out of all deleted ranges, because etcd overlooks some such overlaps. */
@@ -318,7 +319,7 @@ final class RandomRequests {
         return txn;
     }
 
-    private Compare.Builder compare() {
+    private Compare.Builder compare(boolean isFree) {
         KeyValue known = history.keys().isEmpty() || chance(4)
                 ? KeyValue.newBuilder().setKey(key()).build()
                 : pick(history.keys());
@@ -327,7 +328,7 @@ final class RandomRequests {
                 .setResultValue(chance(3) ? random.nextInt(4) : 0)
                 .setTargetValue(random.nextInt(5));
         if (chance(8)) {
-            compare.setRangeEnd(key());
+            compare.setRangeEnd(rangeEnd(known.getKey(), isFree));
         }
         return switch (compare.getTarget()) {
             case VERSION -> compare.setVersion(known.getVersion());
@@ -350,12 +351,15 @@ final class RandomRequests {
         return chance(20) ? put.setIgnoreLease(true) : put.setLease(isFree && chance(4) ? lease() : 0);
     }
 
-    private DeleteRangeRequest.Builder delete() {
+    private DeleteRangeRequest.Builder delete(boolean isFree) {
         ByteString key = key();
         var delete = DeleteRangeRequest.newBuilder().setKey(key).setPrevKv(chance(4));
-        return chance(3)
-                ? delete.setRangeEnd(chance(3) ? key() : key.substring(0, 1).concat(text("~")))
-                : delete;
+        return chance(3) ? delete.setRangeEnd(rangeEnd(key, isFree)) : delete;
+    }
+
+    /** Returns the end of a prefix, or any key, which may leave the range empty. */
+    private ByteString rangeEnd(ByteString key, boolean isFree) {
+        return isFree && chance(3) ? key() : key.substring(0, 1).concat(text("~"));
     }
 
     private ByteString key() {

@@ -319,6 +319,8 @@ class RecoveryDifferentialIT {
         assertThat(report.revision() - report.certainRevision()).isLessThanOrEqualTo(report.unknownCommitCount());
         etcd.start(others);
         requests.run(10);
+        // A restart right after failed writes would make the replay uncertain.
+        requests.write();
         etcd.start(leader);
         return leader;
     }

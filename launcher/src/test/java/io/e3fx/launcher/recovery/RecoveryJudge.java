@@ -77,7 +77,10 @@ final class RecoveryJudge {
         try {
             boolean isUncertain = report.caveats().contains(Caveat.UNCERTAIN_REPLAY);
             boolean isUnverified = report.caveats().contains(Caveat.UNVERIFIED_BASE);
-            assertThat(!isUncertain || isAmbiguous || isUnverified)
+            // Damage can hide when an alarm was raised.
+            boolean hasGap =
+                    report.damage().stream().anyMatch(damage -> damage.file().endsWith(".wal"));
+            assertThat(!isUncertain || isAmbiguous || isUnverified || hasGap)
                     .as("the replay is certain")
                     .isTrue();
             if (!isUncertain || allowed.equals(Set.of(Outcome.REFUSED))) {

@@ -78,6 +78,16 @@ class RecoveryTrapsIT {
     }
 
     @Test
+    void emptyRangeWithoutPermission() throws Exception {
+        requests.enableAuth();
+        var empty = Compare.newBuilder().setKey(text("z")).setRangeEnd(text("y"));
+        assertThat(etcd.send(RandomRequests.ALICE, "KV/Txn", txn(put("a")).addCompare(empty)))
+                .isFalse();
+
+        exactOrUncertain(kill().withoutDatabase());
+    }
+
+    @Test
     void transactionWithAFutureRangeBeforeARestart() throws Exception {
         var range = RangeRequest.newBuilder().setKey(text("k")).setRevision(100);
         assertThat(etcd.send(

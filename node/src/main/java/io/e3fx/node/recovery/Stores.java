@@ -7,6 +7,7 @@ import io.e3fx.node.v3.Caller;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.KeyValue;
 import io.e3fx.node.v3.Keyspace;
+import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.SpaceQuota;
 import io.e3fx.node.v3.V3AuthChange;
 import io.e3fx.node.v3.V3Lease;
@@ -100,7 +101,12 @@ record Stores(V3Store store, AuthStore auth, boolean isUncertain) {
             boolean mayDiffer = done.revision() == revision()
                     && request instanceof V3Request.Txn txn
                     && operations(txn).anyMatch(op -> op instanceof V3Request.Range range && range.revision() != 0);
-            return mayDiffer && mayWrite(request) ? done.uncertain() : done;
+            // etcd requires a permission even for a range that holds no key.
+            boolean mayBeDenied = done.revision() > revision()
+                    && auth.isEnabled()
+                    && !isRoot(caller)
+                    && hasEmptyRange(RequiredPermission.of(request));
+            return mayBeDenied || (mayDiffer && mayWrite(request)) ? done.uncertain() : done;
         }
         // Only newer releases let root revoke a lease with an outdated auth revision.
         if (request instanceof V3Request.LeaseRevoke && isRoot(caller)) {
@@ -124,6 +130,12 @@ record Stores(V3Store store, AuthStore auth, boolean isUncertain) {
 
     private static List<V3Request.Op<?>> withoutRanges(List<V3Request.Op<?>> ops) {
         return ops.stream().filter(op -> !(op instanceof V3Request.Range)).toList();
+    }
+
+    private static boolean hasEmptyRange(RequiredPermission required) {
+        return required instanceof RequiredPermission.All(var needs)
+                ? needs.stream().anyMatch(Stores::hasEmptyRange)
+                : required instanceof RequiredPermission.Keys(var _, var keys) && keys.isEmpty();
     }
 
     private boolean hasKeys(long id) {

@@ -1,6 +1,7 @@
 package io.e3fx.node.recovery;
 
 import io.e3fx.node.api.v3.LoggedRequest;
+import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.KeyValue;
 import io.e3fx.node.v3.Keyspace;
 import io.e3fx.node.v3.Option;
@@ -21,6 +22,8 @@ final class HistoryCheck {
 
     /** So many writes are not expected to fail without one that succeeds, unless an alarm is active. */
     private static final int MAX_FAILED_WRITES = 16;
+
+    private static final int MAX_WRITES_PER_REVISION = 4;
 
     enum Result {
         AGREES,
@@ -46,19 +49,23 @@ final class HistoryCheck {
         BitSet counts = new BitSet();
         counts.set(0);
         int writes = 0;
+        int writesWithoutAlarm = 0;
         for (long at = index; at >= log.firstIndex() && (isWholeHistory || !counts.get(revisions.size())); at--) {
             LoggedRequest logged = LoggedRequest.of(log.entry(at));
             hasAlarm |= logged instanceof LoggedRequest.AlarmChange;
             hasAuth |= logged instanceof LoggedRequest.Auth;
             if (logged instanceof LoggedRequest.Store(var request, var _)) {
-                BitSet next = advance(counts, request, revisions);
+                BitSet next = advance(counts, request, revisions, stores.store().keyspace());
                 if (hasAlarm || hasAuth || !alwaysSucceeds(request)) {
                     next.or(counts);
                 }
                 if (next.isEmpty()) {
                     return Result.DIFFERS;
                 }
-                writes += request instanceof V3Request.Op<?> && request.needsSpace() && !hasAlarm ? 1 : 0;
+                if (request instanceof V3Request.Op<?> && request.needsSpace()) {
+                    writes++;
+                    writesWithoutAlarm += hasAlarm ? 0 : 1;
+                }
                 counts = next;
             }
         }
@@ -70,11 +77,13 @@ final class HistoryCheck {
             return hasPut ? Result.AGREES : Result.UNKNOWN;
         }
         // The remaining revisions are older than the log, or foreign.
-        boolean isPlausible = writes <= MAX_FAILED_WRITES * (matched + 1);
-        if (isWholeLog || (!isPlausible && !hasPut)) {
+        if (isWholeLog || (!hasPut && writesWithoutAlarm > MAX_FAILED_WRITES)) {
             return Result.DIFFERS;
         }
-        return hasPut && isPlausible ? Result.AGREES : Result.UNKNOWN;
+        // Among many writes, a few fit by chance.
+        return hasPut && writes <= MAX_FAILED_WRITES + MAX_WRITES_PER_REVISION * matched
+                ? Result.AGREES
+                : Result.UNKNOWN;
     }
 
     /** Returns the rows of the newest revisions that are not compacted, newest first. */
@@ -90,28 +99,37 @@ final class HistoryCheck {
     }
 
     /** Returns the possible numbers of revisions if the request has made one. */
-    private static BitSet advance(BitSet counts, V3Request<?> request, List<List<KeyValue>> revisions) {
+    private static BitSet advance(
+            BitSet counts, V3Request<?> request, List<List<KeyValue>> revisions, Keyspace keyspace) {
         BitSet next = new BitSet();
         counts.stream()
                 .filter(count -> count < revisions.size()
-                        && revisions.get(count).stream().allMatch(row -> mayWrite(request, row)))
+                        && revisions.get(count).stream().allMatch(row -> mayWrite(request, row, keyspace)))
                 .forEach(count -> next.set(count + 1));
         return next;
     }
 
-    private static boolean mayWrite(V3Request<?> request, KeyValue row) {
+    private static boolean mayWrite(V3Request<?> request, KeyValue row, Keyspace keyspace) {
         return switch (request) {
             case V3Request.Put put ->
                 !row.isDeletion()
                         && put.key().equals(row.key())
+                        && (put.options().contains(Option.IGNORE_LEASE) || put.lease() == row.lease())
                         && (put.options().contains(Option.IGNORE_VALUE)
-                                || put.value().equals(row.value()));
+                                ? mayKeepValue(row, keyspace)
+                                : put.value().equals(row.value()));
             case V3Request.DeleteRange delete ->
                 row.isDeletion() && delete.keys().contains(row.key());
-            case V3Request.Txn txn -> Stores.operations(txn).anyMatch(op -> mayWrite(op, row));
+            case V3Request.Txn txn -> Stores.operations(txn).anyMatch(op -> mayWrite(op, row, keyspace));
             case V3Request.LeaseRevoke _ -> row.isDeletion();
             default -> false;
         };
+    }
+
+    private static boolean mayKeepValue(KeyValue row, Keyspace keyspace) {
+        return row.modRevision() <= keyspace.compactedRevision()
+                || keyspace.range(KeyRange.of(row.key()), row.modRevision() - 1).stream()
+                        .anyMatch(previous -> previous.value().equals(row.value()));
     }
 
     private static boolean alwaysSucceeds(V3Request<?> request) {

@@ -206,11 +206,19 @@ final class WriteFeatures {
                                         Scope.BOTH),
                         Plan.Unreadable::target),
                 after -> {
+                    Map<String, Entry> before = new TreeMap<>(after.keys());
                     after.keys().keySet().removeIf(name -> name.startsWith("/app/") && cell.isPermitted(name));
                     names.stream()
                             .map("/app/"::concat)
                             .filter(cell::isPermitted)
-                            .forEach(name -> after.keys().put(name, new Entry("imported", 0)));
+                            .forEach(name -> after.keys()
+                                    .put(
+                                            name,
+                                            new Entry(
+                                                    "imported",
+                                                    before.containsKey(name)
+                                                            ? before.get(name).lease()
+                                                            : 0)));
                 });
     }
 

@@ -1,9 +1,11 @@
 package io.e3fx.launcher.recovery;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.recovery.RecoveryJudge.Outcome;
 import io.e3fx.messages.AuthRoleAddRequest;
@@ -17,9 +19,12 @@ import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.snapshot.DataDirectory;
+import io.e3fx.snapshot.recovery.RecoveryReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
@@ -166,7 +171,10 @@ class RecoveryTrapsIT {
         MemberFiles own = kill();
 
         RecoveryJudge judge = judge(false);
-        judge.check("database", new MemberFiles(Files.readAllBytes(twin), own.segments()), EXACT);
+        // This looks the same as a database whose WAL was deleted, so neither file can be preferred as exact.
+        assertThat(recover(new MemberFiles(Files.readAllBytes(twin), own.segments()))
+                        .caveats())
+                .contains(RecoveryReport.Caveat.UNCERTAIN_REPLAY);
         judge.check("base", own.withoutDatabase(), twin, 0, Set.of(Outcome.REFUSED));
     }
 
@@ -184,6 +192,54 @@ class RecoveryTrapsIT {
 
         judge(false)
                 .check("base", kill().withoutDatabase(), beforeRestore, 0, Set.of(Outcome.PARTIAL, Outcome.REFUSED));
+    }
+
+    /** People delete the WAL to make etcd start. The new WAL then begins with entry 1, but not with an empty store. */
+    @Test
+    void keepsKeysFromBeforeTheWalWasDeleted() throws Exception {
+        for (String key : List.of("old1", "old2", "old3")) {
+            etcd.read("KV/Put", put(key));
+        }
+        etcd.saveSnapshot("commit.db");
+        etcd.kill(0);
+        Folders.delete(etcd.directory(0).resolve("member/wal"));
+        etcd.start(0);
+        for (int i = 0; i < 10; i++) {
+            // etcd does not answer the entries whose index its database has already passed.
+            etcd.send(
+                    ROOT,
+                    "KV/DeleteRange",
+                    DeleteRangeRequest.newBuilder().setKey(text("none")),
+                    Duration.ofMillis(100));
+        }
+        etcd.read("KV/Put", put("new"));
+        etcd.saveSnapshot("commit.db");
+
+        assertThat(recover(kill()).keyCount()).isEqualTo(5);
+    }
+
+    @Test
+    void unsoundDatabaseStillShowsThatTheWalEndsEarly() throws Exception {
+        MemberFiles earlier = kill();
+        etcd.start(0);
+        etcd.read("KV/Put", put("lost").setValue(text("x".repeat(9000))));
+        etcd.saveSnapshot("commit.db");
+        byte[] database = kill().database();
+        // Makes the row of the first key malformed, by a length that exceeds it.
+        String content = new String(database, ISO_8859_1).replace("\n\1k\20\2", "\n\177k\20\2");
+
+        RecoveryReport report = recover(new MemberFiles(content.getBytes(ISO_8859_1), earlier.segments()));
+
+        assertThat(report.start().source()).isEqualTo(RecoveryReport.Source.EMPTY_STORE);
+        assertThat(report.caveats()).contains(RecoveryReport.Caveat.WAL_INCOMPLETE);
+    }
+
+    private RecoveryReport recover(MemberFiles files) throws Exception {
+        Path copy = folder.resolve("copy");
+        files.write(copy);
+        try (DataDirectory directory = DataDirectory.open(copy, _ -> {}).orElseThrow()) {
+            return new DeadMember(directory).recover(folder.resolve("out.db"), 0, _ -> {});
+        }
     }
 
     private MemberFiles kill() throws Exception {

@@ -81,7 +81,8 @@ public final class DataDirectory implements AutoCloseable {
                 return Optional.of(member);
             }
         }
-        List<String> members = BackupFolder.files(folder).stream()
+        List<Path> files = BackupFolder.files(folder);
+        List<String> members = files.stream()
                 .map(file -> FILE.matcher(BackupFolder.portable(folder.relativize(file))))
                 .filter(Matcher::matches)
                 .map(file -> Objects.requireNonNull(file.group(1)))
@@ -89,6 +90,12 @@ public final class DataDirectory implements AutoCloseable {
                 .toList();
         if (members.size() > 1) {
             throw SnapshotException.ambiguous(members);
+        }
+        for (Path file : members.isEmpty() ? List.<Path>of() : files) {
+            String name = BackupFolder.portable(folder.relativize(file));
+            if (SnapshotChoice.isCandidate(name, DatabaseFile.head(file))) {
+                requireContains(members.getFirst(), List.of(name));
+            }
         }
         return members.stream().findFirst().map(folder::resolve);
     }
@@ -117,8 +124,33 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /** etcd also leaves a database without keys if it fails to start without one, but then the WAL has v3 requests. */
     private boolean isV2Backup() throws IOException, InterruptedException {
-        return Files.isRegularFile(database()) && SnapshotChoice.lacksKeys(database());
+        if (!Files.isRegularFile(database()) || !SnapshotChoice.lacksKeys(database())) {
+            return false;
+        }
+        for (WalRun run : Wal.read(wal(), _ -> {}).runs()) {
+            for (long index = run.firstIndex(); index <= run.lastIndex(); index++) {
+                if (LaterWriteCount.isWrite(run.entry(index))) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Like {@link SnapshotChoice}, lets a data directory take precedence only over the databases that it contains.
+     *
+     * @param member the path of the member's folder, with a final slash unless it is empty
+     */
+    static void requireContains(String member, List<String> databases) throws SnapshotException {
+        String directory = member.replaceFirst("(^|(?<=/))member/$", "");
+        for (String database : databases) {
+            if (!database.startsWith(directory)) {
+                throw SnapshotException.ambiguous(List.of(member, database));
+            }
+        }
     }
 
     /** Returns the path of {@code member/snap/db}, which need not exist. */
@@ -143,12 +175,6 @@ public final class DataDirectory implements AutoCloseable {
                     .toList()
                     .reversed();
         }
-    }
-
-    /** Whether the path is one of the member's files or folders, or would be created among them. */
-    public boolean contains(Path path) throws IOException {
-        Path parent = path.toAbsolutePath().resolveSibling(".");
-        return Files.exists(parent) && parent.toRealPath().startsWith(member.toRealPath());
     }
 
     @Override

@@ -48,7 +48,7 @@ final class LaterWriteCount {
         }
     }
 
-    private static boolean isWrite(WalRun.Entry entry) throws IOException {
+    static boolean isWrite(WalRun.Entry entry) throws IOException {
         Fields request = Fields.parse(entry.data());
         return entry.isRequest() && !request.has(V2_FIELD) && WRITES.stream().anyMatch(request::has);
     }

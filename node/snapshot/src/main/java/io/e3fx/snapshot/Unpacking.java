@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -67,6 +68,9 @@ final class Unpacking {
     /** The folder, within the archive, of the member whose files are unpacked. */
     private @Nullable String member;
 
+    /** The paths of all databases in the archive, if a member is wanted. */
+    private final List<String> databaseNames = new ArrayList<>();
+
     private long totalBytes;
     private int keptCount;
 
@@ -98,7 +102,11 @@ final class Unpacking {
     Optional<Path> unpackMember(Path file, String head) throws IOException, InterruptedException {
         wantsMember = true;
         read(file, head);
-        return member == null ? Optional.empty() : Optional.of(folder);
+        if (member == null) {
+            return Optional.empty();
+        }
+        DataDirectory.requireContains(member, databaseNames);
+        return Optional.of(folder);
     }
 
     private void read(Path file, String head) throws IOException, InterruptedException {
@@ -175,9 +183,13 @@ final class Unpacking {
         }
         Matcher wal = WAL.matcher(name);
         long copied;
+        boolean isDatabase = SnapshotChoice.isCandidate(name, peek(in, (int) Math.min(bytes, BoltMeta.BYTES)));
         if (wantsMember) {
+            if (isDatabase) {
+                databaseNames.add(name);
+            }
             copied = copy(in, bytes, createMemberFile(name, bytes), done -> progress.accept(done / bytes));
-        } else if (SnapshotChoice.isCandidate(name, peek(in, (int) Math.min(bytes, BoltMeta.BYTES)))) {
+        } else if (isDatabase) {
             copied = copy(in, bytes, create("snap", UNPACKED, bytes), done -> progress.accept(done / bytes));
             addDatabase(name);
         } else if (wal.matches()) {

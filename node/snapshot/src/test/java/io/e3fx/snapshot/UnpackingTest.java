@@ -183,6 +183,23 @@ class UnpackingTest {
     }
 
     @Test
+    void dataDirectoryDoesNotReplaceASnapshotBesideIt() throws Exception {
+        for (Path backup : backups(Map.of("snapshot.db", snapshot, "old/member/" + WAL_NAME, WAL))) {
+            assertThatThrownBy(() -> DataDirectory.open(backup, _ -> {})).hasMessageContaining("snapshot.db");
+        }
+    }
+
+    @Test
+    void databaseWithoutKeysIsAV2BackupOnlyIfTheWalHasNoV3Writes() throws Exception {
+        byte[] keyless = new SnapshotStream(new TreeMap<>(Map.of("meta", List.of()))).readAllBytes();
+        Files.write(Files.createDirectories(folder.resolve("member/snap")).resolve("db"), keyless);
+        assertThat(DataDirectory.open(folder, _ -> {})).isEmpty();
+
+        Files.write(Files.createDirectories(folder.resolve("member/wal")).resolveSibling(WAL_NAME), WAL);
+        assertThat(DataDirectory.open(folder, _ -> {})).isPresent();
+    }
+
+    @Test
     void stopsSearchingFolderWithTooManyFiles() throws Exception {
         Path file = Files.write(folder.resolve("snapshot.db"), snapshot);
         for (int i = 1; i < BackupFolder.MAX_ENTRIES; i++) {

@@ -216,7 +216,8 @@ public final class Recovery {
         if (!isAtRevision) {
             addIf(!isSoleVoter, Caveat.OTHER_MEMBERS, caveats);
             addIf(wal.isMissing(), Caveat.NO_WAL, caveats);
-            addIf(!wal.isMissing() && start.run().filter(wal::endsWith).isEmpty(), Caveat.WAL_INCOMPLETE, caveats);
+            boolean endsEarly = start.run().filter(wal::endsWith).isEmpty() || replay.index() < points.appliedIndex();
+            addIf(!wal.isMissing() && endsEarly, Caveat.WAL_INCOMPLETE, caveats);
         }
         addIf(unknownCount > 0, Caveat.UNKNOWN_COMMIT, caveats);
         addIf(replay.stores().isUncertain(), Caveat.UNCERTAIN_REPLAY, caveats);

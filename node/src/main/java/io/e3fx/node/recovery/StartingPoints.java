@@ -38,6 +38,7 @@ final class StartingPoints implements Closeable {
     private final SequencedSet<Damage> damage = new LinkedHashSet<>();
     private boolean isWalElsewhere;
     private boolean isBaseVerified;
+    private long appliedIndex;
 
     StartingPoints(Wal wal) {
         this.wal = wal;
@@ -73,6 +74,11 @@ final class StartingPoints implements Closeable {
     /** Whether the base's history shows that it belongs to the WAL, and not to a cluster with the same IDs. */
     boolean isBaseVerified() {
         return isBaseVerified;
+    }
+
+    /** The last entry that the member is known to have applied, also by a database that has proved unsound. */
+    long appliedIndex() {
+        return appliedIndex;
     }
 
     /** Returns the candidates that have not proved unsound, with those that reach furthest first. */
@@ -123,6 +129,7 @@ final class StartingPoints implements Closeable {
                 damage.add(new Damage(name, "it has applied no entry of the WAL"));
             }
         } else if (!isForeign(point)) {
+            appliedIndex = Math.max(appliedIndex, point.index());
             points.add(point);
         } else if (isWalElsewhere) {
             throw mismatch("the database and the WAL belong to different clusters");
@@ -201,20 +208,23 @@ final class StartingPoints implements Closeable {
     }
 
     /** Loads a starting point. If it is not sound, returns empty, and drops it from the candidates. */
-    Optional<Replay> load(StartingPoint point, DoubleConsumer progress) throws InterruptedException {
+    Optional<Replay> load(StartingPoint point, DoubleConsumer progress) throws RecoveryException, InterruptedException {
         try {
             Stores stores = point.load(progress);
             if (point.source() == Source.BASE || compare(point, stores) != HistoryCheck.Result.DIFFERS) {
                 return Optional.of(Replay.of(point, stores));
             }
-            boolean isReplaceable = points.stream()
-                    .anyMatch(other -> (other.source() == Source.EMPTY_STORE || other.source() == Source.BASE)
-                            && other.lastIndex() >= point.lastIndex());
-            if (isReplaceable || point.source() == Source.OTHER_META_PAGE) {
+            if (isWalElsewhere && point.source() == Source.DATABASE) {
+                throw mismatch("the database's newest revisions are not those of the WAL: they belong to different"
+                        + " clusters, or the database is damaged");
+            }
+            if (point.source() == Source.OTHER_META_PAGE || isReplaceable(point)) {
                 throw new IOException(DIFFERS);
             }
             damage.add(new Damage(point.name(), DIFFERS));
             return Optional.of(Replay.of(point, stores.uncertain()));
+        } catch (RecoveryException refusal) {
+            throw refusal;
         } catch (IOException e) {
             points.remove(point);
             if (point.source() != Source.OTHER_META_PAGE) {
@@ -224,6 +234,24 @@ final class StartingPoints implements Closeable {
             }
             return Optional.empty();
         }
+    }
+
+    /**
+     * Whether a replay from an earlier start arrives at the database's revision. If not, the database may hold keys that
+     * the WAL never had, as after the WAL was deleted and etcd restarted.
+     */
+    private boolean isReplaceable(StartingPoint database) throws IOException, InterruptedException {
+        for (StartingPoint other : points) {
+            boolean isEarlier = (other.source() == Source.EMPTY_STORE || other.source() == Source.BASE)
+                    && other.index() <= database.index()
+                    && other.lastIndex() >= database.lastIndex();
+            if (isEarlier) {
+                Replay replay = Replay.of(other, other.load(_ -> {}))
+                        .until(database.index(), Long.MAX_VALUE, (_, _) -> {}, _ -> {});
+                return replay.stores().revision() == database.revision();
+            }
+        }
+        return false;
     }
 
     /** Returns the cluster's newest known members, by ID. */

@@ -13,6 +13,7 @@ import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cli.terminal.ProgressLine;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.recovery.Backup;
 import io.e3fx.launcher.recovery.DeadMember;
 import io.e3fx.snapshot.DataDirectory;
 import io.e3fx.snapshot.SnapshotException;
@@ -178,15 +179,14 @@ public final class RecoverCommand implements Callable<Integer> {
         return report.isPartial() ? ExitCode.PARTIAL : ExitCode.OK;
     }
 
-    private void checkFile(DeadMember member, Path file) throws CommandFailure, IOException {
+    private void checkFile(DeadMember member, Path file) throws CommandFailure, IOException, InterruptedException {
         Path folder = file.toAbsolutePath().resolveSibling(".");
         if (!Files.isDirectory(folder)) {
             throw refused("the directory of " + file + " does not exist");
         }
-        boolean isInput = member.directory().contains(file)
-                || isSame(folder, member.wal())
-                || isSame(file, source)
-                || (base.isPresent() && isSame(file, base.get()));
+        boolean isInput = Backup.isChangedBy(source, file)
+                || (base.isPresent() && Backup.isChangedBy(base.get(), file))
+                || (Files.exists(member.wal()) && Files.isSameFile(folder, member.wal()));
         if (isInput) {
             throw refused(file + " would change the source: specify another output file");
         }
@@ -196,10 +196,6 @@ public final class RecoverCommand implements Callable<Integer> {
                 || file.toString().equals("-")) {
             throw refused("cannot replace " + file + ": specify a regular file");
         }
-    }
-
-    private static boolean isSame(Path one, Path other) throws IOException {
-        return Files.exists(one) && Files.exists(other) && Files.isSameFile(one, other);
     }
 
     private ParameterException invalid(String message) {

@@ -72,7 +72,10 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         Map<String, Entry> wanted = new TreeMap<>();
         StringBuilder csv = new StringBuilder("key,value\n");
         values.forEach((name, value) -> {
-            wanted.put(directory + "/" + name, new Entry(value, 0));
+            String key = directory + "/" + name;
+            wanted.put(
+                    key,
+                    new Entry(value, shown.containsKey(key) ? shown.get(key).lease() : 0));
             csv.append(name).append(',').append(value).append('\n');
         });
         Differences preview = planner()

@@ -71,7 +71,8 @@ public record RecoveryText(Messages texts) {
                 "recovery.caveat." + caveat,
                 report.unknownCommitCount(),
                 plain(report.certainRevision()),
-                plain(report.start().revision()));
+                plain(report.start().revision()),
+                report.member().voterCount());
     }
 
     public String reach(RecoveryListing listing) {

@@ -258,6 +258,11 @@ final class EtcdUnderTest implements AutoCloseable {
 
     /** Replaces the killed cluster by one member, which is restored from the snapshot by etcd's own tool. */
     void restore(Path snapshot) throws Exception {
+        restoreWithoutStart(snapshot);
+        start(0);
+    }
+
+    void restoreWithoutStart(Path snapshot) throws Exception {
         discardDirectory();
         List<String> command = new ArrayList<>(List.of("etcdctl", "snapshot", "restore", snapshot.toString()));
         command.addAll(cluster.bootstrapFlags(0, cluster.peerPorts().subList(0, 1)));
@@ -266,7 +271,6 @@ final class EtcdUnderTest implements AutoCloseable {
         Process restore = builder.start();
         String output = new String(restore.getInputStream().readAllBytes(), UTF_8);
         assertThat(restore.waitFor()).as(output).isZero();
-        start(0);
     }
 
     @Override

@@ -234,6 +234,23 @@ class RecoveryTrapsIT {
         assertThat(report.caveats()).contains(RecoveryReport.Caveat.WAL_INCOMPLETE);
     }
 
+    /** The restore's older meta page still has the former cluster's index, which is higher. */
+    @Test
+    void freshlyRestoredDatabaseIsExact() throws Exception {
+        for (int i = 0; i < 10; i++) {
+            etcd.read("KV/Put", put("n" + i));
+        }
+        Path snapshot = etcd.saveSnapshot("base.db");
+        etcd.kill(0);
+        etcd.restoreWithoutStart(snapshot);
+
+        RecoveryReport report = recover(MemberFiles.read(etcd.directory(0)));
+
+        assertThat(report.start().source()).isEqualTo(RecoveryReport.Source.DATABASE);
+        assertThat(report.caveats()).isEmpty();
+        assertThat(report.keyCount()).isEqualTo(11);
+    }
+
     private RecoveryReport recover(MemberFiles files) throws Exception {
         Path copy = folder.resolve("copy");
         files.write(copy);

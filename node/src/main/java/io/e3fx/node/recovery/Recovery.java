@@ -121,7 +121,8 @@ public final class Recovery {
         Optional<Replay> loaded = points.load(point, stage(0.1, 0.5));
         return loaded.isEmpty()
                 ? loaded
-                : Optional.of(loaded.get().until(point.lastIndex(), maxRevision, (_, _) -> {}, stage(0.5, 0.7)));
+                : Optional.of(loaded.get()
+                        .until(loaded.get().start().lastIndex(), maxRevision, (_, _) -> {}, stage(0.5, 0.7)));
     }
 
     /** Whether the replay, if continued, arrives at the revision of the member's own database. */
@@ -160,7 +161,7 @@ public final class Recovery {
             }
             Replay replay = loaded.get()
                     .until(
-                            point.lastIndex(),
+                            loaded.get().start().lastIndex(),
                             Long.MAX_VALUE,
                             (request, after) -> add(request, after, deletions),
                             stage(0.5, 1));
@@ -189,7 +190,7 @@ public final class Recovery {
         String log = wal.isMissing()
                 ? "there is no WAL"
                 : wal.isRestored()
-                        ? "the WAL starts at a restored snapshot"
+                        ? "the WAL starts at a restored snapshot (restore that again with the same flags, and use its member/snap/db as the base)"
                         : "the WAL does not reach back to the cluster's first entry";
         return new RecoveryException(
                 Reason.NO_STARTING_POINT,

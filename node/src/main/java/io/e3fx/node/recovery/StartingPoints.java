@@ -123,6 +123,10 @@ final class StartingPoints implements Closeable {
             }
             return;
         }
+        if (age > 0 && points.stream().anyMatch(newer -> newer.index() < point.index())) {
+            // A restore has reset the index, so the older tree belongs to the former cluster.
+            return;
+        }
         if (point.index() == 0) {
             // etcd creates an empty database in place of a missing one.
             if (age == 0) {
@@ -222,7 +226,10 @@ final class StartingPoints implements Closeable {
                 throw new IOException(DIFFERS);
             }
             damage.add(new Damage(point.name(), DIFFERS));
-            return Optional.of(Replay.of(point, stores.uncertain()));
+            // Replaying a log that may not be this database's could give a state that never existed.
+            StartingPoint alone =
+                    new StartingPoint(point.source(), point.name(), point.file(), point.members(), Optional.empty());
+            return Optional.of(Replay.of(alone, stores.uncertain()));
         } catch (RecoveryException refusal) {
             throw refusal;
         } catch (IOException e) {

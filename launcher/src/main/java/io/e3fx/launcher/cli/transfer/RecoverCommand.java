@@ -145,10 +145,12 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     private String advice(RecoveryException.Reason reason) {
-        boolean mayBaseHelp = base.isEmpty()
-                && (reason == RecoveryException.Reason.NO_STARTING_POINT
-                        || reason == RecoveryException.Reason.REVISION_OUT_OF_REACH);
-        return mayBaseHelp ? "; pass an earlier backup as --base, or --wal-dir if the WAL is elsewhere" : "";
+        return switch (reason) {
+            case NO_STARTING_POINT ->
+                base.isEmpty() ? "; pass an earlier backup as --base, or --wal-dir if the WAL is elsewhere" : "";
+            case REVISION_OUT_OF_REACH -> base.isEmpty() ? "; earlier revisions may be within reach of a --base" : "";
+            case MISMATCH, TOO_LARGE, FAILED -> "";
+        };
     }
 
     private int list(DeadMember member) throws IOException, InterruptedException {

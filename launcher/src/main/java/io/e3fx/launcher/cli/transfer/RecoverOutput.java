@@ -40,7 +40,7 @@ final class RecoverOutput {
         List<String> lines = new ArrayList<>(ENGLISH.damage(listing.damage()));
         lines.add(ENGLISH.reach(listing));
         if (listing.deletions().isEmpty()) {
-            lines.add("None of them deleted a matching key.");
+            lines.add("No deletes were found.");
             return lines;
         }
         Table table = new Table("REVISION", "KEYS", "CAUSE", "USER", "RANGE");

@@ -28,6 +28,7 @@ import io.e3fx.node.config.NodeUrl;
 import io.e3fx.node.faults.ClientFaults;
 import io.e3fx.node.faults.FaultInjection;
 import io.e3fx.node.faults.Faults;
+import io.e3fx.node.faults.SharedCountdowns;
 import io.e3fx.node.faults.ShiftedClock;
 import io.e3fx.node.lease.Lessor;
 import io.e3fx.node.machine.Command;
@@ -108,7 +109,14 @@ final class Node implements AutoCloseable {
         heap.checkForStart();
         ShiftedClock clock = new ShiftedClock(InstantSource.system());
         Optional<FaultInjection> faults = switch (config.operation().faultInjection()) {
-            case ENABLED -> Optional.of(new FaultInjection(new Faults(System::nanoTime), new ClientFaults(), clock));
+            case ENABLED ->
+                Optional.of(new FaultInjection(
+                        new Faults(System::nanoTime),
+                        new ClientFaults(),
+                        clock,
+                        config.operation().standardInput() instanceof NodeConfig.StandardInput.ExitOnClose(var stayFile)
+                                ? stayFile.map(SharedCountdowns::new)
+                                : Optional.empty()));
             case DISABLED -> Optional.empty();
         };
         Instant startedAt = clock.instant();

@@ -147,7 +147,8 @@ public final class InMemoryNode implements AutoCloseable {
 
     /** Sets up fault injection. Peer faults get a stopped clock, so they never expire. */
     private static FaultInjection faultInjection() {
-        return new FaultInjection(new Faults(() -> 0), new ClientFaults(), new ShiftedClock(InstantSource.system()));
+        return new FaultInjection(
+                new Faults(() -> 0), new ClientFaults(), new ShiftedClock(InstantSource.system()), Optional.empty());
     }
 
     /** Starts a member with fault injection disabled. */

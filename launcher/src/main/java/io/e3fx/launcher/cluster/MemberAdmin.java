@@ -106,7 +106,13 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     /** Returns text such as {@code lose-responses on /app/ for 1m}. */
     public static String describe(ClientFault fault, Duration duration) {
         return (fault.delay().isZero() ? fault.kind() : "client delay of " + TimeSpan.format(fault.delay()))
-                + (fault.prefix().isEmpty() ? "" : " on " + fault.prefix()) + " for " + TimeSpan.format(duration);
+                + (fault.prefix().isEmpty() ? "" : " on " + fault.prefix()) + " for "
+                + fault.count()
+                        .map(count -> count.requests() == 1
+                                ? "the next request within "
+                                : "the next " + count.requests() + " requests within ")
+                        .orElse("")
+                + TimeSpan.format(duration);
     }
 
     /** Clears all injected faults. */

@@ -14,6 +14,10 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.common.exception.CompactedException;
 import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.options.WatchOption;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -161,6 +165,20 @@ class ClientFaultsIT {
         }
     }
 
+    @Test
+    void readsLeaseIdAsWhicheverLeaseExists() throws Exception {
+        for (long id : new long[] {0x10, 10, 0x11, 12, -13}) {
+            post("/v3/lease/grant", "{\"TTL\":3600,\"ID\":" + id + "}");
+        }
+
+        assertThat(CommandRun.of(home, "fault", "expire-leases", "-y", "--lease", "10")
+                        .err())
+                .contains("write 0x10 if it is hexadecimal, or 0xa if it is decimal");
+        for (String id : List.of("0x10", "10", "11", "12", "-13")) {
+            assertThat(run("fault expire-leases -y --lease " + id)).contains("leases expired: 1");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(textBlock = """
             compact, 1, pass --yes
@@ -170,6 +188,8 @@ class ClientFaultsIT {
             expire-leases -y --prefix=, 2, must not be empty
             compact -y --prefix /a, 2, --prefix does not apply to compact
             disconnect --for 1s, 2, --for does not apply to disconnect
+            lose-responses --count 0, 2, --count must be between 1 and 1000000
+            stall-watches --count 1, 2, --count does not apply to stall-watches
             explode, 2, lose-responses
             """)
     void rejectsUnconfirmedOrInvalidFault(String arguments, int status, String message) {
@@ -237,6 +257,18 @@ class ClientFaultsIT {
                         (Throwable failure) -> events.add(failure));
         assertThat(events.take()).isEqualTo("created");
         return events;
+    }
+
+    private static void post(String path, String json) throws Exception {
+        try (HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            HttpRequest request = HttpRequest.newBuilder(URI.create(endpoint() + path))
+                    .POST(HttpRequest.BodyPublishers.ofString(json))
+                    .build();
+            assertThat(http.send(request, HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
+                    .isEqualTo(200);
+        }
     }
 
     private CompletableFuture<?> put(String key) {

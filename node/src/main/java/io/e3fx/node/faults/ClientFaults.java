@@ -20,9 +20,23 @@ import java.util.stream.Stream;
  * call may continue. A call that ends while it is waiting must cancel its holds. Thread-safe and non-blocking.
  */
 public final class ClientFaults {
-    private record Timed(ClientFault fault, long endNanos) {}
+    /** A fault whose count is used up stays listed until it expires, because requests may still wait for its delay. */
+    private record Timed(ClientFault fault, long endNanos, Optional<Countdown> countdown) {
+        boolean isUsedUp() {
+            return countdown.isPresent() && countdown.get().remaining() == 0;
+        }
+    }
 
-    public record Active(ClientFault fault, Duration remaining) {}
+    public record Active(ClientFault fault, Duration remaining, Optional<Integer> remainingCount) {}
+
+    /**
+     * What a hold is for. A fault with a count ignores watches and keep-alives, which clients send in the background at
+     * times that a test cannot predict.
+     */
+    public enum Traffic {
+        REQUEST,
+        BACKGROUND
+    }
 
     /** One action for each pending hold. The action completes the hold if its fault has ended. */
     private final Set<Runnable> releases = ConcurrentHashMap.newKeySet();
@@ -34,16 +48,17 @@ public final class ClientFaults {
     /**
      * Activates a fault, replacing one of the same kind and prefix.
      *
+     * @param countdown limits the number of affected requests
      * @return false if {@link Faults#MAX_ACTIVE} faults are already active
      */
-    public synchronized boolean inject(ClientFault fault, Duration duration) {
+    public synchronized boolean inject(ClientFault fault, Duration duration, Optional<Countdown> countdown) {
         List<Timed> next = new ArrayList<>(faults);
         next.removeIf(old ->
                 old.fault().kind() == fault.kind() && old.fault().prefix().equals(fault.prefix()));
-        if (next.size() == Faults.MAX_ACTIVE) {
+        if (next.size() == Faults.MAX_ACTIVE && !next.removeIf(Timed::isUsedUp)) {
             return false;
         }
-        Timed timed = new Timed(fault, System.nanoTime() + duration.toNanos());
+        Timed timed = new Timed(fault, System.nanoTime() + duration.toNanos(), countdown);
         next.add(timed);
         faults = List.copyOf(next);
         CompletableFuture.delayedExecutor(duration.toNanos(), TimeUnit.NANOSECONDS)
@@ -66,7 +81,11 @@ public final class ClientFaults {
     public List<Active> active() {
         long now = System.nanoTime();
         return faults.stream()
-                .map(timed -> new Active(timed.fault(), Duration.ofNanos(Math.max(0, timed.endNanos() - now))))
+                .map(timed -> new Active(
+                        timed.fault(),
+                        Duration.ofNanos(Math.max(0, timed.endNanos() - now)),
+                        timed.countdown().map(Countdown::remaining)))
+                .filter(active -> active.remainingCount().orElse(1) > 0)
                 .toList();
     }
 
@@ -82,33 +101,45 @@ public final class ClientFaults {
 
     /**
      * Returns a future that a call must wait for, if a fault of this kind affects the call. The future completes when
-     * the fault ends or, for a delay fault, when the longest matching delay has elapsed.
+     * the fault ends or, for a delay fault, when the longest matching delay has elapsed. Each matching fault with a
+     * count counts the call. A response that only such faults lose fails at once, so its future is already complete.
      *
      * @param matchesPrefix whether the call concerns keys with a given prefix; called on any thread
      */
-    public Optional<CompletableFuture<Void>> hold(Kind kind, Predicate<String> matchesPrefix) {
-        if (!affects(kind, matchesPrefix)) {
+    public Optional<CompletableFuture<Void>> hold(Kind kind, Traffic traffic, Predicate<String> matchesPrefix) {
+        if (isIdle()) {
             return Optional.empty();
         }
-        CompletableFuture<Void> hold = holdWhile(() -> affects(kind, matchesPrefix));
-        long millis = matching(kind, matchesPrefix)
-                .mapToLong(fault -> fault.delay().toMillis())
+        List<Timed> applied = new ArrayList<>();
+        for (Timed timed : matching(kind, matchesPrefix).toList()) {
+            if (timed.countdown().isEmpty()
+                    || (traffic == Traffic.REQUEST && timed.countdown().get().take())) {
+                applied.add(timed);
+            }
+        }
+        if (applied.isEmpty() && !awaitsDisconnect(kind)) {
+            return Optional.empty();
+        }
+        CompletableFuture<Void> hold = holdWhile(() -> awaitsDisconnect(kind)
+                || matching(kind, matchesPrefix)
+                        .anyMatch(
+                                timed -> kind == Kind.DELAY || timed.countdown().isEmpty()));
+        long millis = applied.stream()
+                .mapToLong(timed -> timed.fault().delay().toMillis())
                 .max()
                 .orElse(0);
         return Optional.of(kind == Kind.DELAY ? hold.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS) : hold);
     }
 
-    private boolean affects(Kind kind, Predicate<String> matchesPrefix) {
-        return !isIdle()
-                && ((kind == Kind.STALL_WATCHES && pendingDisconnects.get() > 0)
-                        || matching(kind, matchesPrefix).findAny().isPresent());
+    private boolean awaitsDisconnect(Kind kind) {
+        return kind == Kind.STALL_WATCHES && pendingDisconnects.get() > 0;
     }
 
-    private Stream<ClientFault> matching(Kind kind, Predicate<String> matchesPrefix) {
+    private Stream<Timed> matching(Kind kind, Predicate<String> matchesPrefix) {
         return faults.stream()
-                .map(Timed::fault)
-                .filter(fault ->
-                        fault.kind() == kind && (fault.prefix().isEmpty() || matchesPrefix.test(fault.prefix())));
+                .filter(timed -> timed.fault().kind() == kind
+                        && (timed.fault().prefix().isEmpty()
+                                || matchesPrefix.test(timed.fault().prefix())));
     }
 
     /** Returns a future that completes the next time that {@link #disconnectWatchesAfter} ends the watch streams. */

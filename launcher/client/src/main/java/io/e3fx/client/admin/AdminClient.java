@@ -173,6 +173,10 @@ public final class AdminClient implements AutoCloseable {
                 fault.delay().isZero() ? "" : Long.toString(fault.delay().toMillis()),
                 "lastingMillis",
                 fault.kind().hasDuration() ? Long.toString(duration.toMillis()) : ""));
+        fault.count().ifPresent(count -> {
+            query.put("count", Integer.toString(count.requests()));
+            query.put("countId", count.id() == 0 ? "" : Long.toString(count.id()));
+        });
         query.values().removeIf(String::isEmpty);
         return execute(
                 new Request(Request.Method.POST, PATH + "faults", query, Optional.empty()),
@@ -226,7 +230,10 @@ public final class AdminClient implements AutoCloseable {
                 ClientFault.Kind.parse(json.text("kind")),
                 json.text("prefix"),
                 Duration.ofMillis(json.number("delayMillis")),
-                "");
+                "",
+                Optional.of((int) json.number("remainingCount"))
+                        .filter(count -> count > 0)
+                        .map(count -> new ClientFault.Count(count, 0)));
     }
 
     private static MemberFault fault(JsonObject json) {

@@ -1,8 +1,11 @@
 package io.e3fx.client.admin;
 
+import io.e3fx.text.LeaseIds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
@@ -10,11 +13,52 @@ import java.util.stream.Stream;
  *
  * @param prefix the prefix of the affected keys; empty for all keys
  * @param delay zero unless the kind is {@link Kind#DELAY}
- * @param lease the hexadecimal ID of the lease to expire; empty for all leases
+ * @param lease the hexadecimal or decimal ID of the lease to expire; empty for all leases
+ * @param count ends the fault early; in a fault that a member reports, the number of requests that remain
  */
-public record ClientFault(Kind kind, String prefix, Duration delay, String lease) {
+public record ClientFault(Kind kind, String prefix, Duration delay, String lease, Optional<Count> count) {
     public static final Duration MAX_DURATION = Duration.ofHours(1);
     public static final Duration MAX_DELAY = Duration.ofMinutes(1);
+    public static final int MAX_COUNT = 1_000_000;
+
+    /**
+     * The number of requests that a fault affects, from 1 to {@link #MAX_COUNT}.
+     *
+     * @param id the members of a local cluster that receive the same ID share one count, even after it is used up; 0
+     *     gives each member its own
+     */
+    public record Count(int requests, long id) {
+        /** The limit of the admin API's {@code countId}. */
+        private static final long MAX_ID = (1L << 44) - 1;
+
+        public Count {
+            if (requests < 1 || requests > MAX_COUNT) {
+                throw new IllegalArgumentException("count must be between 1 and " + MAX_COUNT);
+            }
+        }
+    }
+
+    public ClientFault {
+        if (count.isPresent() && !kind.takesCount()) {
+            throw new IllegalArgumentException("count does not apply to " + kind);
+        }
+    }
+
+    /** Creates a fault without a count. */
+    public ClientFault(Kind kind, String prefix, Duration delay, String lease) {
+        this(kind, prefix, delay, lease, Optional.empty());
+    }
+
+    /**
+     * Limits the fault to the next requests, summed over all members that it is injected into. Each call starts a new
+     * count.
+     *
+     * @throws IllegalArgumentException if the number is out of range, or the kind takes no count
+     */
+    public ClientFault withCount(int requests) {
+        long id = ThreadLocalRandom.current().nextLong(1, Count.MAX_ID);
+        return new ClientFault(kind, prefix, delay, lease, Optional.of(new Count(requests, id)));
+    }
 
     /** The kinds of fault, which docs/test-your-program.md describes. */
     public enum Kind {
@@ -38,6 +82,10 @@ public record ClientFault(Kind kind, String prefix, Duration delay, String lease
             return this != DISCONNECT && this != COMPACT;
         }
 
+        public boolean takesCount() {
+            return this == LOSE_RESPONSES || this == DELAY;
+        }
+
         /** The inverse of {@link #toString}. */
         public static Kind parse(String text) {
             return Stream.of(values())
@@ -54,6 +102,6 @@ public record ClientFault(Kind kind, String prefix, Duration delay, String lease
     }
 
     public static boolean isLeaseId(String text) {
-        return text.matches("\\p{XDigit}{1,16}");
+        return !LeaseIds.readings(text).isEmpty();
     }
 }

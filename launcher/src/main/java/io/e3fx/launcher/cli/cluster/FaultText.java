@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.admin.ClientFault;
 import io.e3fx.client.admin.MemberFault;
 import io.e3fx.client.admin.MemberFault.Effect;
 import io.e3fx.client.admin.MemberFaults;
@@ -84,6 +85,7 @@ final class FaultText {
                 .with("kind", active.fault().kind().toString())
                 .with("prefix", active.fault().prefix())
                 .with("delayMillis", active.fault().delay().toMillis())
-                .with("remainingMillis", active.remaining().toMillis());
+                .with("remainingMillis", active.remaining().toMillis())
+                .with("remainingCount", active.fault().count().map(ClientFault.Count::requests));
     }
 }

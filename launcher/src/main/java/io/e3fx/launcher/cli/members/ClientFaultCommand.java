@@ -42,6 +42,7 @@ import picocli.CommandLine.TypeConversionException;
             "",
             "Examples:",
             "  e3fx fault lose-responses --prefix /orders/ --for 10s",
+            "  e3fx fault lose-responses --count 1",
             "  e3fx fault delay etcd2 --by 2s",
             "  e3fx fault expire-leases --yes"
         })
@@ -75,7 +76,13 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
             description = "Affect only keys with this prefix, or the leases that have one.")
     private String prefix = "";
 
-    @Option(names = "--lease", paramLabel = "ID", description = "Expire only this lease; hexadecimal, as in etcdctl.")
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            description = "Lose or delay only the next N responses in the cluster; a lost one fails at once.")
+    private Optional<Integer> count = Optional.empty();
+
+    @Option(names = "--lease", paramLabel = "ID", description = "Expire only this lease; hexadecimal or decimal.")
     private Optional<String> lease = Optional.empty();
 
     @Mixin
@@ -101,9 +108,10 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
         allowIf("--for", kind.hasDuration());
         allowIf("--by", kind == Kind.DELAY);
         allowIf("--prefix", kind.takesPrefix());
+        allowIf("--count", kind.takesCount());
         allowIf("--lease", kind == Kind.EXPIRE_LEASES);
         if (!lease.map(ClientFault::isLeaseId).orElse(true)) {
-            throw new ParameterException(spec.commandLine(), "--lease must be a hexadecimal lease ID");
+            throw new ParameterException(spec.commandLine(), "--lease must be a hexadecimal or decimal lease ID");
         }
         // Reject an empty --prefix, which may come from an unset shell variable. It would apply the fault to all keys
         // and leases.
@@ -115,7 +123,11 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
                     spec.commandLine(), "--prefix must have at most " + MAX_PREFIX_BYTES + " bytes");
         }
         Duration delay = kind == Kind.DELAY ? requireInRange("--by", by, ClientFault.MAX_DELAY) : Duration.ZERO;
-        return new ClusterCommand.Inject(member, new ClientFault(kind, prefix, delay, lease.orElse("")), duration());
+        if (count.isPresent() && (count.get() < 1 || count.get() > ClientFault.MAX_COUNT)) {
+            throw new ParameterException(spec.commandLine(), "--count must be between 1 and " + ClientFault.MAX_COUNT);
+        }
+        ClientFault fault = new ClientFault(kind, prefix, delay, lease.orElse(""));
+        return new ClusterCommand.Inject(member, count.map(fault::withCount).orElse(fault), duration());
     }
 
     private void allowIf(String option, boolean applies) {

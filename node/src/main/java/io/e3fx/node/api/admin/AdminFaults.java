@@ -5,12 +5,17 @@ import io.e3fx.node.api.http.RequestParameters;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.faults.ClientFault;
+import io.e3fx.node.faults.Countdown;
 import io.e3fx.node.faults.Direction;
 import io.e3fx.node.faults.Effect;
 import io.e3fx.node.faults.Fault;
 import io.e3fx.node.faults.FaultInjection;
 import io.e3fx.node.faults.Faults;
+import io.e3fx.node.faults.SharedCountdowns;
 import io.e3fx.node.faults.ShiftedClock;
+import io.e3fx.text.LeaseIds;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -20,6 +25,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -156,17 +162,47 @@ final class AdminFaults {
                         lease(form), fault.prefix(), exchange.resources().pool()));
             case LOSE_RESPONSES, DELAY, STALL_WATCHES -> {
                 Duration duration = duration(form);
-                if (faults.clients().inject(fault, duration)) {
-                    LOG.info(
-                            "fault injected kind={} durationMillis={}",
-                            fault.kind().text(),
-                            duration.toMillis());
-                    show(exchange, faults);
-                } else {
-                    exchange.respondMessage(409, TOO_MANY_FAULTS);
-                }
+                exchange.whenDone(
+                        countdown(form, faults, exchange.resources().pool()),
+                        countdown -> {
+                            if (faults.clients().inject(fault, duration, countdown)) {
+                                LOG.info(
+                                        "fault injected kind={} durationMillis={} count={}",
+                                        fault.kind().text(),
+                                        duration.toMillis(),
+                                        form.firstText("count").orElse("unlimited"));
+                                show(exchange, faults);
+                            } else {
+                                exchange.respondMessage(409, TOO_MANY_FAULTS);
+                            }
+                        },
+                        failure -> AdminEndpoint.respondFailure(exchange, failure));
             }
         }
+    }
+
+    /** Returns the countdown for {@code count}. Members that receive the same {@code countId} share it. */
+    private static CompletableFuture<Optional<Countdown>> countdown(
+            RequestParameters form, FaultInjection faults, Executor pool) throws BadRequestException {
+        if (form.first("count").isEmpty() && form.first("countId").isEmpty()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        int count = (int) number(form, "count", 1, Countdown.MAX_COUNT);
+        if (form.first("countId").isEmpty()) {
+            return CompletableFuture.completedFuture(Optional.of(Countdown.of(count)));
+        }
+        long id = number(form, "countId", 1, Countdown.MAX_ID);
+        SharedCountdowns shared = faults.countdowns()
+                .orElseThrow(() -> new BadRequestException("countId applies only to members of a local cluster"));
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return Optional.of(shared.join(id, count));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                pool);
     }
 
     /**
@@ -182,8 +218,9 @@ final class AdminFaults {
                 .findAny()
                 .orElseThrow(() -> new BadRequestException("kind must be one of " + String.join(", ", kinds)));
         Set<String> allowed = switch (kind) {
-            case LOSE_RESPONSES, STALL_WATCHES -> Set.of("kind", "prefix", "lastingMillis");
-            case DELAY -> Set.of("kind", "prefix", "lastingMillis", "delayMillis");
+            case LOSE_RESPONSES -> Set.of("kind", "prefix", "lastingMillis", "count", "countId");
+            case STALL_WATCHES -> Set.of("kind", "prefix", "lastingMillis");
+            case DELAY -> Set.of("kind", "prefix", "lastingMillis", "count", "countId", "delayMillis");
             case DISCONNECT, COMPACT -> Set.of("kind");
             case EXPIRE_LEASES -> Set.of("kind", "prefix", "lease");
         };
@@ -202,12 +239,12 @@ final class AdminFaults {
                 kind == ClientFault.Kind.DELAY ? delay(form) : Duration.ZERO);
     }
 
-    private static Optional<Long> lease(RequestParameters form) throws BadRequestException {
-        try {
-            return form.firstText("lease").map(id -> Long.parseUnsignedLong(id, 16));
-        } catch (NumberFormatException _) {
-            throw new BadRequestException("lease must be a hexadecimal lease ID");
+    private static Optional<String> lease(RequestParameters form) throws BadRequestException {
+        Optional<String> id = form.firstText("lease");
+        if (id.isPresent() && LeaseIds.readings(id.get()).isEmpty()) {
+            throw new BadRequestException("lease must be a hexadecimal or decimal lease ID");
         }
+        return id;
     }
 
     private static Duration duration(RequestParameters form) throws BadRequestException {
@@ -275,7 +312,9 @@ final class AdminFaults {
         long shiftMillis = faults.clock().shift().toMillis();
         List<JsonObject> clients = faults.clients().active().stream()
                 .map(one -> json(one.fault())
-                        .with("remainingMillis", one.remaining().toMillis()))
+                        .with("remainingMillis", one.remaining().toMillis())
+                        .with("remainingCount", one.remainingCount())
+                        .withoutNulls())
                 .toList();
         JsonObject json = JsonObject.EMPTY.with("faults", active).with("clockShiftMillis", shiftMillis);
         json = clients.isEmpty() ? json : json.with("clientFaults", clients);

@@ -10,6 +10,7 @@ import io.e3fx.node.v3.V3Leases;
 import io.e3fx.node.v3.V3Outcome;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.node.v3.V3Response;
+import io.e3fx.text.LeaseIds;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,21 +41,29 @@ record StoreFaults(ServedMember member) {
     }
 
     /**
-     * Expires the lease with the given ID, or all leases if {@code id} is empty. If {@code prefix} is not empty, a
-     * lease is expired only if it has a key with that prefix.
+     * Expires the lease with the given ID, or all leases if {@code id} is empty. If the ID can be read in two ways, only
+     * one of those leases may exist. If {@code prefix} is not empty, a lease is expired only if it has a key with that prefix.
      */
-    CompletableFuture<String> expireLeases(Optional<Long> id, String prefix, Executor pool) {
+    CompletableFuture<String> expireLeases(Optional<String> id, String prefix, Executor pool) {
         return member.consensus()
                 .readBarrier()
                 .thenComposeAsync(
                         applied -> {
                             V3Leases leases = applied.state().v3().leases();
-                            if (id.isPresent() && !leases.byId().containsKey(id.get())) {
-                                return rejected("lease %x not found".formatted(id.get()));
+                            List<Long> named = id.map(LeaseIds::readings).orElse(List.of()).stream()
+                                    .filter(leases.byId()::containsKey)
+                                    .toList();
+                            if (id.isPresent() && named.isEmpty()) {
+                                return rejected("lease " + id.get() + " not found");
+                            }
+                            if (named.size() > 1) {
+                                return rejected(
+                                        "lease %s is ambiguous: write 0x%x if it is hexadecimal, or 0x%x if it is decimal"
+                                                .formatted(id.get(), named.getFirst(), named.getLast()));
                             }
                             return expire(
                                     leases.byId().values().stream()
-                                            .filter(lease -> id.isEmpty() || id.get() == lease.id())
+                                            .filter(lease -> id.isEmpty() || named.contains(lease.id()))
                                             .filter(lease -> prefix.isEmpty()
                                                     || lease.keys().stream()
                                                             .anyMatch(key -> KeyRange.of(key)

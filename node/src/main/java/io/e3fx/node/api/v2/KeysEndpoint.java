@@ -7,6 +7,7 @@ import io.e3fx.node.api.http.ContentType;
 import io.e3fx.node.api.http.RequestTarget;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.faults.ClientFault;
+import io.e3fx.node.faults.ClientFaults.Traffic;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.CommitUnknownException;
@@ -116,8 +117,9 @@ final class KeysEndpoint {
      */
     static Optional<CompletableFuture<Void>> hold(
             ClientFault.Kind kind, ServerExchange exchange, KeyParameters parameters) {
+        Traffic traffic = exchange.method().equals("GET") && parameters.isWait() ? Traffic.BACKGROUND : Traffic.REQUEST;
         return exchange.faults()
-                .flatMap(faults -> faults.hold(kind, prefix -> {
+                .flatMap(faults -> faults.hold(kind, traffic, prefix -> {
                     String key = new String(exchange.target().bytesAfter(PREFIX), UTF_8);
                     boolean isDirectory =
                             parameters.isRecursive() || exchange.method().equals("POST");

@@ -8,6 +8,7 @@ import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.faults.ClientFault;
 import io.e3fx.node.faults.ClientFaults;
+import io.e3fx.node.faults.ClientFaults.Traffic;
 import io.e3fx.node.v3.KeyRange;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -39,24 +40,27 @@ final class FaultyStream<Q extends Message, R extends Message> implements BidiSt
 
     private final Call call;
     private final ClientFaults faults;
+    private final Traffic traffic;
     private final BidiStream<Q, R> delegate;
     private final Queue<Delayed> delayed = new ArrayDeque<>();
     private Optional<Q> write = Optional.empty();
     private Optional<CompletableFuture<Void>> responseHold = Optional.empty();
 
-    private FaultyStream(Call call, ClientFaults faults, BidiStream<Q, R> delegate) {
+    private FaultyStream(Call call, ClientFaults faults, Traffic traffic, BidiStream<Q, R> delegate) {
         this.call = call;
         this.faults = faults;
+        this.traffic = traffic;
         this.delegate = delegate;
     }
 
     static <Q extends Message, R extends Message> Rpc<Q, R> wrap(Rpc<Q, R> method) {
+        Traffic traffic = method.kind() == Rpc.Kind.UNARY ? Traffic.REQUEST : Traffic.BACKGROUND;
         return method.withOpener(call -> {
             BidiStream<Q, R> stream = method.opener().open(call);
             Optional<ClientFaults> faults = call.faults();
             return faults.isEmpty() || (faults.get().isIdle() && method.kind() != Rpc.Kind.BIDIRECTIONAL)
                     ? stream
-                    : new FaultyStream<>(call, faults.get(), stream);
+                    : new FaultyStream<>(call, faults.get(), traffic, stream);
         });
     }
 
@@ -103,6 +107,7 @@ final class FaultyStream<Q extends Message, R extends Message> implements BidiSt
     private Optional<CompletableFuture<Void>> hold(ClientFault.Kind kind, Q request) {
         Optional<CompletableFuture<Void>> hold = faults.hold(
                 kind,
+                traffic,
                 prefix -> RecordedStream.spans(request)
                         .anyMatch(span -> new KeyRange(KvMessages.bytes(span.key()), KvMessages.bytes(span.end()))
                                 .overlapsPrefix(prefix)));

@@ -275,8 +275,8 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         if (faults.isEmpty() || faults.get().isIdle()) {
             return false;
         }
-        Optional<CompletableFuture<Void>> hold =
-                faults.get().hold(ClientFault.Kind.STALL_WATCHES, watcher.keys()::overlapsPrefix);
+        Optional<CompletableFuture<Void>> hold = faults.get()
+                .hold(ClientFault.Kind.STALL_WATCHES, ClientFaults.Traffic.BACKGROUND, watcher.keys()::overlapsPrefix);
         hold.ifPresent(held -> {
             Optional.ofNullable(stalled.put(watcher, held)).ifPresent(earlier -> earlier.cancel(false));
             var _ = held.thenRun(() -> {

@@ -101,6 +101,19 @@ final class AdminFaultsWireTest extends WireTest {
     }
 
     @Test
+    @Timeout(60)
+    void countedFaultLosesOnlyTheNextAppliedWrite() throws IOException {
+        assertThat(request("POST", FAULTS + "?kind=lose-responses&count=1&lastingMillis=600000")
+                        .body())
+                .contains("\"remainingCount\":1");
+
+        assertThat(request("DELETE", "/v2/keys/a").status()).isEqualTo(404);
+        assertThat(request("PUT", "/v2/keys/a?value=1").body()).contains("request timed out");
+        assertThat(request("PUT", "/v2/keys/a?value=2&prevValue=1").status()).isEqualTo(200);
+        assertThat(request("GET", FAULTS).body()).isEqualTo(NONE);
+    }
+
+    @Test
     void setsAndClearsClockSkew() throws IOException {
         assertThat(request("POST", CLOCK + "?shiftMillis=-90000").body())
                 .isEqualTo("{\"faults\":[],\"clockShiftMillis\":-90000}");
@@ -125,7 +138,12 @@ final class AdminFaultsWireTest extends WireTest {
                     faults?kind=expire-leases&leese=1, leese does not apply to expire-leases
                     faults?kind=expire-leases&prefix=, prefix must not be empty
                     faults?kind=stall-watches&prefix=, prefix must not be empty
-                    faults?kind=expire-leases&lease=, lease must be a hexadecimal lease ID
+                    faults?kind=expire-leases&lease=, lease must be a hexadecimal or decimal lease ID
+                    faults?kind=lose-responses&lastingMillis=5&count=0, count must be a number from 1 to 1000000
+                    faults?kind=lose-responses&lastingMillis=5&count=1000001, count must be a number from 1 to 1000000
+                    faults?kind=lose-responses&lastingMillis=5&count=1&countId=../x, countId must be a number from 1 to 17592186044415
+                    faults?kind=lose-responses&lastingMillis=5&count=1&countId=1, countId applies only to members of a local cluster
+                    faults?kind=stall-watches&lastingMillis=5&count=1, count does not apply to stall-watches
                     clock, shiftMillis must be a number from -31622400000 to 31622400000
                     clock?shiftMillis=x, shiftMillis must be a number from -31622400000 to 31622400000
                     """)

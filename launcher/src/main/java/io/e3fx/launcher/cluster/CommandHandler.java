@@ -19,7 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Executes commands on a cluster that this process owns. Thread-safe. */
-final class CommandHandler implements ClusterCommand.Receiver {
+final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Resolver {
 
     /** The response to a {@code down} command. */
     static final String ALL_STOPPED = "all members are stopped; the data is kept";
@@ -33,8 +33,14 @@ final class CommandHandler implements ClusterCommand.Receiver {
 
     private final Map<String, IssuedCommand> lastFaults = new ConcurrentHashMap<>();
 
+    private volatile Optional<LocalCluster.ResetAction> reset = Optional.empty();
+
     CommandHandler(LocalCluster cluster) {
         this.cluster = cluster;
+    }
+
+    void allowReset(LocalCluster.ResetAction action) {
+        reset = Optional.of(action);
     }
 
     /** Releases the threads that are waiting in {@code awaitDown}. */
@@ -69,6 +75,15 @@ final class CommandHandler implements ClusterCommand.Receiver {
     }
 
     @Override
+    public String resolveMember(ClusterCommand command, String word) throws ClusterException, InterruptedException {
+        List<MemberLayout> awake = cluster.processes().stream()
+                .filter(NodeProcess::isAwake)
+                .map(NodeProcess::member)
+                .toList();
+        return new MemberRoles(cluster.layout().members(), awake).resolve(word, MemberRoles.Need.of(command));
+    }
+
+    @Override
     public String executeCommand(ClusterCommand command) throws ClusterException, InterruptedException {
         return switch (command) {
             case ClusterCommand.Start(var names) -> start(names);
@@ -81,8 +96,10 @@ final class CommandHandler implements ClusterCommand.Receiver {
                 yield member + " is stopped";
             }
             case ClusterCommand.Kill(var member) -> {
-                target(member, command).kill();
-                yield member + " was killed";
+                NodeProcess process = target(member, command);
+                boolean wasRunning = process.isRunning();
+                process.kill();
+                yield member + (wasRunning ? " was killed" : " is not running");
             }
             case ClusterCommand.Pause(var member) -> {
                 target(member, command).pause();
@@ -93,8 +110,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
                 lastFaults.remove(member);
                 yield member + " was resumed";
             }
-            case ClusterCommand.Lead(var member) ->
-                transferLeadership(cluster.layout().member(member));
+            case ClusterCommand.Lead(var member) -> transferLeadership(admin(cluster.member(member)));
             case ClusterCommand.Isolate(var member, var duration) -> {
                 admin(target(member, command)).isolate(duration);
                 cluster.emit(new ClusterEvent.Isolated(member, duration));
@@ -107,6 +123,10 @@ final class CommandHandler implements ClusterCommand.Receiver {
             }
             case ClusterCommand.Inject inject -> inject(inject);
             case ClusterCommand.Heal(var member) -> member.isPresent() ? heal(member.get()) : healAll();
+            case ClusterCommand.Reset() ->
+                reset.orElseThrow(() -> new ClusterException(
+                                "only a cluster of 'e3fx run' can be reset: this one keeps its data"))
+                        .run();
             case ClusterCommand.Add(var name) -> {
                 String member = cluster.changes().add(name);
                 yield member + " is ready at " + cluster.layout().member(member).endpoint();
@@ -130,9 +150,9 @@ final class CommandHandler implements ClusterCommand.Receiver {
         };
     }
 
-    static String transferLeadership(MemberLayout member) throws ClusterException, InterruptedException {
-        MemberAdmin.of(member).takeLeadership();
-        return member.name() + " is the leader";
+    static String transferLeadership(MemberAdmin admin) throws ClusterException, InterruptedException {
+        admin.takeLeadership();
+        return admin.member().name() + " is the leader";
     }
 
     private String inject(ClusterCommand.Inject command) throws ClusterException, InterruptedException {
@@ -187,7 +207,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
         return "all members are healed";
     }
 
-    private static MemberAdmin admin(NodeProcess process) throws ClusterException {
+    private MemberAdmin admin(NodeProcess process) throws ClusterException {
         process.requireAwake();
         return MemberAdmin.of(process.member());
     }

@@ -138,7 +138,8 @@ public final class KnownCluster {
     public String execute(ClusterCommand command, NodeRuntime runtime) throws ClusterException, InterruptedException {
         if (command instanceof ClusterCommand.Lead(var member)) {
             // A leadership transfer needs only the member's admin API, so it is not sent to the owner.
-            return CommandHandler.transferLeadership(readStatus().layout().member(member));
+            return CommandHandler.transferLeadership(
+                    MemberAdmin.of(readStatus().layout().member(member)));
         }
         Optional<OwnerLink> owner = OwnerLink.find(files);
         Optional<String> response = owner.isPresent() ? owner.get().send(command) : Optional.empty();

@@ -92,7 +92,7 @@ public final class LocalCluster implements AutoCloseable {
         ClientOptions options =
                 layout.access().guestOptions().withLimits(layout.access().withHandshakeTimeout(HEALTH_LIMITS));
         // Bind the port before creating the client, so that a failure to bind leaves nothing to close.
-        this.ownerPort = new OwnerPort(opening.files(), handler);
+        this.ownerPort = new OwnerPort(opening.files().commandPortFile(), handler, handler);
         this.client = new V2Client(layout.endpoints(), options);
         this.table = new ProcessTableFile(opening.files());
         this.housekeeping = new Housekeeping(this);
@@ -298,6 +298,18 @@ public final class LocalCluster implements AutoCloseable {
     /** Returns the handler that executes commands, whether they come from this process or from another one. */
     public ClusterCommand.Receiver commandReceiver() {
         return handler;
+    }
+
+    /** Returns a cluster to its initial state. */
+    @FunctionalInterface
+    interface ResetAction {
+        /** Blocks until the cluster is reset, and returns a sentence for the user. May be called concurrently. */
+        String run() throws ClusterException, InterruptedException;
+    }
+
+    /** Makes the cluster accept {@link ClusterCommand.Reset}, which it otherwise rejects. */
+    void allowReset(ResetAction action) {
+        handler.allowReset(action);
     }
 
     /**

@@ -8,7 +8,9 @@ import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
+import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.Security;
@@ -51,6 +53,9 @@ public final class EnvCommand implements Callable<Integer> {
 
     private static final List<String> VARIABLES =
             List.of(CommandContext.CLUSTER_VARIABLE, "ETCDCTL_API", "ETCDCTL_ENDPOINTS");
+
+    /** The URL and the token of the control API. */
+    private static final List<String> CONTROL_VARIABLES = List.of("E3FX_CONTROL_URL", "E3FX_CONTROL_TOKEN");
 
     /**
      * The variable that lists the TLS and login variables exported by e3fx, to distinguish them from the user's own.
@@ -108,19 +113,28 @@ public final class EnvCommand implements Callable<Integer> {
                 .forEach(name -> context.console().out().println(language.unset(name)));
         // If the cluster uses TLS or auth, default to API version 3, so that the v2 variables are not exported. A v3
         // etcdctl would warn about them and print their values, including the password.
-        variables(known.name(), api.orElse(security.equals(Security.NONE) ? 2 : 3), status.layout())
+        variables(
+                        known.name(),
+                        api.orElse(security.equals(Security.NONE) ? 2 : 3),
+                        status.layout(),
+                        OwnerLink.find(new ClusterFiles(known.folder())))
                 .forEach((name, value) -> context.console().out().println(language.set(name, value)));
         return ExitCode.OK;
     }
 
     /** Returns the environment variables that point clients at the cluster. */
-    static SequencedMap<String, String> variables(String cluster, int api, ClusterLayout layout) throws IOException {
+    static SequencedMap<String, String> variables(
+            String cluster, int api, ClusterLayout layout, Optional<OwnerLink> control) throws IOException {
         SequencedMap<String, String> values = new LinkedHashMap<>();
         values.put(VARIABLES.get(0), cluster);
         values.put(VARIABLES.get(1), Integer.toString(api));
         values.put(
                 VARIABLES.get(2),
                 layout.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(",")));
+        control.ifPresent(link -> {
+            values.put(CONTROL_VARIABLES.get(0), link.url().toString());
+            values.put(CONTROL_VARIABLES.get(1), link.controlToken());
+        });
         // Always export the v3 variables, because etcdctl 3.6 ignores ETCDCTL_API and uses v3.
         Map<String, String> access = new LinkedHashMap<>(layout.access().variables(3));
         access.putAll(layout.access().variables(api));

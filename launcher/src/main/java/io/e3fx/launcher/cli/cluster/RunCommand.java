@@ -8,6 +8,8 @@ import io.e3fx.launcher.cli.terminal.ChildProcesses;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.TemporaryCluster;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
@@ -124,7 +126,12 @@ public final class RunCommand implements Callable<Integer> {
         ProcessBuilder builder = new ProcessBuilder(command);
         EnvCommand.staleVariables(context.environment(), layout.settings().security())
                 .forEach(builder.environment()::remove);
-        builder.environment().putAll(EnvCommand.variables(ClusterName.DEFAULT, 3, layout));
+        builder.environment()
+                .putAll(EnvCommand.variables(
+                        ClusterName.DEFAULT,
+                        3,
+                        layout,
+                        OwnerLink.read(new ClusterFiles(layout.folder()).commandPortFile())));
         builder.environment().put("E3FX_HOME", home.root().toString());
         if (context.console().isProcessConsole()) {
             builder.redirectInput(ProcessBuilder.Redirect.INHERIT);

@@ -16,6 +16,13 @@ public sealed interface ClusterCommand {
         String executeCommand(ClusterCommand command) throws ClusterException, InterruptedException;
     }
 
+    /** Resolves {@code leader} and {@code follower}. Thread-safe. */
+    @FunctionalInterface
+    interface Resolver {
+        /** Returns the name of the member that the word means in this command. */
+        String resolveMember(ClusterCommand command, String word) throws ClusterException, InterruptedException;
+    }
+
     /**
      * Starts stopped members. All are started before any is awaited, because they may need each other for a quorum.
      *
@@ -62,6 +69,9 @@ public sealed interface ClusterCommand {
 
     /** Clears the injected faults of one member, or of all members if none is given. */
     record Heal(Optional<String> member) implements ClusterCommand {}
+
+    /** Returns a temporary cluster to its initial state, between two tests. Other clusters reject it. */
+    record Reset() implements ClusterCommand {}
 
     /** Adds a member with the given or the next unused name, and waits until it is ready. */
     record Add(Optional<String> name) implements ClusterCommand {}

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster.owner;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
@@ -7,18 +8,25 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * A client for the process that owns a cluster. Immutable.
  *
  * @param port the port on which the owner accepts commands
  * @param secret authenticates each command
+ * @param speaksHttp false if the owner is an earlier release, which has no control API
  */
-public record OwnerLink(int port, String secret) {
+public record OwnerLink(int port, String secret, boolean speaksHttp) {
 
     private static final Duration CONNECT_DEADLINE = Duration.ofSeconds(2);
 
@@ -34,14 +42,27 @@ public record OwnerLink(int port, String secret) {
      * exists.
      */
     public static Optional<OwnerLink> find(ClusterFiles files) {
-        return read(files).filter(link -> link.isAlive(files));
+        return find(
+                files.commandPortFile(),
+                () -> files.ownerPid().stream()
+                        .anyMatch(pid -> ProcessHandle.of(pid).isPresent()));
     }
 
-    private static Optional<OwnerLink> read(ClusterFiles files) {
+    /** Finds the {@link OwnerPort} that has published the file, if it responds. */
+    public static Optional<OwnerLink> find(Path portFile) {
+        return find(portFile, () -> false);
+    }
+
+    private static Optional<OwnerLink> find(Path portFile, BooleanSupplier processExists) {
+        return read(portFile).flatMap(link -> link.greet(processExists));
+    }
+
+    /** Reads a port file, without checking that its port is open. */
+    public static Optional<OwnerLink> read(Path portFile) {
         try {
-            String[] words = Files.readString(files.commandPortFile()).trim().split(" ", -1);
+            String[] words = Files.readString(portFile).trim().split(" ", -1);
             return words.length == 2
-                    ? Optional.of(new OwnerLink(Integer.parseInt(words[0]), words[1]))
+                    ? Optional.of(new OwnerLink(Integer.parseInt(words[0]), words[1], true))
                     : Optional.empty();
         } catch (IOException | NumberFormatException _) {
             return Optional.empty();
@@ -52,18 +73,35 @@ public record OwnerLink(int port, String secret) {
         return find(files).isPresent();
     }
 
-    private boolean isAlive(ClusterFiles files) {
+    /** Returns the URL of the control API. */
+    public URI url() {
+        return URI.create("http://127.0.0.1:" + port);
+    }
+
+    /** Returns the token for test code, which allows only some commands and does not reveal the secret. */
+    public String controlToken() {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256")
+                            .digest(("control " + secret).getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    private Optional<OwnerLink> greet(BooleanSupplier processExists) {
         try (Socket socket = new Socket()) {
             connect(socket, GREETING_DEADLINE);
             String response = exchange(socket, secret + " " + OwnerPort.GREETING + "\n");
-            return response.startsWith(OwnerPort.OK.trim());
+            return response.startsWith(OwnerPort.OK)
+                    ? Optional.of(new OwnerLink(port, secret, response.equals(OwnerPort.SPEAKS_HTTP)))
+                    : Optional.empty();
         } catch (SocketTimeoutException _) {
             // Either the owner is paused, or it was killed and an unresponsive program now uses its port. Check the
             // owner's process to tell which.
-            return files.ownerPid().stream()
-                    .anyMatch(pid -> ProcessHandle.of(pid).isPresent());
+            return processExists.getAsBoolean() ? Optional.of(this) : Optional.empty();
         } catch (IOException _) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -76,19 +114,44 @@ public record OwnerLink(int port, String secret) {
     public Optional<String> send(ClusterCommand command) throws ClusterException {
         try (Socket socket = new Socket()) {
             connect(socket, RESPONSE_DEADLINE);
-            String response = exchange(socket, secret + " " + CommandCodec.format(command) + "\n");
-            if (response.startsWith(OwnerPort.OK)) {
-                return Optional.of(response.substring(OwnerPort.OK.length()));
-            }
-            throw new ClusterException(
-                    response.startsWith(OwnerPort.ERROR)
-                            ? response.substring(OwnerPort.ERROR.length())
-                            : "the process that owns the cluster exited before it completed the command");
+            CommandWords words = CommandCodec.format(command);
+            return Optional.of(speaksHttp ? post(socket, words) : sendLine(socket, words));
         } catch (java.net.ConnectException _) {
             return Optional.empty();
         } catch (IOException e) {
             throw new ClusterException("the process that owns the cluster did not respond: " + e.getMessage(), e);
         }
+    }
+
+    private String post(Socket socket, CommandWords command) throws IOException, ClusterException {
+        String[] headAndBody = exchange(
+                        socket,
+                        "POST " + command.target() + " HTTP/1.1\r\nHost: 127.0.0.1:" + port
+                                + "\r\nAuthorization: Bearer " + secret + "\r\nConnection: close\r\n\r\n")
+                .split("\r\n\r\n", 2);
+        if (headAndBody.length < 2) {
+            throw exited();
+        }
+        JsonObject body = JsonObject.parse(headAndBody[1]);
+        return body.get("message", String.class).orElseThrow(() -> new ClusterException(body.text("error")));
+    }
+
+    /** Sends a command to an earlier release, for which a command without options is a line of the same words. */
+    private String sendLine(Socket socket, CommandWords command) throws IOException, ClusterException {
+        if (!command.options().isEmpty()) {
+            throw new ClusterException("an earlier release of e3fx runs this cluster: restart it with this release");
+        }
+        String response = exchange(socket, secret + " " + String.join(" ", command.words()) + "\n");
+        if (response.startsWith(OwnerPort.OK)) {
+            return response.substring(OwnerPort.OK.length());
+        }
+        throw response.startsWith(OwnerPort.ERROR)
+                ? new ClusterException(response.substring(OwnerPort.ERROR.length()))
+                : exited();
+    }
+
+    private static ClusterException exited() {
+        return new ClusterException("the process that owns the cluster exited before it completed the command");
     }
 
     private void connect(Socket socket, Duration responseDeadline) throws IOException {

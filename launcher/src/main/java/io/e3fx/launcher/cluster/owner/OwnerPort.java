@@ -1,69 +1,83 @@
 package io.e3fx.launcher.cluster.owner;
 
 import io.e3fx.files.AtomicFile;
-import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.json.JsonObject;
+import io.e3fx.launcher.cluster.owner.ControlError.Status;
 import io.e3fx.launcher.cluster.spec.ClusterException;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Accepts commands from the user's other processes on a loopback port. The port and a secret are published in a file
- * that only the user can read.
+ * The control API: accepts commands from the user's other processes, as HTTP requests on a loopback port. The port and
+ * a secret are published in a file that only the user can read.
  *
- * <p>Each connection carries one line with the secret and a command. The response is one line that starts with {@code
- * ok} or {@code error}. Commands run without a timeout.
+ * <p>A request is a POST whose target is a {@link CommandWords}, and whose bearer token is the secret or the {@link
+ * OwnerLink#controlToken}. The latter is exported to other programs, so it cannot delete a member or end the cluster.
+ * Commands run without a timeout.
  */
 public final class OwnerPort implements AutoCloseable {
+
+    /**
+     * The line that follows the secret in place of a request, to check that the owner responds. All releases understand
+     * it, so none mistakes another's owner for no owner.
+     */
+    static final String GREETING = "hello";
 
     static final String OK = "ok ";
     static final String ERROR = "error ";
 
-    /** The text that a process sends in place of a command, to check that the owner responds. */
-    static final String GREETING = "hello";
+    /** The response to the greeting. Owners that predate HTTP respond with {@code ok hello}. */
+    static final String SPEAKS_HTTP = OK + "http";
 
     private static final int SECRET_BYTES = 32;
-    private static final Duration REQUEST_DEADLINE = Duration.ofSeconds(5);
 
     /** How long closing waits for commands in progress before abandoning them. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The maximum length of a request line, which exceeds that of any valid command. */
-    private static final int MAX_LINE_CHARACTERS = 1024;
+    /** The maximum number of concurrent commands. Further connections wait. */
+    private static final int MAX_CONCURRENT_COMMANDS = 64;
 
-    /** The maximum number of concurrent commands. Further connections are closed. */
-    private static final int MAX_CONCURRENT_COMMANDS = 16;
-
-    private final ClusterFiles files;
+    private final Path portFile;
     private final ClusterCommand.Receiver receiver;
-    private final String secret;
+    private final ClusterCommand.Resolver resolver;
+    private final OwnerLink link;
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT_COMMANDS);
     private final ServerSocket socket;
     private final Thread listener = Thread.ofVirtual().name("orders").unstarted(this::listen);
 
     /** Binds the port, but does not accept commands until {@link #open} is called. */
-    public OwnerPort(ClusterFiles files, ClusterCommand.Receiver receiver) throws IOException {
-        this.files = files;
+    public OwnerPort(Path portFile, ClusterCommand.Receiver receiver, ClusterCommand.Resolver resolver)
+            throws IOException {
+        this.portFile = portFile;
         this.receiver = receiver;
+        this.resolver = resolver;
         byte[] random = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(random);
-        this.secret = HexFormat.of().formatHex(random);
         this.socket = new ServerSocket(0, MAX_CONCURRENT_COMMANDS, InetAddress.ofLiteral("127.0.0.1"));
+        this.link = new OwnerLink(socket.getLocalPort(), HexFormat.of().formatHex(random), true);
+    }
+
+    public OwnerLink link() {
+        return link;
     }
 
     public void open() throws IOException {
-        AtomicFile.writeSecret(files.commandPortFile(), socket.getLocalPort() + " " + secret + "\n");
+        AtomicFile.writeSecret(portFile, link.port() + " " + link.secret() + "\n");
         listener.start();
     }
 
@@ -73,8 +87,9 @@ public final class OwnerPort implements AutoCloseable {
     @Override
     public void close() {
         try {
-            Files.deleteIfExists(files.commandPortFile());
+            Files.deleteIfExists(portFile);
             socket.close();
+            listener.interrupt();
             if (listener.getState() != Thread.State.NEW) {
                 // Wait for the listening thread to exit, because the port is not released until that thread returns
                 // from accept().
@@ -93,61 +108,120 @@ public final class OwnerPort implements AutoCloseable {
     private void listen() {
         while (!socket.isClosed()) {
             try {
+                permits.acquire();
                 Socket connection = socket.accept();
-                if (permits.tryAcquire()) {
-                    Thread.ofPlatform().daemon().name("order").start(() -> serve(connection));
-                } else {
-                    connection.close();
-                }
+                Thread.ofPlatform().daemon().name("order").start(() -> serve(connection));
+            } catch (InterruptedException _) {
+                return;
             } catch (IOException _) {
                 // The socket was closed, or a connection was aborted before it was accepted.
+                permits.release();
             }
         }
     }
 
-    private void serve(Socket connection) {
-        try (connection) {
-            connection.setSoTimeout((int) REQUEST_DEADLINE.toMillis());
-            String line = line(connection);
-            String response = isAuthenticated(line) ? response(line.substring(secret.length() + 1)) : ERROR + "no";
-            String responseLine = response.replace('\n', ' ') + "\n";
-            connection.getOutputStream().write(responseLine.getBytes(StandardCharsets.UTF_8));
+    private void serve(Socket accepted) {
+        try (accepted) {
+            respond(new ControlConnection(accepted));
         } catch (IOException _) {
-            // The client has disconnected.
+            // The client has disconnected, or did not send its request in time.
         } finally {
             permits.release();
         }
     }
 
-    private static String line(Socket connection) throws IOException {
-        BufferedReader in =
-                new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
-        StringBuilder line = new StringBuilder();
-        for (int c = in.read(); c >= 0 && c != '\n'; c = in.read()) {
-            if (line.length() == MAX_LINE_CHARACTERS) {
-                throw new IOException("the command is too long");
-            }
-            line.append((char) c);
-        }
-        return line.toString();
-    }
-
-    private boolean isAuthenticated(String line) {
-        int end = line.indexOf(' ');
-        return end > 0
-                && MessageDigest.isEqual(
-                        line.substring(0, end).getBytes(StandardCharsets.UTF_8),
-                        secret.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private String response(String words) {
+    private void respond(ControlConnection connection) throws IOException {
         try {
-            return OK + (words.equals(GREETING) ? GREETING : receiver.executeCommand(CommandCodec.parse(words)));
-        } catch (ClusterException | RuntimeException e) {
-            return ERROR + (e.getMessage() == null ? e.toString() : e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return ERROR + "the cluster is shutting down";
+            String line = connection.readLine();
+            String[] words = line.split(" ", 2);
+            if (words.length == 2 && isEqual(words[0], link.secret())) {
+                connection.write(
+                        words[1].equals(GREETING)
+                                ? SPEAKS_HTTP + "\n"
+                                : ERROR + "a newer release of e3fx runs this cluster: use that release\n");
+            } else {
+                connection.respond(Status.OK, execute(connection.readRequest(line)));
+            }
+        } catch (ControlError e) {
+            connection.reject(e.status(), message(e));
+        } catch (NoSuchElementException e) {
+            connection.reject(Status.NOT_FOUND, message(e));
+        } catch (IllegalArgumentException e) {
+            connection.reject(Status.INVALID, message(e));
+        } catch (ClusterException e) {
+            connection.reject(Status.FAILED, message(e));
+        } catch (RuntimeException e) {
+            connection.reject(Status.DEFECT, message(e));
+        } catch (InterruptedException _) {
+            connection.reject(Status.UNAVAILABLE, "the cluster is shutting down");
         }
+    }
+
+    private JsonObject execute(ControlConnection.Request request) throws ClusterException, InterruptedException {
+        boolean hasSecret = admit(request);
+        CommandWords words = CommandWords.ofTarget(request.target());
+        ClusterCommand command = CommandCodec.parse(words, "");
+        if (!hasSecret && !isForTests(command)) {
+            throw new ControlError(
+                    Status.FORBIDDEN,
+                    "the control token does not allow this command: use 'e3fx "
+                            + words.words().getFirst() + "'");
+        }
+        List<String> members = new ArrayList<>();
+        for (String word : words.members()) {
+            members.add(resolver.resolveMember(command, word));
+        }
+        JsonObject response = JsonObject.EMPTY.with(
+                "message", receiver.executeCommand(CommandCodec.parse(words.withMembers(members), "")));
+        return members.size() == 1 ? response.with("member", members.getFirst()) : response;
+    }
+
+    /** Checks all of a request but its target. Returns whether it has the secret, and not only the control token. */
+    private boolean admit(ControlConnection.Request request) {
+        // Browsers add this header to every POST.
+        if (request.headers().containsKey("origin")) {
+            throw new ControlError(Status.FORBIDDEN, "requests from browsers are not accepted");
+        }
+        String token = request.headers().getOrDefault("authorization", "").replaceFirst("(?i)^Bearer +", "");
+        boolean hasSecret = isEqual(token, link.secret());
+        if (!hasSecret && !isEqual(token, link.controlToken())) {
+            throw new ControlError(
+                    Status.UNAUTHORIZED,
+                    "the token is missing or wrong: send the header 'Authorization: Bearer $E3FX_CONTROL_TOKEN'");
+        }
+        if (!request.method().equals("POST")) {
+            throw new ControlError(Status.WRONG_METHOD, "use POST, not " + request.method());
+        }
+        if (request.hasBody()) {
+            throw new ControlError(Status.INVALID, "the request must have no body: put the options in the query");
+        }
+        return hasSecret;
+    }
+
+    private static boolean isForTests(ClusterCommand command) {
+        return switch (command) {
+            case ClusterCommand.Start _,
+                    ClusterCommand.StartAfter _,
+                    ClusterCommand.Stop _,
+                    ClusterCommand.Kill _,
+                    ClusterCommand.Pause _,
+                    ClusterCommand.Resume _,
+                    ClusterCommand.Lead _,
+                    ClusterCommand.Isolate _,
+                    ClusterCommand.Slow _,
+                    ClusterCommand.Inject _,
+                    ClusterCommand.Heal _,
+                    ClusterCommand.Reset _ -> true;
+            case ClusterCommand.Add _, ClusterCommand.Remove _, ClusterCommand.Wipe _, ClusterCommand.Down _ -> false;
+        };
+    }
+
+    /** Compares in constant time. */
+    private static boolean isEqual(String given, String expected) {
+        return MessageDigest.isEqual(expected.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String message(Exception e) {
+        return Objects.requireNonNullElse(e.getMessage(), e.toString()).replace('\n', ' ');
     }
 }

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class OwnerPortTest {
 
@@ -40,7 +39,8 @@ class OwnerPortTest {
     @BeforeEach
     void openPort() throws Exception {
         files = new ClusterFiles(folder);
-        port = new OwnerPort(files, this::execute);
+        port = new OwnerPort(
+                files.commandPortFile(), this::execute, (_, word) -> word.equals("leader") ? "etcd3" : word);
         port.open();
     }
 
@@ -77,6 +77,9 @@ class OwnerPortTest {
                 new ClusterCommand.Add(Optional.of("spare")),
                 new ClusterCommand.Remove("etcd1"),
                 new ClusterCommand.Wipe("etcd2"),
+                new ClusterCommand.StartAfter("etcd1", Duration.ofSeconds(2)),
+                new ClusterCommand.Lead("etcd1"),
+                new ClusterCommand.Reset(),
                 new ClusterCommand.Down());
     }
 
@@ -101,41 +104,19 @@ class OwnerPortTest {
     @Test
     void rejectsRequestWithWrongSecret() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
-        OwnerLink guess = new OwnerLink(link.port(), "0".repeat(link.secret().length()));
+        OwnerLink guess = new OwnerLink(link.port(), "0".repeat(link.secret().length()), true);
 
-        assertThatThrownBy(() -> guess.send(new ClusterCommand.Down())).hasMessage("no");
-        assertThat(executed).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "down",
-                "down now",
-                "start",
-                "start ",
-                "start a  b",
-                "POST / HTTP/1.1",
-                "stop  ",
-                "isolate etcd1",
-                "isolate etcd1 soon",
-                "slow etcd1 200ms",
-                "heal etcd1 etcd2"
-            })
-    void rejectsMalformedCommands(String words) throws Exception {
-        OwnerLink link = OwnerLink.find(files).orElseThrow();
-        String secret = words.equals("down") ? "" : link.secret();
-
-        assertThat(raw(link.port(), secret + " " + words + "\n")).startsWith("error ");
+        assertThatThrownBy(() -> guess.send(new ClusterCommand.Down()))
+                .hasMessageContaining("token is missing or wrong");
         assertThat(executed).isEmpty();
     }
 
     @Test
-    void disconnectsOnOverlongLine() throws Exception {
+    void rejectsOverlongRequest() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
 
-        assertThat(raw(link.port(), "x".repeat(5_000))).isEmpty();
+        assertThat(raw(link.port(), "x".repeat(ControlConnection.MAX_REQUEST_BYTES + 1)))
+                .contains("exceeds 8192 bytes");
         assertThat(link.send(new ClusterCommand.Down())).isPresent();
     }
 

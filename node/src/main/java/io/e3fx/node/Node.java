@@ -8,6 +8,7 @@ import io.e3fx.node.api.http.ApiLimits;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.RpcLimits;
 import io.e3fx.node.api.http.ServedMember;
+import io.e3fx.node.api.http.SetupGate;
 import io.e3fx.node.api.http.auth.Bcrypt;
 import io.e3fx.node.api.http.auth.JsonWebTokens;
 import io.e3fx.node.api.http.rpc.Rpcs;
@@ -56,6 +57,7 @@ import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -179,7 +181,8 @@ final class Node implements AutoCloseable {
         consensus.start();
         log.info("listening for peers on {}", config.urls().listenPeer());
 
-        Readiness readiness = new Readiness(settings.timing().requestTimeout());
+        SetupGate setup = setupGate(config.operation().setupFile());
+        Readiness readiness = new Readiness(settings.timing().requestTimeout(), setup);
         ServedMember member = new ServedMember(
                 new ServedMember.Self(identity.memberId(), config.name(), startedAt, commandLine),
                 consensus,
@@ -214,9 +217,11 @@ final class Node implements AutoCloseable {
                 startedAt);
         Runnable serve = () -> {
             readiness.ready();
-            // Test containers and scripts wait for this etcd log message.
-            log.info("ready to serve client requests");
-            ready.run();
+            setup.whenOpen(() -> {
+                // Test containers and scripts wait for this etcd log message.
+                log.info("ready to serve client requests");
+                ready.run();
+            });
         };
         NodeConfig.CorruptionChecks checks = config.cluster().corruptionChecks();
         CorruptionChecker checker =
@@ -230,6 +235,15 @@ final class Node implements AutoCloseable {
                 .start();
         // This step is registered last, so it runs first on shutdown.
         opened.push(consensus::prepareToStop);
+    }
+
+    private SetupGate setupGate(Optional<Path> file) throws IOException {
+        SetupGate gate = file.isPresent() ? SetupGate.of(file.get()) : SetupGate.open();
+        if (!gate.isOpen()) {
+            log.info("rejecting clients until the cluster is set up file={}", file.orElseThrow());
+            opened.push(Thread.ofPlatform().daemon().name("setup-watch").start(gate::watch)::interrupt);
+        }
+        return gate;
     }
 
     private static int maxRequestBytes(long configuredBytes, Heap heap) {

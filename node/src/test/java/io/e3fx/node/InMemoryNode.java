@@ -3,6 +3,7 @@ package io.e3fx.node;
 import io.e3fx.node.api.http.ApiLimits;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.ServedMember;
+import io.e3fx.node.api.http.SetupGate;
 import io.e3fx.node.api.http.auth.Bcrypt;
 import io.e3fx.node.api.http.server.ApiServer;
 import io.e3fx.node.api.http.server.ApiSettings;
@@ -64,11 +65,11 @@ public final class InMemoryNode implements AutoCloseable {
             ApiLimits limits,
             V2Limits v2Limits,
             Optional<FaultInjection> faults,
-            Duration readinessTimeout) {
+            Readiness readiness) {
         Membership membership = Membership.initial(Map.of(NAME, PEER_URLS), "etcd-cluster");
         MemberId self = membership.members().getFirst().id();
         this.faults = faults;
-        readiness = new Readiness(readinessTimeout);
+        this.readiness = readiness;
         InstantSource clock = InstantSource.system();
         Command<?> raised = new Command.RaiseFormat(DataFormat.TWO, clock.instant());
         State start = State.initial(membership).apply(raised).next();
@@ -125,7 +126,7 @@ public final class InMemoryNode implements AutoCloseable {
                 limits,
                 v2Limits,
                 Optional.of(faultInjection()),
-                REQUEST_TIMEOUT));
+                new Readiness(REQUEST_TIMEOUT)));
     }
 
     public static InMemoryNode startWithoutV2() throws IOException {
@@ -134,7 +135,12 @@ public final class InMemoryNode implements AutoCloseable {
 
     private static InMemoryNode start(ApiSettings settings, V2Api.Availability offer) throws IOException {
         return started(new InMemoryNode(
-                settings, offer, ApiLimits.DEFAULT, V2Limits.DEFAULT, Optional.of(faultInjection()), REQUEST_TIMEOUT));
+                settings,
+                offer,
+                ApiLimits.DEFAULT,
+                V2Limits.DEFAULT,
+                Optional.of(faultInjection()),
+                new Readiness(REQUEST_TIMEOUT)));
     }
 
     private static ApiSettings settings(int port, Optional<ServerTls> tls) {
@@ -153,24 +159,29 @@ public final class InMemoryNode implements AutoCloseable {
 
     /** Starts a member with fault injection disabled. */
     public static InMemoryNode startWithoutFaults() throws IOException {
-        return started(withoutFaults(REQUEST_TIMEOUT));
+        return started(withoutFaults(new Readiness(REQUEST_TIMEOUT)));
     }
 
     /** Starts a member that behaves as if it were still catching up, until {@link #ready} is called. */
     public static InMemoryNode startBehind(Duration readinessTimeout) throws IOException {
-        InMemoryNode node = withoutFaults(readinessTimeout);
+        InMemoryNode node = withoutFaults(new Readiness(readinessTimeout));
         node.server.start();
         return node;
     }
 
-    private static InMemoryNode withoutFaults(Duration readinessTimeout) {
+    /** Starts a member that has caught up, in a cluster that is being set up. */
+    public static InMemoryNode start(SetupGate setup) throws IOException {
+        return started(withoutFaults(new Readiness(REQUEST_TIMEOUT, setup)));
+    }
+
+    private static InMemoryNode withoutFaults(Readiness readiness) {
         return new InMemoryNode(
                 settings(0, Optional.empty()),
                 V2Api.Availability.SERVED,
                 ApiLimits.DEFAULT,
                 V2Limits.DEFAULT,
                 Optional.empty(),
-                readinessTimeout);
+                readiness);
     }
 
     public void ready() {

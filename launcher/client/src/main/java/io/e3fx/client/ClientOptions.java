@@ -6,6 +6,7 @@ import io.e3fx.client.transport.RequestBudget;
 import io.e3fx.client.transport.RequestListener;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.transport.Tunnel;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
@@ -23,6 +24,7 @@ import javax.net.ssl.SSLContext;
  * @param separator the path separator for v3 keys
  * @param tunnel carries all connections; absent for direct connections
  * @param userAgent the User-Agent header; e3fx members inject no client faults into requests with the default value
+ * @param headers added to every request, as HTTP headers or gRPC metadata
  * @param budget shared by all clients that are opened with these options or with copies of them
  */
 public record ClientOptions(
@@ -37,6 +39,7 @@ public record ClientOptions(
         Optional<Tunnel> tunnel,
         Environment environment,
         String userAgent,
+        Map<String, String> headers,
         RequestBudget budget) {
 
     /**
@@ -56,6 +59,7 @@ public record ClientOptions(
                 Optional.empty(),
                 Environment.SYSTEM,
                 "e3fx",
+                Map.of(),
                 new RequestBudget(Scheduler.SYSTEM));
     }
 
@@ -72,6 +76,7 @@ public record ClientOptions(
                 tunnel,
                 environment,
                 userAgent,
+                headers,
                 budget);
     }
 
@@ -88,6 +93,7 @@ public record ClientOptions(
                 tunnel,
                 environment,
                 userAgent,
+                headers,
                 budget);
     }
 
@@ -104,6 +110,7 @@ public record ClientOptions(
                 tunnel,
                 environment,
                 userAgent,
+                headers,
                 budget);
     }
 
@@ -120,6 +127,7 @@ public record ClientOptions(
                 tunnel,
                 environment,
                 userAgent,
+                headers,
                 budget);
     }
 
@@ -136,6 +144,7 @@ public record ClientOptions(
                 tunnel,
                 environment,
                 userAgent,
+                headers,
                 budget);
     }
 
@@ -152,6 +161,7 @@ public record ClientOptions(
                 tunnel,
                 environment,
                 userAgent,
+                headers,
                 budget);
     }
 
@@ -168,6 +178,7 @@ public record ClientOptions(
                 tunnel,
                 environment,
                 userAgent,
+                headers,
                 budget);
     }
 
@@ -184,6 +195,7 @@ public record ClientOptions(
                 other,
                 environment,
                 userAgent,
+                headers,
                 budget);
     }
 
@@ -201,7 +213,25 @@ public record ClientOptions(
                 tunnel,
                 other,
                 userAgent,
+                headers,
                 new RequestBudget(other.scheduler()));
+    }
+
+    public ClientOptions withHeaders(Map<String, String> other) {
+        return new ClientOptions(
+                limits,
+                credentials,
+                tls,
+                certificateUser,
+                listener,
+                cluster,
+                writeRule,
+                separator,
+                tunnel,
+                environment,
+                userAgent,
+                Map.copyOf(other),
+                budget);
     }
 
     public Scheduler scheduler() {
@@ -221,6 +251,7 @@ public record ClientOptions(
                 tunnel,
                 environment,
                 userAgent,
+                headers,
                 budget);
     }
 
@@ -241,6 +272,7 @@ public record ClientOptions(
                 tunnel,
                 environment,
                 "e3fx-etcdctl",
+                headers,
                 budget);
     }
 }

@@ -58,8 +58,10 @@ final class ConfigAssembly {
     }
 
     private static Operation operation(FlagValues settings) throws ConfigException {
+        Path setupFile = settings.value(Flags.SETUP_FILE);
         return new Operation(
                 standardInput(settings),
+                isEmpty(setupFile) ? Optional.empty() : Optional.of(setupFile),
                 settings.value(Flags.FAULT_INJECTION)
                         ? NodeConfig.FaultInjectionMode.ENABLED
                         : NodeConfig.FaultInjectionMode.DISABLED,

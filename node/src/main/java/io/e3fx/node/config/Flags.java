@@ -165,6 +165,12 @@ final class Flags {
             PROCESS,
             "Keep running after standard input closes while this file exists or the 'lock' file"
                     + " next to it is locked.");
+    static final Flag<Path> SETUP_FILE = supportedFlag(
+            "setup-file",
+            FlagTypes.PATH,
+            "",
+            PROCESS,
+            "Report 'not ready' until this file is deleted, except to requests with the token that it contains.");
     static final Flag<Boolean> FAULT_INJECTION = supportedFlag(
             "fault-injection",
             FlagTypes.SWITCH,
@@ -208,6 +214,7 @@ final class Flags {
                             CONFIG_FILE,
                             EXIT_ON_STDIN_CLOSE,
                             STAY_FILE,
+                            SETUP_FILE,
                             FAULT_INJECTION,
                             VERSION,
                             HELP),

@@ -185,9 +185,14 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * Process settings.
      *
      * @param standardInput whether the process exits when standard input closes
+     * @param setupFile clients are rejected until this file is deleted
      * @param faultInjection whether fault injection is allowed
      */
-    public record Operation(StandardInput standardInput, FaultInjectionMode faultInjection, Logging logging) {}
+    public record Operation(
+            StandardInput standardInput,
+            Optional<Path> setupFile,
+            FaultInjectionMode faultInjection,
+            Logging logging) {}
 
     /** Whether faults may be injected. */
     public enum FaultInjectionMode {

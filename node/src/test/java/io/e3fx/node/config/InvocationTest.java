@@ -61,6 +61,7 @@ class InvocationTest {
                         List.of()),
                 new Operation(
                         new StandardInput.Ignored(),
+                        Optional.empty(),
                         NodeConfig.FaultInjectionMode.DISABLED,
                         new Logging(LogLevel.INFO, List.of(Standard.ERROR))));
 
@@ -188,6 +189,7 @@ class InvocationTest {
                         List.of()),
                 new Operation(
                         new StandardInput.ExitOnClose(Optional.of(Path.of("/run/stay"))),
+                        Optional.of(Path.of("/run/setup")),
                         NodeConfig.FaultInjectionMode.ENABLED,
                         new Logging(LogLevel.WARN, List.of(Standard.OUTPUT, new LogOutput.File(Path.of("/log/2"))))));
 
@@ -227,6 +229,7 @@ class InvocationTest {
                         "--initial-snapshot=/saved",
                         "--exit-on-stdin-close",
                         "--stay-file=/run/stay",
+                        "--setup-file=/run/setup",
                         "--fault-injection"))
                 .isEqualTo(expected);
     }

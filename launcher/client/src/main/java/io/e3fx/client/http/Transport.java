@@ -113,7 +113,7 @@ public final class Transport implements AutoCloseable {
     }
 
     private Response exchange(Endpoint endpoint, Request request) throws IOException, InterruptedException {
-        Map<String, String> headers = new HashMap<>();
+        Map<String, String> headers = new HashMap<>(options.headers());
         request.body().ifPresent(body -> headers.put("Content-Type", body.contentType()));
         authorization.ifPresent(value -> headers.put("Authorization", value));
         var message = new HttpChannel.Message(

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Readiness {
     private final Duration timeout;
+    private final SetupGate setup;
     private final Map<Object, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
     private volatile boolean isReady;
 
@@ -23,7 +24,18 @@ public final class Readiness {
      * @param timeout the maximum time that a request waits for readiness
      */
     public Readiness(Duration timeout) {
+        this(timeout, SetupGate.open());
+    }
+
+    /** Starts in the not-ready state, in a cluster whose setup may be unfinished. */
+    public Readiness(Duration timeout, SetupGate setup) {
         this.timeout = timeout;
+        this.setup = setup;
+    }
+
+    /** Returns the gate that a client's request must pass first, even if this member is ready. */
+    public SetupGate setup() {
+        return setup;
     }
 
     /** Marks the member as ready and releases the waiting requests. */

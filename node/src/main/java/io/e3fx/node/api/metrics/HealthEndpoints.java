@@ -63,7 +63,7 @@ final class HealthEndpoints {
         boolean isSerializable = query.has("serializable", "true");
         if (alarm.isPresent()) {
             respondUnhealthy(exchange, "ALARM " + alarm.get());
-        } else if (!readiness.isReady()) {
+        } else if (!isReadyFor(exchange)) {
             respondUnhealthy(exchange, "NOT READY");
         } else if (isSerializable) {
             respondHealthy(exchange);
@@ -77,9 +77,9 @@ final class HealthEndpoints {
         }
     }
 
-    /** Handles the liveness probe, which needs no quorum. */
+    /** Handles the liveness probe, which needs no quorum and passes during the cluster's setup. */
     void live(ServerExchange exchange) {
-        respond(exchange, withoutExcluded(exchange, List.of(serializableRead())));
+        respond(exchange, withoutExcluded(exchange, List.of(serializableRead(readiness.isReady()))));
     }
 
     /** Handles the readiness probe, which reports whether the member can serve clients. */
@@ -111,18 +111,29 @@ final class HealthEndpoints {
                 .findFirst()
                 .map(alarm -> "alarm activated: " + alarm);
         Optional<String> learner = member.isLearner() ? Optional.of("not supported for learner") : Optional.empty();
-        return List.of(new Check("data_corruption", corruption), new Check("non_learner", learner), serializableRead());
+        return List.of(
+                new Check("data_corruption", corruption),
+                new Check("non_learner", learner),
+                serializableRead(isReadyFor(exchange)));
     }
 
     private void checkQuorum(ServerExchange exchange, Consumer<Check> then) {
+        if (!readiness.setup().admits(exchange::header)) {
+            then.accept(new Check("linearizable_read", Optional.of("not ready")));
+            return;
+        }
         exchange.whenDone(
                 quorum(),
                 _ -> then.accept(new Check("linearizable_read", Optional.empty())),
                 _ -> then.accept(new Check("linearizable_read", Optional.of("etcdserver: request timed out"))));
     }
 
-    private Check serializableRead() {
-        return new Check("serializable_read", readiness.isReady() ? Optional.empty() : Optional.of("not ready"));
+    private boolean isReadyFor(ServerExchange exchange) {
+        return readiness.isReady() && readiness.setup().admits(exchange::header);
+    }
+
+    private static Check serializableRead(boolean isReady) {
+        return new Check("serializable_read", isReady ? Optional.empty() : Optional.of("not ready"));
     }
 
     private CompletableFuture<Applied> quorum() {

@@ -1,6 +1,7 @@
 package io.e3fx.node.api.v2;
 
 import io.e3fx.node.api.http.ServerExchange;
+import io.e3fx.node.api.http.SetupGate;
 import io.e3fx.node.machine.CommitUnknownException;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.v2.Bytes;
@@ -25,6 +26,11 @@ final class ConsensusFailure {
     static void respond(ServerExchange exchange, Throwable failure) {
         log(failure);
         ErrorResponse.send(exchange, TIMED_OUT);
+    }
+
+    /** Rejects a request during the cluster's setup, with the error code on which clients retry. */
+    static void respondNotReady(ServerExchange exchange) {
+        ErrorResponse.send(exchange, new StoreError(V2ErrorCode.RAFT_INTERNAL, Bytes.of(SetupGate.NOT_READY), 0));
     }
 
     /** Logs the failure and responds with a generic HTTP 500. Used for requests outside the keys API. */

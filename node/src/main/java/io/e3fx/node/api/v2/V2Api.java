@@ -90,7 +90,9 @@ public final class V2Api implements Api {
         switch (availability) {
             case OFF -> exchange.respondNotFound();
             case SERVED -> {
-                if (readiness.isReady()) {
+                if (!readiness.setup().admits(exchange::header)) {
+                    ConsensusFailure.respondNotReady(exchange);
+                } else if (readiness.isReady()) {
                     route(exchange);
                 } else {
                     exchange.whenDone(

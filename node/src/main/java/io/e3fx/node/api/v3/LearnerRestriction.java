@@ -20,7 +20,7 @@ record LearnerRestriction(ServedMember member) {
     <Q extends Message, R extends Message> Rpc<Q, R> enforcedOn(Rpc<Q, R> method) {
         Rpc<Q, R> checked = Rpc.serverStreaming(method.path(), List.of(), method.emptyRequest(), (call, request) -> {
             if (!isSupported(request)) {
-                return new Rejected<Q, R>();
+                return new RejectedStream<Q, R>(UNSUPPORTED);
             }
             BidiStream<Q, R> stream = method.opener().open(call);
             stream.receive(request);
@@ -33,7 +33,7 @@ record LearnerRestriction(ServedMember member) {
             if (!member.isLearner()) {
                 return method.opener().open(call);
             }
-            return dependsOnRequest ? checked.opener().open(call) : new Rejected<>();
+            return dependsOnRequest ? checked.opener().open(call) : new RejectedStream<>(UNSUPPORTED);
         });
     }
 
@@ -41,18 +41,5 @@ record LearnerRestriction(ServedMember member) {
         return request instanceof StatusRequest
                 || request instanceof SnapshotRequest
                 || (request instanceof RangeRequest range && range.getSerializable());
-    }
-
-    private static final class Rejected<Q, R> implements BidiStream<Q, R> {
-        @Override
-        public void receive(Q request) {}
-
-        @Override
-        public void onHalfClose() {}
-
-        @Override
-        public Next<R> next() {
-            return new Next.End<>(UNSUPPORTED);
-        }
     }
 }

@@ -47,14 +47,15 @@ public final class V3Api {
         methods.addAll(new ClusterService(context, changes, limits.maxLearners()).methods());
         methods.addAll(new MaintenanceService(context).methods());
         methods.addAll(new AuthService(context, new PasswordHashing(context)).methods());
-        methods.addAll(HealthService.methods());
+        methods.addAll(HealthService.methods(member.readiness().setup()));
         methods.addAll(new LeaseService(context, leases, limits).methods());
         methods.addAll(new LockService(waiting).methods());
         methods.addAll(new ElectionService(waiting).methods());
         LearnerRestriction learner = new LearnerRestriction(member);
+        SetupRestriction setup = new SetupRestriction(member.readiness().setup());
         return methods.stream()
                 .<Rpc<?, ?>>map(method -> FaultyStream.wrap(RecordedStream.wrap(
-                        learner.enforcedOn(leader.enforcedOn(method)),
+                        setup.enforcedOn(learner.enforcedOn(leader.enforcedOn(method))),
                         member.stats().clients())))
                 .toList();
     }

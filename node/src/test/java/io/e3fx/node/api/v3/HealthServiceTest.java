@@ -6,7 +6,10 @@ import io.e3fx.messages.HealthCheckRequest;
 import io.e3fx.messages.HealthCheckResponse;
 import io.e3fx.messages.HealthCheckResponse.ServingStatus;
 import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.SetupGate;
 import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.rpc.ResponseStream;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class HealthServiceTest {
@@ -28,6 +31,25 @@ class HealthServiceTest {
     void watchSendsStatusImmediately() {
         assertThat(status("Watch", WHOLE)).isEqualTo(ServingStatus.SERVING);
         assertThat(status("Watch", PART)).isEqualTo(ServingStatus.SERVICE_UNKNOWN);
+    }
+
+    @Test
+    void reportsNotServingUntilSetupHasFinished() {
+        AtomicBoolean isFinished = new AtomicBoolean();
+        ServedMethods gated = new ServedMethods(new SetupGate("token", isFinished::get));
+        var watch = gated.open(SERVICE + "Watch", WHOLE);
+        var notServing = HealthCheckResponse.newBuilder()
+                .setStatus(ServingStatus.NOT_SERVING)
+                .build();
+        var serving = HealthCheckResponse.newBuilder()
+                .setStatus(ServingStatus.SERVING)
+                .build();
+
+        assertThat(gated.response(SERVICE + "Check", WHOLE, HealthCheckResponse.class))
+                .isEqualTo(notServing);
+        assertThat(watch.get()).isEqualTo(new ResponseStream.Next.Response<>(notServing));
+        isFinished.set(true);
+        assertThat(watch.get()).isEqualTo(new ResponseStream.Next.Response<>(serving));
     }
 
     private ServingStatus status(String method, HealthCheckRequest request) {

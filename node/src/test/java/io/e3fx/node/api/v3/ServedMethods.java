@@ -6,6 +6,7 @@ import io.e3fx.node.InMemoryConsensus;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.ServedMember;
+import io.e3fx.node.api.http.SetupGate;
 import io.e3fx.node.api.http.auth.Bcrypt;
 import io.e3fx.node.api.http.rpc.BidiStream;
 import io.e3fx.node.api.http.rpc.Call;
@@ -40,13 +41,17 @@ final class ServedMethods {
     private final List<Rpc<?, ?>> methods = new ArrayList<>();
 
     ServedMethods() {
+        this(SetupGate.open());
+    }
+
+    ServedMethods(SetupGate setup) {
         Membership membership =
                 Membership.initial(Map.of("one", List.of(new MemberUrl("http://127.0.0.1:2380"))), "token");
         ServedMember.Self self =
                 new ServedMember.Self(membership.members().getFirst().id(), "one", Instant.EPOCH, List.of());
         consensus = new InMemoryConsensus(self.id(), State.initial(membership), feed);
         administration = new InMemoryAdministration(consensus);
-        Readiness readiness = new Readiness(Duration.ofSeconds(5));
+        Readiness readiness = new Readiness(Duration.ofSeconds(5), setup);
         InstantSource clock = InstantSource.system();
         member = new ServedMember(
                 self,
@@ -72,7 +77,7 @@ final class ServedMethods {
                         context, change -> consensus.propose(change).thenApply(committed -> committed.outcome()), 1)
                 .methods());
         methods.addAll(new MaintenanceService(context).methods());
-        methods.addAll(HealthService.methods());
+        methods.addAll(HealthService.methods(setup));
     }
 
     /** Returns the response to a request that must succeed. */

@@ -123,6 +123,7 @@ final class JettyChannel implements GrpcChannel {
                 .idleTimeout(start.idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .headers(fields -> {
                     fields.put("te", "trailers");
+                    options.headers().forEach(fields::put);
                     start.metadata().forEach(fields::put);
                 })
                 .body(content);

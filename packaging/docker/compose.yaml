@@ -2,21 +2,25 @@
 #   docker compose -f packaging/docker/compose.yaml up --build
 #   curl -L http://localhost:2379/v2/members
 #   docker exec -t etcd1 etcdctl member list
+# The members have no authentication, so their ports are published only on loopback.
+# To publish the client ports on another address, set E3FX_PUBLISH_ADDRESS, for example to 0.0.0.0.
 name: cluster
 
 x-member: &member
   image: e3fx
-  build:
-    context: ../..
-    dockerfile: packaging/docker/Dockerfile
+  # etcd1 builds the image for all members.
+  pull_policy: never
   mem_limit: 768m
   restart: unless-stopped
 
 services:
   etcd1:
     <<: *member
+    build:
+      context: ../..
+      dockerfile: packaging/docker/Dockerfile
     container_name: etcd1
-    ports: ["2379:2379", "2380:2380"]
+    ports: ["${E3FX_PUBLISH_ADDRESS:-127.0.0.1}:2379:2379", "127.0.0.1:2380:2380"]
     volumes: ["etcd1:/data"]
     command: >-
       etcd -name etcd1 -data-dir /data/member
@@ -27,7 +31,7 @@ services:
   etcd2:
     <<: *member
     container_name: etcd2
-    ports: ["22379:2379", "22380:2380"]
+    ports: ["${E3FX_PUBLISH_ADDRESS:-127.0.0.1}:22379:2379", "127.0.0.1:22380:2380"]
     volumes: ["etcd2:/data"]
     command: >-
       etcd -name etcd2 -data-dir /data/member
@@ -38,7 +42,7 @@ services:
   etcd3:
     <<: *member
     container_name: etcd3
-    ports: ["32379:2379", "32380:2380"]
+    ports: ["${E3FX_PUBLISH_ADDRESS:-127.0.0.1}:32379:2379", "127.0.0.1:32380:2380"]
     volumes: ["etcd3:/data"]
     command: >-
       etcd -name etcd3 -data-dir /data/member

@@ -6,6 +6,7 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +58,6 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     }
 
     public static NodeCommand of(NodeRuntime runtime, ClusterLayout cluster, MemberLayout member) {
-        String client = member.endpoint().toString();
         String peer = member.peerUrl().toString();
         List<String> flags = new ArrayList<>(List.of(
                 "--name",
@@ -67,11 +67,11 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
                 "--listen-peer-urls",
                 peer,
                 "--listen-client-urls",
-                client,
+                member.listenClientUrls(),
                 "--initial-advertise-peer-urls",
                 peer,
                 "--advertise-client-urls",
-                client,
+                member.advertisedClientUrl().toString(),
                 "--initial-cluster",
                 cluster.initialCluster(member),
                 "--initial-cluster-state",
@@ -89,9 +89,10 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
             flags.add("--auto-compaction-near-quota");
         }
         flags.addAll(List.of("--max-snapshots", RETAINED_SNAPSHOTS));
-        if (cluster.settings().security().tls()) {
-            flags.addAll(tlsFlags("--", "member", cluster.access()));
-            flags.addAll(tlsFlags("--peer-", "peer", cluster.access()));
+        Security security = cluster.settings().security();
+        if (security.tls()) {
+            flags.addAll(tlsFlags("--", "member", cluster.access(), security.clientCertificates()));
+            flags.addAll(tlsFlags("--peer-", "peer", cluster.access(), true));
         }
         flags.addAll(cluster.settings().flags());
         ClusterFiles files = new ClusterFiles(cluster.folder());
@@ -102,12 +103,13 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
                 runtime.command(heapOptions(cluster.settings().memory()), flags), files.detachedMarker());
     }
 
-    private static List<String> tlsFlags(String prefix, String name, LocalAccess access) {
-        return List.of(
-                prefix + "cert-file=" + access.certificate(name),
-                prefix + "key-file=" + access.key(name),
-                prefix + "trusted-ca-file=" + access.certificate("ca"),
-                prefix + "client-cert-auth");
+    private static List<String> tlsFlags(String prefix, String name, LocalAccess access, boolean isMutual) {
+        List<String> flags = new ArrayList<>(
+                List.of(prefix + "cert-file=" + access.certificate(name), prefix + "key-file=" + access.key(name)));
+        if (isMutual) {
+            flags.addAll(List.of(prefix + "trusted-ca-file=" + access.certificate("ca"), prefix + "client-cert-auth"));
+        }
+        return flags;
     }
 
     private static List<String> heapOptions(Optional<MemberMemory> memory) {

@@ -13,13 +13,17 @@ import java.security.KeyPairGenerator;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -60,10 +64,22 @@ public record CertificateIssuer(String name, KeyPair keys) {
         record Client() implements Purpose {}
 
         /**
-         * A certificate for both TLS server and TLS client authentication. Each host is {@code localhost} or an IP
+         * A certificate for both TLS server and TLS client authentication. Each host is an ASCII host name or an IP
          * address.
          */
         record Server(List<String> hosts) implements Purpose {}
+
+        /** {@return whether the certificate names all hosts of this purpose} */
+        default boolean isCoveredBy(X509Certificate certificate) throws CertificateParsingException {
+            if (!(this instanceof Server(var hosts))) {
+                return true;
+            }
+            Collection<List<?>> names = Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
+            return hosts.stream()
+                    .allMatch(host -> names.stream()
+                            .anyMatch(name -> name.get(1) instanceof String text
+                                    && Arrays.equals(alternativeName(text), alternativeName(host))));
+        }
     }
 
     public static KeyPair newKeys() throws GeneralSecurityException {
@@ -118,9 +134,11 @@ public record CertificateIssuer(String name, KeyPair keys) {
     }
 
     private static byte[] alternativeName(String host) {
-        return host.equals("localhost")
-                ? element(DNS_NAME, host.getBytes(US_ASCII))
-                : element(IP_ADDRESS, InetAddress.ofLiteral(host).getAddress());
+        try {
+            return element(IP_ADDRESS, InetAddress.ofLiteral(host).getAddress());
+        } catch (IllegalArgumentException _) {
+            return element(DNS_NAME, host.getBytes(US_ASCII));
+        }
     }
 
     private static byte[] time(OffsetDateTime time) {

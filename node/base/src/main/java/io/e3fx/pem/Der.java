@@ -8,10 +8,12 @@ import java.nio.ByteBuffer;
 /** DER encoding, and conversion of PKCS #1 and SEC 1 keys to PKCS #8, the only form that Java reads. */
 final class Der {
     private static final int INTEGER = 0x02;
+    private static final int BITS = 0x03;
     private static final int OCTETS = 0x04;
     private static final int OBJECT_ID = 0x06;
     private static final int SEQUENCE = 0x30;
     private static final int CURVE = 0xa0;
+    private static final int PUBLIC_KEY = 0xa1;
 
     private static final byte[] VERSION_0 = {INTEGER, 1, 0};
 
@@ -44,6 +46,27 @@ final class Der {
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("truncated DER element", e);
         }
+    }
+
+    /**
+     * Adds the public key to a PKCS #8 EC key that holds only the private value, as the JDK's keys do. Returns any other
+     * EC key unchanged.
+     */
+    static byte[] withPublicKey(byte[] pkcs8, byte[] subjectPublicKeyInfo) {
+        ByteBuffer info = ByteBuffer.wrap(read(ByteBuffer.wrap(pkcs8), SEQUENCE));
+        read(info, INTEGER);
+        byte[] algorithm = read(info, SEQUENCE);
+        byte[] sec1 = read(ByteBuffer.wrap(read(info, OCTETS)), SEQUENCE);
+        ByteBuffer fields = ByteBuffer.wrap(sec1);
+        read(fields, INTEGER);
+        read(fields, OCTETS);
+        if (fields.hasRemaining()) {
+            return pkcs8;
+        }
+        ByteBuffer publicInfo = ByteBuffer.wrap(read(ByteBuffer.wrap(subjectPublicKeyInfo), SEQUENCE));
+        read(publicInfo, SEQUENCE);
+        byte[] point = element(PUBLIC_KEY, element(BITS, read(publicInfo, BITS)));
+        return pkcs8(algorithm, element(SEQUENCE, concat(sec1, point)));
     }
 
     private static byte[] pkcs8(byte[] algorithm, byte[] key) {

@@ -11,16 +11,19 @@ import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.Key;
 import java.security.KeyFactory;
+import java.security.KeyPair;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
@@ -202,9 +205,24 @@ public final class Pem {
                 .orElseThrow(() -> invalid(path, "tls: failed to parse private key"));
     }
 
-    /** Atomically writes the private key to a PEM file that only its owner can read. */
-    public static void writeKey(Path file, PrivateKey key) throws IOException {
-        write(file, KEY, key.getEncoded());
+    /**
+     * Atomically writes the private key to a PEM file that only its owner can read. An EC key includes its public key
+     * (RFC 5915, section 3), without which rustls cannot load it.
+     */
+    public static void writeKey(Path file, KeyPair keys) throws IOException {
+        write(file, KEY, encoded(keys));
+    }
+
+    /** {@return whether the private key lacks the public key that {@link #writeKey} adds} */
+    public static boolean lacksPublicKey(KeyPair keys) {
+        return !Arrays.equals(encoded(keys), keys.getPrivate().getEncoded());
+    }
+
+    private static byte[] encoded(KeyPair keys) {
+        byte[] pkcs8 = keys.getPrivate().getEncoded();
+        return keys.getPrivate() instanceof ECKey
+                ? Der.withPublicKey(pkcs8, keys.getPublic().getEncoded())
+                : pkcs8;
     }
 
     /** Atomically writes the certificate to a PEM file that only its owner can read. */

@@ -56,7 +56,7 @@ public record SelfSignedCertificate(Path folder, List<String> hosts, int years) 
             // Delete the certificate first and write it last, so that a crash never leaves a certificate with the wrong
             // key.
             Files.deleteIfExists(certificate());
-            Pem.writeKey(key(), keys.getPrivate());
+            Pem.writeKey(key(), keys);
             Pem.writeCertificate(certificate(), issued);
         } catch (GeneralSecurityException | IOException e) {
             throw new IOException("cannot create a self-signed certificate in " + folder + ": " + e, e);

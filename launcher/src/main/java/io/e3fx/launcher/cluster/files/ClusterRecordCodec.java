@@ -7,10 +7,12 @@ import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRecord.Unfinished;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.launcher.cluster.spec.Security;
+import io.e3fx.launcher.cluster.spec.Security.Transport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +28,10 @@ final class ClusterRecordCodec {
      * The format version that is written if the cluster uses TLS, auth or member flags. An older release rejects this
      * version, and so cannot start the cluster without those settings.
      */
-    private static final int FORMAT = 2;
+    private static final int SECURITY_FORMAT = 2;
+
+    /** The format version that is written if the cluster has a listen address, or TLS without client certificates. */
+    private static final int FORMAT = 3;
 
     private static final String INITIAL_ORIGIN = "founder";
     private static final String JOINED_ORIGIN = "joined";
@@ -37,18 +42,31 @@ final class ClusterRecordCodec {
         Security security = cluster.settings().security();
         List<String> flags = cluster.settings().memberFlags();
         JsonObject json = JsonObject.EMPTY
-                .with("format", security.equals(Security.NONE) && flags.isEmpty() ? PLAIN_FORMAT : FORMAT)
+                .with("format", format(cluster.settings()))
                 .with("basePort", cluster.basePort())
                 .with("token", cluster.settings().token())
                 .with("hostWhitelist", cluster.settings().hostWhitelist())
                 .with("memory", cluster.settings().memory())
                 .with("tls", security.tls() ? true : JsonObject.NULL)
+                .with("clientCertificates", security.transport() == Transport.SERVER_TLS ? false : JsonObject.NULL)
                 .with("auth", security.auth() ? true : JsonObject.NULL)
                 .with("memberFlags", flags.isEmpty() ? JsonObject.NULL : flags)
+                .with("listen", cluster.settings().listen().map(ListenAddress::toString))
                 .with(
                         "members",
                         cluster.members().stream().map(ClusterRecordCodec::json).toList());
         return JsonStyle.PLAIN.write(json.withoutNulls()) + "\n";
+    }
+
+    /** Returns the oldest format that can hold the settings, so that older releases can still start the cluster. */
+    private static int format(ClusterSettings settings) {
+        if (settings.listen().isPresent() || settings.security().transport() == Transport.SERVER_TLS) {
+            return FORMAT;
+        }
+        return settings.security().equals(Security.NONE)
+                        && settings.memberFlags().isEmpty()
+                ? PLAIN_FORMAT
+                : SECURITY_FORMAT;
     }
 
     private static JsonObject json(ClusterRecord.Entry member) {
@@ -89,9 +107,19 @@ final class ClusterRecordCodec {
                         json.get("hostWhitelist", String.class),
                         json.get("memory", String.class).map(MemberMemory::parse),
                         new Security(
-                                json.get("tls", Boolean.class).orElse(false),
-                                json.get("auth", Boolean.class).orElse(false)),
-                        json.list("memberFlags", String.class)));
+                                transport(json), json.get("auth", Boolean.class).orElse(false)),
+                        json.list("memberFlags", String.class),
+                        json.get("listen", String.class)
+                                .map(ListenAddress::parse)
+                                .filter(address -> !address.equals(ListenAddress.HOME))));
+    }
+
+    private static Transport transport(JsonObject json) {
+        if (!json.get("tls", Boolean.class).orElse(false)) {
+            return Transport.PLAIN;
+        }
+        // Before format 3, TLS always required client certificates.
+        return json.get("clientCertificates", Boolean.class).orElse(true) ? Transport.MUTUAL_TLS : Transport.SERVER_TLS;
     }
 
     private static ClusterRecord.Entry member(JsonObject json) {

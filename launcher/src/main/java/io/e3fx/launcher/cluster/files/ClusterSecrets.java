@@ -4,6 +4,7 @@ import io.e3fx.client.tls.Validity;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
+import io.e3fx.os.ContainerHost;
 import io.e3fx.pem.CertificateIssuer;
 import io.e3fx.pem.CertificateIssuer.Purpose;
 import io.e3fx.pem.Pem;
@@ -20,13 +21,22 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Creates and renews a local cluster's certificates and root password, at the paths in {@link LocalAccess}. Immutable.
  */
 public record ClusterSecrets(LocalAccess access) {
-    private static final Purpose LOOPBACK = new Purpose.Server(List.of("localhost", "127.0.0.1", "::1"));
+    private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
+
+    /** Matches a host name or IP address. A certificate cannot hold other entries of the host whitelist, such as *. */
+    private static final Pattern HOST = Pattern.compile("[a-z0-9_-]+(\\.[a-z0-9_-]+)*|[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*");
+
     private static final int PASSWORD_BYTES = 16;
 
     /**
@@ -73,7 +83,7 @@ public record ClusterSecrets(LocalAccess access) {
     }
 
     /**
-     * Reissues each certificate that is past half of its lifetime, not yet valid or not signed by the CA. A renewal
+     * Reissues each certificate that is past half of its lifetime, not yet valid, not signed by the CA, or lacks a host name. A renewal
      * keeps the private key, so it replaces only one file, atomically. If a certificate or its key is missing, both are
      * created. Copies of the previous certificates stay valid until they expire, unless the CA's key was replaced.
      */
@@ -85,17 +95,36 @@ public record ClusterSecrets(LocalAccess access) {
             Folders.createPrivate(access.secrets());
             CertificateIssuer ca = new CertificateIssuer(subject("ca"), keys("ca"));
             renew("ca", ca.keys(), new Purpose.Ca(), ca, now);
-            renew("member", keys("member"), LOOPBACK, ca, now);
-            renew("peer", keys("peer"), LOOPBACK, ca, now);
-            renew("client", keys("client"), new Purpose.Client(), ca, now);
+            renew("member", keys("member"), new Purpose.Server(memberHosts()), ca, now);
+            renew("peer", keys("peer"), new Purpose.Server(LOOPBACK), ca, now);
+            if (access.security().clientCertificates()) {
+                renew("client", keys("client"), new Purpose.Client(), ca, now);
+            }
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot create the certificates in " + access.secrets() + ": " + e, e);
         }
     }
 
+    /** Returns the names and addresses by which clients may reach the members. */
+    private List<String> memberHosts() throws IOException {
+        Set<String> hosts = new LinkedHashSet<>(LOOPBACK);
+        hosts.addAll(ContainerHost.NAMES);
+        if (access.listen().isPresent()) {
+            hosts.addAll(access.listen().get().localAddresses());
+        }
+        access.hostWhitelist().stream()
+                .flatMap(names -> Stream.of(names.split(",")))
+                .map(name -> name.strip().toLowerCase(Locale.ROOT).replaceFirst("\\.$", ""))
+                .filter(HOST.asMatchPredicate())
+                .forEach(hosts::add);
+        // The wildcard comes last, because some verifiers stop at a wildcard that has only one other label.
+        hosts.add("*.localhost");
+        return List.copyOf(hosts);
+    }
+
     private void renew(String name, KeyPair keys, Purpose purpose, CertificateIssuer ca, Instant now)
             throws IOException, GeneralSecurityException {
-        if (!isCurrent(name, ca.keys().getPublic(), now)) {
+        if (!isCurrent(name, purpose, ca.keys().getPublic(), now)) {
             // Backdate the certificate, because the clock of a container or virtual machine may be behind.
             OffsetDateTime start = now.atOffset(ZoneOffset.UTC).minusDays(1);
             int years = purpose instanceof Purpose.Server ? MEMBER_YEARS : CLIENT_YEARS;
@@ -104,14 +133,14 @@ public record ClusterSecrets(LocalAccess access) {
         }
     }
 
-    private boolean isCurrent(String name, PublicKey ca, Instant now) {
+    private boolean isCurrent(String name, Purpose purpose, PublicKey ca, Instant now) {
         try {
             X509Certificate certificate =
                     Pem.certificates(access.certificate(name)).getFirst();
             certificate.verify(ca);
             Validity valid = Validity.of(certificate);
             Duration age = Duration.between(valid.notBefore(), now);
-            return age.isPositive() && now.plus(age).isBefore(valid.notAfter());
+            return age.isPositive() && now.plus(age).isBefore(valid.notAfter()) && purpose.isCoveredBy(certificate);
         } catch (IOException | GeneralSecurityException _) {
             return false;
         }
@@ -123,11 +152,15 @@ public record ClusterSecrets(LocalAccess access) {
      */
     private KeyPair keys(String name) throws IOException, GeneralSecurityException {
         if (!Files.notExists(access.certificate(name)) && !Files.notExists(access.key(name))) {
-            return new KeyPair(Pem.publicKey(access.certificate(name)), Pem.privateKey(access.key(name)));
+            KeyPair stored = new KeyPair(Pem.publicKey(access.certificate(name)), Pem.privateKey(access.key(name)));
+            if (Pem.lacksPublicKey(stored)) { // An earlier release wrote the file.
+                Pem.writeKey(access.key(name), stored);
+            }
+            return stored;
         }
         KeyPair keys = CertificateIssuer.newKeys();
         Files.deleteIfExists(access.certificate(name));
-        Pem.writeKey(access.key(name), keys.getPrivate());
+        Pem.writeKey(access.key(name), keys);
         return keys;
     }
 

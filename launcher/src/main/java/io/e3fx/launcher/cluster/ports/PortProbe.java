@@ -1,13 +1,17 @@
 package io.e3fx.launcher.cluster.ports;
 
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.Optional;
 
-/** Checks whether a port on 127.0.0.1 is available. */
+/** Checks whether a port is available. */
 @FunctionalInterface
 public interface PortProbe {
 
@@ -18,12 +22,29 @@ public interface PortProbe {
         return Optional.empty();
     }
 
-    /** Returns a probe that uses real sockets. */
+    /** Returns a probe that uses real sockets on 127.0.0.1. */
     static PortProbe ofLoopback() {
+        return of(List.of(ListenAddress.HOME));
+    }
+
+    /**
+     * Returns a probe that uses real sockets on the addresses of a cluster.
+     *
+     * @throws ClusterException if the machine does not have the cluster's listen address
+     */
+    static PortProbe of(ClusterSettings settings) throws ClusterException {
+        if (settings.listen().isEmpty()) {
+            return ofLoopback();
+        }
+        settings.listen().get().requirePresent();
+        return of(List.of(ListenAddress.HOME, settings.listen().get()));
+    }
+
+    private static PortProbe of(List<ListenAddress> addresses) {
         return new PortProbe() {
             @Override
             public boolean isFree(int port) {
-                return !acceptsConnections(port) && canBind(port);
+                return !acceptsConnections(port) && addresses.stream().allMatch(address -> canBind(address, port));
             }
 
             @Override
@@ -47,9 +68,9 @@ public interface PortProbe {
         }
     }
 
-    private static boolean canBind(int port) {
+    private static boolean canBind(ListenAddress address, int port) {
         try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 1);
+            socket.bind(new InetSocketAddress(address.ip(), port), 1);
             return true;
         } catch (IOException e) {
             return false;

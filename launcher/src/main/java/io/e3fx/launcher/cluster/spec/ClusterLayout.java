@@ -4,6 +4,7 @@ import io.e3fx.client.transport.Endpoint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -32,7 +33,7 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
                                 member.origin(),
                                 folder.resolve(member.name() + ".etcd"),
                                 folder.resolve(member.name() + ".log"),
-                                new LocalAccess(folder, cluster.settings().security())))
+                                LocalAccess.of(folder, cluster.settings())))
                         .toList(),
                 cluster.settings());
     }
@@ -50,11 +51,19 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
     }
 
     public LocalAccess access() {
-        return new LocalAccess(folder, settings.security());
+        return LocalAccess.of(folder, settings);
     }
 
     public List<Endpoint> endpoints() {
         return members.stream().map(MemberLayout::endpoint).toList();
+    }
+
+    /** Returns the members' comma-separated URLs for containers; empty without an additional client address. */
+    public Optional<String> listenEndpoints() {
+        return settings.listen()
+                .map(address -> members.stream()
+                        .map(member -> member.urlForContainers(address).toString())
+                        .collect(Collectors.joining(",")));
     }
 
     /**

@@ -14,17 +14,19 @@ import java.util.Optional;
  * @param hostWhitelist the comma-separated host names accepted in requests; empty for the server's default
  * @param memory the maximum heap of each member; empty for the default
  * @param memberFlags the user's additional flags for every member
+ * @param listen the client address in addition to 127.0.0.1, if any
  */
 public record ClusterSettings(
         Optional<String> token,
         Optional<String> hostWhitelist,
         Optional<MemberMemory> memory,
         Security security,
-        List<String> memberFlags) {
+        List<String> memberFlags,
+        Optional<ListenAddress> listen) {
 
     /** Settings that override none of the server's defaults. */
-    public static final ClusterSettings NONE =
-            new ClusterSettings(Optional.empty(), Optional.empty(), Optional.empty(), Security.NONE, List.of());
+    public static final ClusterSettings NONE = new ClusterSettings(
+            Optional.empty(), Optional.empty(), Optional.empty(), Security.NONE, List.of(), Optional.empty());
 
     private static final int TOKEN_BYTES = 8;
 
@@ -37,7 +39,12 @@ public record ClusterSettings(
         byte[] random = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(random);
         return new ClusterSettings(
-                Optional.of("e3fx-" + HexFormat.of().formatHex(random)), hostWhitelist, memory, security, memberFlags);
+                Optional.of("e3fx-" + HexFormat.of().formatHex(random)),
+                hostWhitelist,
+                memory,
+                security,
+                memberFlags,
+                listen);
     }
 
     /** Returns a copy overridden by the values that are present in the spec. */
@@ -47,11 +54,17 @@ public record ClusterSettings(
                 spec.hostWhitelist().or(() -> hostWhitelist),
                 spec.memory().or(() -> memory),
                 security.plus(spec.security()),
-                spec.memberFlags().orElse(memberFlags));
+                spec.memberFlags().orElse(memberFlags),
+                spec.listen().or(() -> listen).filter(address -> !address.equals(ListenAddress.HOME)));
     }
 
     public ClusterSettings withMemory(Optional<MemberMemory> size) {
-        return new ClusterSettings(token, hostWhitelist, size, security, memberFlags);
+        return new ClusterSettings(token, hostWhitelist, size, security, memberFlags, listen);
+    }
+
+    /** Returns the client address if other machines or containers may reach it. */
+    public Optional<ListenAddress> exposedAddress() {
+        return listen.filter(address -> !address.isLoopback());
     }
 
     /** Returns the command-line flags that apply these settings to a member. */
@@ -59,6 +72,7 @@ public record ClusterSettings(
         List<String> flags = new ArrayList<>();
         token.ifPresent(text -> flags.addAll(List.of("--initial-cluster-token", text)));
         hostWhitelist.ifPresent(hosts -> flags.addAll(List.of("--host-whitelist", hosts)));
+        listen.ifPresent(_ -> flags.add("--local-cluster"));
         flags.addAll(memberFlags);
         return flags;
     }

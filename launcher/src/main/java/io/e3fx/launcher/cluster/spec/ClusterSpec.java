@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
  * @param security whether a new cluster uses TLS and auth; an existing cluster must already use what is requested
  * @param memberFlags additional flags for every member; they replace those of an existing cluster
  * @param seed the keys to import into a new cluster before it is ready; the file is closed after the import
+ * @param listen the additional client address; also applies to an existing cluster that is stopped
  */
 public record ClusterSpec(
         OptionalInt members,
@@ -32,7 +33,8 @@ public record ClusterSpec(
         Optional<SavedCluster> snapshot,
         Security security,
         Optional<List<String>> memberFlags,
-        Optional<SpooledFile> seed) {
+        Optional<SpooledFile> seed,
+        Optional<ListenAddress> listen) {
 
     private static final Set<Integer> SIZES = Set.of(1, 3, 5, 7);
     private static final int DEFAULT_SIZE = 3;
@@ -85,6 +87,7 @@ public record ClusterSpec(
                 snapshot,
                 Security.NONE,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -94,29 +97,34 @@ public record ClusterSpec(
 
     /** Returns a copy that requests the given heap size. An empty size leaves the cluster's heap size unchanged. */
     public ClusterSpec withMemory(Optional<MemberMemory> size) {
-        return new ClusterSpec(members, basePort, hostWhitelist, size, snapshot, security, memberFlags, seed);
+        return new ClusterSpec(members, basePort, hostWhitelist, size, snapshot, security, memberFlags, seed, listen);
     }
 
     public ClusterSpec withBasePort(int port) {
         return new ClusterSpec(
-                members, OptionalInt.of(port), hostWhitelist, memory, snapshot, security, memberFlags, seed);
+                members, OptionalInt.of(port), hostWhitelist, memory, snapshot, security, memberFlags, seed, listen);
     }
 
     public ClusterSpec withSnapshot(SavedCluster file) {
         return new ClusterSpec(
-                members, basePort, hostWhitelist, memory, Optional.of(file), security, memberFlags, seed);
+                members, basePort, hostWhitelist, memory, Optional.of(file), security, memberFlags, seed, listen);
     }
 
     public ClusterSpec withSeed(Optional<SpooledFile> keys) {
-        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, security, memberFlags, keys);
+        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, security, memberFlags, keys, listen);
     }
 
     public ClusterSpec withSecurity(Security other) {
-        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, other, memberFlags, seed);
+        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, other, memberFlags, seed, listen);
+    }
+
+    public ClusterSpec withListen(Optional<ListenAddress> address) {
+        return new ClusterSpec(
+                members, basePort, hostWhitelist, memory, snapshot, security, memberFlags, seed, address);
     }
 
     public ClusterSpec withMemberFlags(Optional<List<String>> flags) {
-        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, security, flags, seed);
+        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, security, flags, seed, listen);
     }
 
     /**

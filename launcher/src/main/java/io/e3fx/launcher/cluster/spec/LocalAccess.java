@@ -17,11 +17,23 @@ import java.util.Optional;
  * The certificates and credentials that a client needs to connect to a local cluster. Immutable.
  *
  * @param folder the cluster's directory
+ * @param hostWhitelist the comma-separated host names by which clients may also reach the members
+ * @param listen the client address in addition to 127.0.0.1, if any
  */
-public record LocalAccess(Path folder, Security security) {
+public record LocalAccess(
+        Path folder, Security security, Optional<String> hostWhitelist, Optional<ListenAddress> listen) {
     public static final String SECRETS = "secrets";
 
     private static final String ROOT = "root";
+
+    /** Creates the access to a cluster that has no additional names or address. */
+    public LocalAccess(Path folder, Security security) {
+        this(folder, security, Optional.empty(), Optional.empty());
+    }
+
+    static LocalAccess of(Path folder, ClusterSettings settings) {
+        return new LocalAccess(folder, settings.security(), settings.hostWhitelist(), settings.listen());
+    }
 
     /** Returns the private directory of the certificates, their keys and the root password. */
     public Path secrets() {
@@ -53,10 +65,13 @@ public record LocalAccess(Path folder, Security security) {
     }
 
     public TlsFiles tlsFiles() {
-        return security.tls()
-                ? new TlsFiles(
-                        Optional.of(certificate("ca")), Optional.of(certificate("client")), Optional.of(key("client")))
-                : TlsFiles.none();
+        return switch (security.transport()) {
+            case PLAIN -> TlsFiles.none();
+            case SERVER_TLS -> new TlsFiles(Optional.of(certificate("ca")), Optional.empty(), Optional.empty());
+            case MUTUAL_TLS ->
+                new TlsFiles(
+                        Optional.of(certificate("ca")), Optional.of(certificate("client")), Optional.of(key("client")));
+        };
     }
 
     /** Reads root's credentials; empty if the cluster was created without auth. */
@@ -83,6 +98,8 @@ public record LocalAccess(Path folder, Security security) {
             values.put(
                     api == 2 ? "ETCDCTL_CA_FILE" : "ETCDCTL_CACERT",
                     certificate("ca").toString());
+        }
+        if (security.clientCertificates()) {
             values.put(
                     api == 2 ? "ETCDCTL_CERT_FILE" : "ETCDCTL_CERT",
                     certificate("client").toString());
@@ -108,8 +125,10 @@ public record LocalAccess(Path folder, Security security) {
     public List<String> curlOptions() {
         List<Object> options = new ArrayList<>();
         if (security.tls()) {
-            options.addAll(
-                    List.of("--cacert", certificate("ca"), "--cert", certificate("client"), "--key", key("client")));
+            options.addAll(List.of("--cacert", certificate("ca")));
+        }
+        if (security.clientCertificates()) {
+            options.addAll(List.of("--cert", certificate("client"), "--key", key("client")));
         }
         if (security.auth()) {
             options.addAll(List.of("--config", curlConfig()));

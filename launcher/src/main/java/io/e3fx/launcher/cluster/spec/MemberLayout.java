@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster.spec;
 
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.os.ContainerHost;
 import java.net.URI;
 import java.nio.file.Path;
 
@@ -33,7 +34,37 @@ public record MemberLayout(
         return url(ports.peerPort());
     }
 
+    /** Returns the value of {@code --listen-client-urls}. A wildcard includes 127.0.0.1, and cannot be bound beside it. */
+    public String listenClientUrls() {
+        return access.listen()
+                .map(address -> (address.isWildcard() ? "" : endpoint() + ",") + clientUrl(address.urlHost()))
+                .orElse(endpoint().toString());
+    }
+
+    /**
+     * Returns the client URL that the member advertises. Clients that sync their endpoints use every advertised URL, so
+     * a specific address, which both this machine and its containers reach, replaces 127.0.0.1.
+     */
+    public URI advertisedClientUrl() {
+        return clientUrl(access.listen()
+                .filter(address -> !address.isWildcard())
+                .orElse(ListenAddress.HOME)
+                .urlHost());
+    }
+
+    URI urlForContainers(ListenAddress address) {
+        return clientUrl(address.isWildcard() ? ContainerHost.NAME : address.urlHost());
+    }
+
+    private URI clientUrl(String host) {
+        return url(host, ports.clientPort());
+    }
+
     private URI url(int port) {
-        return URI.create(access.security().scheme() + "://127.0.0.1:" + port);
+        return url(ListenAddress.HOME.urlHost(), port);
+    }
+
+    private URI url(String host, int port) {
+        return URI.create(access.security().scheme() + "://" + host + ":" + port);
     }
 }

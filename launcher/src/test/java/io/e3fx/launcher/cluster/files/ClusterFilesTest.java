@@ -136,7 +136,7 @@ class ClusterFilesTest {
 
     @Test
     void rejectsFileFromNewerVersion() throws Exception {
-        String newer = "{\"format\":3,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}";
+        String newer = "{\"format\":4,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}";
         Files.writeString(folder.resolve("cluster.json"), newer);
         Files.writeString(folder.resolve("cluster.json.copy"), newer);
 
@@ -172,7 +172,8 @@ class ClusterFilesTest {
                         Optional.of("kv.test"),
                         Optional.of(new MemberMemory(1536)),
                         Security.NONE,
-                        List.of()));
+                        List.of(),
+                        Optional.empty()));
 
         files.save(cluster);
 

@@ -7,16 +7,22 @@ import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.Security;
 import io.e3fx.pem.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterSecretsTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+
+    /** The files that the last release before format 3 stored for a cluster with TLS and auth. */
+    private static final Path RECORDED = Path.of("src/test/resources/cluster-format-2");
 
     private final LocalAccess access;
     private final ClusterSecrets secrets;
@@ -91,6 +100,91 @@ class ClusterSecretsTest {
 
         assertThat(JsonObject.parse(text).number("format")).isEqualTo(format);
         assertThat(ClusterRecordCodec.parse(text)).isEqualTo(cluster);
+    }
+
+    @Test
+    void recordedFormat2KeepsItsTextUntilItGetsAListenAddress() throws Exception {
+        String text = Files.readString(RECORDED.resolve("cluster.json"));
+        ClusterRecord old = ClusterRecordCodec.parse(text);
+        assertThat(old.settings().security()).isEqualTo(new Security(true, true));
+        assertThat(ClusterRecordCodec.render(old)).isEqualTo(text);
+
+        ClusterRecord listening = listenOn(old, "fd00::1");
+        String migrated = ClusterRecordCodec.render(listening);
+        assertThat(migrated).contains("\"format\":3", "\"listen\":\"fd00::1\"");
+        assertThat(ClusterRecordCodec.parse(migrated)).isEqualTo(listening);
+
+        assertThat(ClusterRecordCodec.render(listenOn(listening, "127.0.0.1"))).isEqualTo(text);
+    }
+
+    @Test
+    void tlsWithoutClientCertificatesIsFormat3() throws Exception {
+        ClusterRecord cluster = ClusterRecord.bootstrap(ClusterSpec.defaultPorts())
+                .with(ClusterSettings.NONE.changedBy(
+                        ClusterSpec.ANY.withSecurity(new Security(Security.Transport.SERVER_TLS, false))));
+        String text = ClusterRecordCodec.render(cluster);
+
+        assertThat(JsonObject.parse(text).number("format")).isEqualTo(3);
+        assertThat(ClusterRecordCodec.parse(text)).isEqualTo(cluster);
+    }
+
+    @Test
+    void recordedSecretsGetPublicKeysAndMissingNamesButKeepTheirCa() throws Exception {
+        try (Stream<Path> files = Files.list(RECORDED.resolve("secrets"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, access.secrets().resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        X509Certificate ca = certificate("ca");
+        X509Certificate client = certificate("client");
+        ECPrivateKey key = (ECPrivateKey) Pem.privateKey(access.key("client"));
+        Instant soon = ca.getNotBefore().toInstant().plus(Duration.ofDays(2));
+        ClusterSecrets named = new ClusterSecrets(new LocalAccess(
+                access.folder(),
+                access.security(),
+                Optional.of("*, Etcd.Test.,fd00::2,not a name"),
+                Optional.of(ListenAddress.parse("192.0.2.1"))));
+        assertThat(holdsPublicKey("client")).isFalse();
+
+        named.renew(soon);
+
+        assertThat(holdsPublicKey("client")).isTrue();
+        assertThat(((ECPrivateKey) Pem.privateKey(access.key("client"))).getS()).isEqualTo(key.getS());
+        assertThat(List.of(certificate("ca"), certificate("client"))).containsExactly(ca, client);
+        X509Certificate member = certificate("member");
+        member.verify(ca.getPublicKey());
+        assertThat(member.getSubjectAlternativeNames().stream().map(name -> String.valueOf(name.get(1))))
+                .containsExactly(
+                        "localhost",
+                        "127.0.0.1",
+                        "0:0:0:0:0:0:0:1",
+                        "host.docker.internal",
+                        "host.containers.internal",
+                        "192.0.2.1",
+                        "etcd.test",
+                        "fd00:0:0:0:0:0:0:2",
+                        "*.localhost");
+
+        named.renew(soon);
+        assertThat(certificate("member")).isEqualTo(member);
+    }
+
+    @Test
+    void newKeyHoldsItsPublicKey() throws IOException {
+        assertThat(holdsPublicKey("client")).isTrue();
+    }
+
+    private boolean holdsPublicKey(String name) throws IOException {
+        byte[] info = certificate(name).getPublicKey().getEncoded();
+        String point = HexFormat.of().formatHex(info, info.length - 65, info.length);
+        return HexFormat.of()
+                .formatHex(Pem.privateKey(access.key(name)).getEncoded())
+                .endsWith(point);
+    }
+
+    private static ClusterRecord listenOn(ClusterRecord cluster, String address) {
+        return cluster.with(
+                cluster.settings().changedBy(ClusterSpec.ANY.withListen(Optional.of(ListenAddress.parse(address)))));
     }
 
     private X509Certificate certificate(String name) throws IOException {

@@ -29,11 +29,13 @@ public final class AdminGuard {
     }
 
     /**
-     * Runs {@code granted} if the caller is authorized. A request from a web page gets 403; any other unauthorized
+     * Runs {@code granted} if the caller is authorized. A request from a web page, or at an address without the admin API, gets 403; any other unauthorized
      * request gets 401 without a reason.
      */
     void require(ServerExchange exchange, Runnable granted) {
-        if (exchange.hasHeader("Origin") || exchange.hasHeader(FETCHED_BY_PAGE)) {
+        if (!exchange.mayAdminister()) {
+            exchange.respondMessage(403, "the admin API is served only at 127.0.0.1");
+        } else if (exchange.hasHeader("Origin") || exchange.hasHeader(FETCHED_BY_PAGE)) {
             LOG.debug("admin request from a web page rejected");
             exchange.respondMessage(403, "requests from web pages are not allowed");
         } else if (token.isPresentedBy(exchange)) {

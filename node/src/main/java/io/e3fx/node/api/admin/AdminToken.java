@@ -16,12 +16,13 @@ public final class AdminToken {
         this.digest = sha256(token);
     }
 
-    /** Whether the request has this token as its bearer token. */
+    /** Whether the request has this token as its bearer token, on a connection that may use it. */
     public boolean isPresentedBy(ServerExchange exchange) {
-        return exchange.header("Authorization")
-                .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
-                .filter(header -> matches(header.substring(SCHEME.length())))
-                .isPresent();
+        return exchange.mayAdminister()
+                && exchange.header("Authorization")
+                        .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
+                        .filter(header -> matches(header.substring(SCHEME.length())))
+                        .isPresent();
     }
 
     /** Compares in constant time, so that timing reveals nothing about the token. */

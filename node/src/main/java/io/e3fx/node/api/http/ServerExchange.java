@@ -3,6 +3,7 @@ package io.e3fx.node.api.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.json.JsonObject;
+import io.e3fx.node.api.http.connection.AdminReach;
 import io.e3fx.node.api.http.connection.ClientCertificate;
 import io.e3fx.node.api.http.connection.ClientEndPoint;
 import io.e3fx.node.api.http.connection.DisconnectNotifier;
@@ -69,6 +70,11 @@ public final class ServerExchange {
     /** Returns the user named by the client certificate, if {@code --client-cert-auth} is set. */
     public Optional<String> certificateUser() {
         return ClientCertificate.userName(request);
+    }
+
+    /** Returns whether the request's connection may use the admin API and the admin token. */
+    public boolean mayAdminister() {
+        return AdminReach.includes(request);
     }
 
     public static ClientStats.Origin origin(Request request) {

@@ -14,10 +14,15 @@ import io.e3fx.node.api.http.rpc.ServerCall;
 import io.e3fx.node.stats.HttpMetrics;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.jetty.http.HttpHeader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The methods of the v3 API as JSON over HTTP: {@code POST /v3/SERVICE/METHOD}. */
 public final class Gateway implements Api {
+    private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
+
     private static final String ROOT = "/v3";
     private static final String PREFIX = "/v3/";
 
@@ -29,6 +34,7 @@ public final class Gateway implements Api {
 
     private final Rpcs methods;
     private final RpcLimits limits;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     public Gateway(Rpcs methods, RpcLimits limits) {
         this.methods = methods;
@@ -57,6 +63,7 @@ public final class Gateway implements Api {
             exchange.respondEmpty(301);
             return;
         }
+        warnOfCommonName(exchange);
         Optional<Rpc<?, ?>> method = methods.byGatewayPath(path.substring(path.indexOf('/', 1) + 1));
         if (method.isEmpty()) {
             exchange.afterBody(() -> reject(exchange, UNKNOWN_PATH));
@@ -64,6 +71,17 @@ public final class Gateway implements Api {
             exchange.afterBody(() -> reject(exchange, NOT_POST));
         } else {
             call(exchange, method.get());
+        }
+    }
+
+    /** Warns once of a request that etcd rejects. It is served anyway, because existing clients rely on that. */
+    private void warnOfCommonName(ServerExchange exchange) {
+        if (!hasWarned.get()
+                && methods.isAuthEnabled()
+                && exchange.certificateUser().isPresent()
+                && hasWarned.compareAndSet(false, true)) {
+            LOG.warn("a JSON gateway client presented a certificate with a common name (CN); with auth enabled, etcd"
+                    + " rejects such requests with HTTP 400: use a certificate without a CN, or gRPC");
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The served methods, indexed by path. Immutable. */
 public final class Rpcs {
@@ -15,9 +16,16 @@ public final class Rpcs {
 
     private final Map<String, Rpc<?, ?>> byPath = new HashMap<>();
     private final Map<String, Rpc<?, ?>> byGatewayPath = new HashMap<>();
+    private final BooleanSupplier isAuthEnabled;
 
     /** Indexes the methods. Their paths must be unique. */
     public Rpcs(List<? extends Rpc<?, ?>> methods) {
+        this(methods, () -> false);
+    }
+
+    /** Indexes the methods of a member that can have auth enabled. */
+    public Rpcs(List<? extends Rpc<?, ?>> methods, BooleanSupplier isAuthEnabled) {
+        this.isAuthEnabled = isAuthEnabled;
         for (Rpc<?, ?> method : methods) {
             add(byPath, method.path(), method);
             method.gatewayPaths().forEach(path -> add(byGatewayPath, path, method));
@@ -32,18 +40,23 @@ public final class Rpcs {
 
     /** Returns a copy that serves only gRPC. */
     public Rpcs withoutGateway() {
-        Rpcs same = new Rpcs(List.of());
+        Rpcs same = new Rpcs(List.of(), isAuthEnabled);
         same.byPath.putAll(byPath);
         return same;
     }
 
     /** Returns a copy that records call metrics. */
     public Rpcs counted(CallMetrics metrics) {
-        Rpcs same = new Rpcs(List.of());
+        Rpcs same = new Rpcs(List.of(), isAuthEnabled);
         byPath.forEach((path, method) -> same.byPath.put(path, method.counted(metrics)));
         byGatewayPath.forEach(
                 (path, method) -> same.byGatewayPath.put(path, same.byPath.getOrDefault(method.path(), method)));
         return same;
+    }
+
+    /** Returns whether the methods now authenticate their callers. */
+    public boolean isAuthEnabled() {
+        return isAuthEnabled.getAsBoolean();
     }
 
     public boolean isEmpty() {

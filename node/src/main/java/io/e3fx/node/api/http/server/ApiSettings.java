@@ -26,8 +26,14 @@ public record ApiSettings(List<Listener> listeners, List<MemberUrl> advertisedCl
      * @param address an IP address (port 0 selects a free port) or the path of a Unix domain socket
      * @param tls empty for plain HTTP
      * @param protocols determines whether gRPC is served
+     * @param isOfLocalCluster whether the listener checks host names as on loopback, and serves the admin API only at 127.0.0.1
      */
-    public record Listener(SocketAddress address, Optional<ServerTls> tls, Protocols protocols) {
+    public record Listener(
+            SocketAddress address, Optional<ServerTls> tls, Protocols protocols, boolean isOfLocalCluster) {
+        public Listener(SocketAddress address, Optional<ServerTls> tls, Protocols protocols) {
+            this(address, tls, protocols, false);
+        }
+
         /** A listener for all protocols. */
         public Listener(SocketAddress address, Optional<ServerTls> tls) {
             this(address, tls, Protocols.ALL);

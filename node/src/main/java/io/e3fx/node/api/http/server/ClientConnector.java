@@ -1,6 +1,7 @@
 package io.e3fx.node.api.http.server;
 
 import io.e3fx.node.api.http.RpcLimits;
+import io.e3fx.node.api.http.connection.AdminReach;
 import io.e3fx.node.api.http.connection.ClientCertificate;
 import io.e3fx.node.api.http.connection.ClientConnection;
 import io.e3fx.node.api.http.connection.ClientEndPoint;
@@ -27,7 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Listens on one client address. */
-sealed class ClientConnector extends ServerConnector implements ClientCertificate.Policy permits UnixConnector {
+sealed class ClientConnector extends ServerConnector implements ClientCertificate.Policy, AdminReach.Policy
+        permits UnixConnector {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnector.class);
 
     /** The same accept backlog as etcd's, so that a burst of watchers is not refused. */
@@ -41,6 +43,7 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
 
     private final SocketAddress address;
     private final Optional<ServerTls> tls;
+    private final boolean isOfLocalCluster;
 
     /**
      * Creates the connector without binding it.
@@ -52,6 +55,7 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
         super(server, 1, SELECTORS, protocols(listener, configuration, http2));
         this.address = listener.address();
         this.tls = listener.tls();
+        this.isOfLocalCluster = listener.isOfLocalCluster();
         if (address instanceof InetSocketAddress inet) {
             setHost(inet.getAddress().getHostAddress());
             setPort(inet.getPort());
@@ -92,6 +96,11 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
     @Override
     public boolean authenticatesUsers() {
         return tls.isPresent() && tls.get().authenticatesUsers();
+    }
+
+    @Override
+    public boolean isOfLocalCluster() {
+        return isOfLocalCluster;
     }
 
     boolean isOnLoopback() {

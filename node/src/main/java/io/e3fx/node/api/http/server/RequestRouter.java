@@ -91,7 +91,9 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
         if (connector.isSecure()) {
             return WebGuard.Listener.SECURE;
         }
-        return connector.isOnLoopback() ? WebGuard.Listener.LOOPBACK : WebGuard.Listener.OTHER;
+        return connector.isOnLoopback() || connector.isOfLocalCluster()
+                ? WebGuard.Listener.LOOPBACK
+                : WebGuard.Listener.OTHER;
     }
 
     private void serve(ServerExchange exchange, Optional<Api> api) {

@@ -1,6 +1,7 @@
 package io.e3fx.node.api.http.server;
 
 import io.e3fx.node.cluster.MemberUrl;
+import io.e3fx.os.ContainerHost;
 import io.e3fx.text.GoFormat;
 import java.util.HashSet;
 import java.util.List;
@@ -24,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code *}, the default of {@code --cors} and {@code --host-whitelist}, does not disable these checks. Immutable.
  */
 final class WebGuard {
-    /** The names by which containers reach their host. */
-    private static final Set<String> CONTAINER_HOST_NAMES = Set.of("host.docker.internal", "host.containers.internal");
-
     private final Set<String> namedOrigins;
     private final Set<String> hostWhitelist;
     private final Set<String> knownHosts;
@@ -41,6 +39,7 @@ final class WebGuard {
 
     /** The kind of listener that received the request. */
     enum Listener {
+        /** A listener on loopback, or any listener of a local cluster's member. */
         LOOPBACK,
         OTHER,
         /**
@@ -121,7 +120,7 @@ final class WebGuard {
 
     private static boolean isThisMachine(String host) {
         String name = withoutFinalDot(host.toLowerCase(Locale.ROOT));
-        return name.endsWith(".localhost") || CONTAINER_HOST_NAMES.contains(name);
+        return name.endsWith(".localhost") || ContainerHost.NAMES.contains(name);
     }
 
     private boolean isKnown(String host) {

@@ -61,7 +61,7 @@ final class MembershipRequests implements MembershipChanges {
      * The settings for membership changes.
      *
      * @param reconfiguration whether changes that endanger the quorum are rejected
-     * @param healthInterval how long all members must have been connected: 5 s, as in etcd
+     * @param healthInterval how long a member must have been connected to count as healthy: 5 s, as in etcd
      * @param requestTimeout the request timeout
      */
     record Rules(RaftSettings.Reconfiguration reconfiguration, Duration healthInterval, Duration requestTimeout) {}
@@ -149,17 +149,18 @@ final class MembershipRequests implements MembershipChanges {
     private Optional<String> rejection(Membership membership, Command.MemberChange change) {
         boolean isStrict = rules.reconfiguration() == RaftSettings.Reconfiguration.STRICT;
         return switch (change) {
-            case Command.AddMember _ -> isStrict ? addRejection(membership) : Optional.empty();
-            // A learner does not affect the quorum, so only the voters' health is checked.
+            case Command.AddMember _ ->
+                isStrict ? startedRejection(membership).or(() -> healthRejection(membership)) : Optional.empty();
             case Command.AddLearner _ -> isStrict ? healthRejection(membership) : Optional.empty();
-            case Command.PromoteMember _ -> isStrict ? addRejection(membership) : Optional.empty();
+            // A learner that is in sync makes up for the larger quorum.
+            case Command.PromoteMember _ -> isStrict ? startedRejection(membership) : Optional.empty();
             case Command.MoveMember _ -> Optional.empty();
             case Command.RemoveMember remove ->
                 isStrict ? removeRejection(membership, remove.member()) : Optional.empty();
         };
     }
 
-    private Optional<String> addRejection(Membership membership) {
+    private Optional<String> startedRejection(Membership membership) {
         int members = membership.voters().size() + 1;
         long started =
                 membership.voters().stream().filter(ClusterMember::isStarted).count();
@@ -167,11 +168,13 @@ final class MembershipRequests implements MembershipChanges {
         if (!isSecondMember && started < quorum(members)) {
             return Optional.of("etcdserver: re-configuration failed due to not enough started members");
         }
-        return healthRejection(membership);
+        return Optional.empty();
     }
 
+    /** As in etcd 3.5.30, the connected voters must be a quorum of the larger cluster, even if a learner is added. */
     private Optional<String> healthRejection(Membership membership) {
-        return connectedVoterCount(membership) == membership.voters().size()
+        int voters = membership.voters().size();
+        return voters == 1 || connectedVoterCount(membership) >= quorum(voters + 1)
                 ? Optional.empty()
                 : Optional.of("etcdserver: unhealthy cluster");
     }

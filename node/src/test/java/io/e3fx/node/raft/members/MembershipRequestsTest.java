@@ -29,9 +29,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests requests that change the membership. The expected errors and messages come from the etcd 3.4 source. */
+/** Tests requests that change the membership. The expected errors and messages come from the etcd 3.5.30 source. */
 class MembershipRequestsTest {
     private static final Instant NOW = Instant.EPOCH;
     private static final String NOT_ENOUGH = "etcdserver: re-configuration failed due to not enough started members";
@@ -51,7 +54,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void rejectsAddUntilAllMembersAreConnectedForFiveSeconds() {
+    void rejectsAddUntilEnoughMembersAreConnectedForFiveSeconds() {
         FakeConsensus consensus = healthy(3);
         connections.since.put(consensus.id(2), HEALTH.minusMillis(1));
         assertRejected(strict(consensus).request(add(NEW)), UNHEALTHY);
@@ -66,11 +69,37 @@ class MembershipRequestsTest {
         assertThat(consensus.applied().state().membership().member(NEW)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 1, false", "3, 1, false", "4, 1, true", "4, 2, false", "5, 1, true", "5, 2, false"})
+    void addNeedsQuorumOfTheLargerClusterWithoutTheNewMember(int voters, int down, boolean isAccepted) {
+        for (Command.MemberChange change : List.of(add(NEW), new Command.AddLearner(NEW, urls("new"), NOW))) {
+            FakeConsensus consensus = healthy(voters);
+            IntStream.rangeClosed(1, down).forEach(i -> connections.since.remove(consensus.id(i)));
+
+            if (isAccepted) {
+                assertAccepted(strict(consensus).request(change));
+            } else {
+                assertRejected(strict(consensus).request(change), UNHEALTHY);
+            }
+        }
+    }
+
     @Test
-    void rejectsAddWhileAnotherMemberIsUnstarted() {
+    void promotesLearnerWhileVoterIsDown() {
+        FakeConsensus consensus = healthy(3);
+        consensus.apply(new Command.AddLearner(NEW, urls("new"), NOW));
+        connections.applied.put(NEW, consensus.raftIndex);
+        connections.since.remove(consensus.id(1));
+
+        assertAccepted(strict(consensus).request(new Command.PromoteMember(NEW, NOW)));
+    }
+
+    @Test
+    void rejectsAddIfTooManyMembersAreUnstarted() {
         FakeConsensus three = healthy(3);
         three.apply(add(NEW));
-        assertRejected(strict(three).request(add(new MemberId(100))), UNHEALTHY);
+        assertAccepted(strict(three).request(add(new MemberId(100))));
+        assertRejected(strict(three).request(add(new MemberId(101))), NOT_ENOUGH);
         FakeConsensus one = healthy(1);
         one.apply(add(NEW));
         assertRejected(strict(one).request(add(new MemberId(100))), NOT_ENOUGH);

@@ -63,6 +63,9 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
             if (info.membership().clusterId().equals(initialMembership.clusterId())) {
                 checkSameOrigin(info, identity);
                 checkIsNew(info, id);
+            } else if (!info.initialMembers().hasToken(identity.initialMembers().token())) {
+                // A new token starts another cluster, which may replace the old one at the same URLs, member by member.
+                continue;
             }
             // Also look for this member by peer URL. The ID derived from the flags is wrong if the member joined after
             // the bootstrap or has changed its peer URLs.

@@ -21,7 +21,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BootstrapTest {
     private static final InitialMembers INITIAL_MEMBERS =
@@ -149,22 +153,34 @@ class BootstrapTest {
                 .hasMessage("the member has been permanently removed from the cluster");
     }
 
-    @Test
-    void bootstrapFailsIfStartedMemberHasSamePeerUrls() {
-        Membership others = new InitialMembers("u", new TreeMap<>(Map.of("b", urls(2)))).membership();
-        Membership joined = done(done(others.add(NEW, urls(1))).admit(NEW, new DataId(1)));
-        responses = List.of(known(joined, 3));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void bootstrapFailsIfStartedMemberHasSamePeerUrls(boolean isRestored) {
+        InitialMembers others = new InitialMembers("t", new TreeMap<>(Map.of("b", urls(2))));
+        Membership joined = done(done(others.membership().add(NEW, urls(1))).admit(NEW, new DataId(1)));
+        InitialMembers origin = isRestored ? restored(others) : others;
+        responses = List.of(new ClusterInfo(origin, joined, 3, Set.of(), Map.of()));
         assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember()))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("member 7 has already been bootstrapped");
     }
 
-    @Test
-    void initialMemberIgnoresOtherClusters() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void newTokenRebuildsClusterInPlace(boolean isOldRestored, boolean isNewRestored) throws Exception {
         InitialMembers others = new InitialMembers("u", INITIAL_MEMBERS.peerUrlsByName());
-        Membership membership = others.membership();
-        responses = List.of(new ClusterInfo(others, membership, 3, Set.of(), Map.of()));
-        assertThat(bootstrap.bootstrapNew(initialMember()).identity().name()).isEqualTo("a");
+        Membership membership = done(others.membership().publish(others.id("a"), "a", urls(5), new DataId(1), 1));
+        Identity identity = new Identity(
+                "a", isNewRestored ? restored(INITIAL_MEMBERS) : INITIAL_MEMBERS, Optional.empty(), DATA, 0);
+        responses =
+                List.of(new ClusterInfo(isOldRestored ? restored(others) : others, membership, 3, Set.of(), Map.of()));
+        assertThat(bootstrap.bootstrapNew(identity).identity()).isEqualTo(identity);
+    }
+
+    private static InitialMembers restored(InitialMembers members) {
+        Map<String, MemberId> ids =
+                members.peerUrlsByName().keySet().stream().collect(Collectors.toMap(name -> name, members::id));
+        return new InitialMembers("", members.peerUrlsByName(), Optional.of(new InitialMembers.Restore(ids, 1)));
     }
 
     private void assertJoinFails(SortedMap<String, List<MemberUrl>> initial, String message) {

@@ -57,6 +57,12 @@ public record InitialMembers(
                 .orElseGet(() -> MemberId.initial(peerUrlsByName.getOrDefault(name, List.of()), token));
     }
 
+    /** Whether the members' IDs are derived from this token. Also works after a restore, which does not record it. */
+    public boolean hasToken(String candidate) {
+        return peerUrlsByName.entrySet().stream()
+                .allMatch(member -> id(member.getKey()).equals(MemberId.initial(member.getValue(), candidate)));
+    }
+
     public Membership membership() {
         return Membership.initial(peerUrlsByName, this::id);
     }

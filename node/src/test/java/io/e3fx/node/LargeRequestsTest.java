@@ -52,7 +52,7 @@ class LargeRequestsTest {
     }
 
     @Test
-    void rejectsLargeRequestsWhilePeerHasLowerLimit() throws Exception {
+    void rejectsLargeRequestsButNoV2FormWhilePeerHasLowerLimit() throws Exception {
         try (StartedNode one = start(0, RAISED);
                 StartedNode two = start(1, DEFAULT)) {
             one.awaitReady();
@@ -62,6 +62,12 @@ class LargeRequestsTest {
 
             put(one, "a", VALUE.substring(0, 2 << 20));
             assertThat(get(two, "a").size()).isEqualTo(2 << 20);
+
+            for (int keyLength : new int[] {16, 4000}) {
+                assertThat(postForm(one, keyLength, (10 << 20) - 1)).isEqualTo(201);
+                assertThat(postForm(two, keyLength, 10 << 20)).isEqualTo(201);
+                assertThat(postForm(two, keyLength, (10 << 20) + 1)).isEqualTo(400);
+            }
         }
     }
 
@@ -77,6 +83,13 @@ class LargeRequestsTest {
                     .build();
             client.unary("etcdserverpb.KV/Put", request, PutResponse.getDefaultInstance());
         }
+    }
+
+    private static int postForm(StartedNode node, int keyLength, int formBytes) throws Exception {
+        String target = "/v2/keys/" + "k".repeat(keyLength) + "?noValueOnSuccess=true";
+        String form = "value=" + "x".repeat(formBytes - "value=".length());
+        return node.post(target, form, "Content-Type", "application/x-www-form-urlencoded")
+                .statusCode();
     }
 
     private static ByteString get(StartedNode node, String key) {

@@ -32,6 +32,9 @@ record RaftLimits(
     /** The size of a Raft log entry that every member accepts, regardless of its flags and release. */
     static final int MIN_ENTRY_BYTES = 12 << 20;
 
+    /** The largest command that fits {@link #MIN_ENTRY_BYTES}: a v2 form of 10 MiB, and a request line with the key. */
+    private static final int MIN_COMMAND_BYTES = (10 << 20) + (64 << 10);
+
     /**
      * The log segment size. Ratis purges only whole segments and reads all remaining ones on startup, so small segments
      * keep startup fast.
@@ -43,7 +46,7 @@ record RaftLimits(
 
     /** The entry size that a command of {@code commandBytes} needs, with its framing. */
     static int entryBytesFor(int commandBytes) {
-        return Math.max(MIN_ENTRY_BYTES, commandBytes + commandBytes / 5);
+        return commandBytes <= MIN_COMMAND_BYTES ? MIN_ENTRY_BYTES : commandBytes + commandBytes / 5;
     }
 
     /**

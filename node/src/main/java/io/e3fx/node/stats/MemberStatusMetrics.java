@@ -34,11 +34,12 @@ final class MemberStatusMetrics {
                 "server_version",
                 identity.serverVersion());
         if (!identity.clusterVersion().isEmpty()) {
+            // Unlike /version, etcd's metric omits the patch version.
             info(
                     "etcd_cluster_version",
                     "The cluster version, which all members support.",
                     "cluster_version",
-                    identity.clusterVersion());
+                    identity.clusterVersion().replaceFirst("^(\\d+\\.\\d+)\\..*", "$1"));
         }
     }
 

@@ -104,7 +104,7 @@ final class MetricsTest {
                 .contains(
                         "etcd_server_id{server_id=\"8e9e\"} 1.0",
                         "etcd_server_version{server_version=\"3.4.23\"} 1.0",
-                        "etcd_cluster_version{cluster_version=\"3.4.0\"} 1.0",
+                        "etcd_cluster_version{cluster_version=\"3.4\"} 1.0",
                         "etcd_server_has_leader 1.0",
                         "etcd_server_is_leader 0.0",
                         "etcd_server_is_learner 1.0",

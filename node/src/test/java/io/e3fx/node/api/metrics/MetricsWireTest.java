@@ -21,7 +21,7 @@ final class MetricsWireTest extends WireTest {
                         "\netcd_server_is_learner 0.0\n",
                         "\netcd_server_proposals_pending 3.0\n",
                         "\netcd_debugging_store_writes_total{action=\"set\"} 2.0\n",
-                        "\netcd_cluster_version{cluster_version=\"3.5.0\"} 1.0\n");
+                        "\netcd_cluster_version{cluster_version=\"3.5\"} 1.0\n");
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.Quorum;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -44,10 +45,24 @@ public record ClusterStatus(
 
     /** Returns the state of the quorum, counting only running, unpaused members as available. */
     public Quorum quorum() {
-        long awake = members.stream()
+        return new Quorum(members.size(), awake().size());
+    }
+
+    /** Returns the members that are running and not paused. */
+    List<MemberLayout> awake() {
+        return members.stream()
                 .filter(observed -> observed.state() instanceof ProcessState.Up)
-                .count();
-        return new Quorum(members.size(), (int) awake);
+                .map(ObservedMember::member)
+                .toList();
+    }
+
+    /** Returns the named member, or throws {@link NoSuchElementException} with a message for the user. */
+    ObservedMember require(String name) {
+        return member(name)
+                .orElseThrow(() -> new NoSuchElementException("unknown member " + name + ": the members are "
+                        + String.join(
+                                ", ",
+                                members.stream().map(one -> one.member().name()).toList())));
     }
 
     public Optional<ObservedMember> member(String name) {

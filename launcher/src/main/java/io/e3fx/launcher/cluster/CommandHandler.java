@@ -1,11 +1,10 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.client.admin.ClientFault;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
+import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +33,7 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
 
     private final Map<String, IssuedCommand> lastFaults = new ConcurrentHashMap<>();
 
+    private final MemberAdmins admins = new MemberAdmins();
     private volatile Optional<LocalCluster.ResetAction> reset = Optional.empty();
 
     CommandHandler(LocalCluster cluster) {
@@ -43,9 +44,10 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
         reset = Optional.of(action);
     }
 
-    /** Releases the threads that are waiting in {@code awaitDown}. */
+    /** Releases the threads that are waiting in {@code awaitDown}, and the connections to the members. */
     void close() {
         down.countDown();
+        admins.close();
     }
 
     /** Waits until a {@code down} command has completed or this handler is closed. */
@@ -76,11 +78,17 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
 
     @Override
     public String resolveMember(ClusterCommand command, String word) throws ClusterException, InterruptedException {
-        List<MemberLayout> awake = cluster.processes().stream()
-                .filter(NodeProcess::isAwake)
-                .map(NodeProcess::member)
-                .toList();
-        return new MemberRoles(cluster.layout().members(), awake).resolve(word, MemberRoles.Need.of(command));
+        return new MemberRoles(status()).resolve(word, MemberRoles.Need.of(command), admins);
+    }
+
+    private ClusterStatus status() {
+        return new ClusterStatus(
+                cluster.layout(),
+                ClusterStatus.Ownership.OWNED,
+                OptionalLong.of(ProcessHandle.current().pid()),
+                cluster.processes().stream()
+                        .map(process -> new ClusterStatus.ObservedMember(process.member(), process.observe()))
+                        .toList());
     }
 
     @Override
@@ -106,23 +114,13 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
                 yield member + " is paused";
             }
             case ClusterCommand.Resume(var member) -> {
-                cluster.member(member).resume();
+                NodeProcess process = cluster.member(member);
+                boolean wasPaused = process.observe() instanceof ProcessState.Paused;
+                process.resume();
                 lastFaults.remove(member);
-                yield member + " was resumed";
+                yield member + (wasPaused ? " was resumed" : " is not paused");
             }
-            case ClusterCommand.Lead(var member) -> transferLeadership(admin(cluster.member(member)));
-            case ClusterCommand.Isolate(var member, var duration) -> {
-                admin(target(member, command)).isolate(duration);
-                cluster.emit(new ClusterEvent.Isolated(member, duration));
-                yield member + " is isolated for " + TimeSpan.format(duration);
-            }
-            case ClusterCommand.Slow(var member, var by, var duration) -> {
-                admin(target(member, command)).slow(by, duration);
-                cluster.emit(new ClusterEvent.Slowed(member, by, duration));
-                yield member + " is slowed by " + TimeSpan.format(by) + " for " + TimeSpan.format(duration);
-            }
-            case ClusterCommand.Inject inject -> inject(inject);
-            case ClusterCommand.Heal(var member) -> member.isPresent() ? heal(member.get()) : healAll();
+            case ClusterCommand.Admin admin -> execute(admin);
             case ClusterCommand.Reset() ->
                 reset.orElseThrow(() -> new ClusterException(
                                 "only a cluster of 'e3fx run' can be reset: this one keeps its data"))
@@ -150,66 +148,20 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
         };
     }
 
-    static String transferLeadership(MemberAdmin admin) throws ClusterException, InterruptedException {
-        admin.takeLeadership();
-        return admin.member().name() + " is the leader";
+    private String execute(ClusterCommand.Admin command) throws ClusterException, InterruptedException {
+        switch (command) {
+            case ClusterCommand.Isolate isolate -> target(isolate.member(), command);
+            case ClusterCommand.Slow slow -> target(slow.member(), command);
+            case ClusterCommand.Lead _, ClusterCommand.Inject _, ClusterCommand.Heal _ -> {}
+        }
+        return new AdminCommands(status(), admins, this::emit).execute(command);
     }
 
-    private String inject(ClusterCommand.Inject command) throws ClusterException, InterruptedException {
-        List<NodeProcess> targets = command.member()
-                .map(name -> List.of(cluster.member(name)))
-                .orElseGet(() -> cluster.processes().stream()
-                        .filter(NodeProcess::isAwake)
-                        .toList());
-        List<String> results = new ArrayList<>();
-        boolean hasFailed = false;
-        for (NodeProcess process : targets) {
-            try {
-                String result = admin(process).inject(command.fault(), command.duration());
-                cluster.emit(new ClusterEvent.Injected(process.member().name(), result));
-                if (command.fault().kind() == ClientFault.Kind.EXPIRE_LEASES) {
-                    // Leases belong to the cluster, so one member is enough.
-                    return result;
-                }
-                results.add(process.member().name() + ": " + result);
-            } catch (ClusterException e) {
-                hasFailed = true;
-                results.add(e.getMessage());
-            }
+    private void emit(ClusterEvent event) {
+        if (event instanceof ClusterEvent.Healed(var member)) {
+            lastFaults.remove(member);
         }
-        if (hasFailed || targets.isEmpty()) {
-            throw new ClusterException(hasFailed ? String.join("; ", results) : "all members are stopped or paused");
-        }
-        return String.join("; ", results);
-    }
-
-    private String heal(String member) throws ClusterException, InterruptedException {
-        admin(cluster.member(member)).heal();
-        lastFaults.remove(member);
-        cluster.emit(new ClusterEvent.Healed(member));
-        return member + " is healed";
-    }
-
-    private String healAll() throws ClusterException, InterruptedException {
-        List<String> problems = new ArrayList<>();
-        for (NodeProcess process : cluster.processes()) {
-            if (process.isRunning()) {
-                try {
-                    var _ = heal(process.member().name());
-                } catch (ClusterException e) {
-                    problems.add(e.getMessage());
-                }
-            }
-        }
-        if (!problems.isEmpty()) {
-            throw new ClusterException(String.join("; ", problems));
-        }
-        return "all members are healed";
-    }
-
-    private MemberAdmin admin(NodeProcess process) throws ClusterException {
-        process.requireAwake();
-        return MemberAdmin.of(process.member());
+        cluster.emit(event);
     }
 
     private void startAfter(String name, Duration delay) {

@@ -136,12 +136,18 @@ public final class KnownCluster {
      * @throws ClusterException if the command fails or the cluster is not running
      */
     public String execute(ClusterCommand command, NodeRuntime runtime) throws ClusterException, InterruptedException {
-        if (command instanceof ClusterCommand.Lead(var member)) {
-            // A leadership transfer needs only the member's admin API, so it is not sent to the owner.
-            return CommandHandler.transferLeadership(
-                    MemberAdmin.of(readStatus().layout().member(member)));
+        try (MemberAdmins admins = new MemberAdmins()) {
+            return execute(command, runtime, admins);
         }
+    }
+
+    String execute(ClusterCommand command, NodeRuntime runtime, MemberAdmins admins)
+            throws ClusterException, InterruptedException {
         Optional<OwnerLink> owner = OwnerLink.find(files);
+        if (command instanceof ClusterCommand.Admin admin
+                && owner.filter(OwnerLink::speaksHttp).isEmpty()) {
+            return executeHere(admin, admins);
+        }
         Optional<String> response = owner.isPresent() ? owner.get().send(command) : Optional.empty();
         if (response.isPresent()) {
             if (command instanceof ClusterCommand.Down) {
@@ -159,6 +165,12 @@ public final class KnownCluster {
         return takeOver(command, runtime);
     }
 
+    /** Executes a command without an owner, which would only report it. */
+    String executeHere(ClusterCommand.Admin command, MemberAdmins admins)
+            throws ClusterException, InterruptedException {
+        return new AdminCommands(requireRunning(), admins, _ -> {}).execute(command);
+    }
+
     /**
      * Makes this process the cluster's owner while it executes the command. If no member is running, only a start
      * command is allowed.
@@ -168,7 +180,7 @@ public final class KnownCluster {
         if (command instanceof ClusterCommand.Start(var members)) {
             starting = Set.copyOf(members);
         } else {
-            requireRunning();
+            var _ = requireRunning();
         }
         try (LocalCluster cluster = LocalCluster.takeOver(folder, starting, runtime)) {
             if (!cluster.isDetached()) {
@@ -180,10 +192,12 @@ public final class KnownCluster {
         }
     }
 
-    private void requireRunning() throws ClusterException {
-        if (!readStatus().isRunning()) {
+    private ClusterStatus requireRunning() throws ClusterException {
+        ClusterStatus status = readStatus();
+        if (!status.isRunning()) {
             throw new NotRunningException(name());
         }
+        return status;
     }
 
     /**

@@ -7,6 +7,7 @@ import io.e3fx.client.admin.ClientFault;
 import io.e3fx.client.admin.MemberFault;
 import io.e3fx.client.admin.MemberFault.Effect;
 import io.e3fx.client.admin.MemberFaults;
+import io.e3fx.client.admin.RaftStatus;
 import io.e3fx.client.admin.SpaceQuota;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -19,11 +20,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends admin requests to a local member, using the token in its data directory. Immutable. */
-public record MemberAdmin(MemberLayout member, ClientLimits limits) {
+/**
+ * Sends admin requests to a local member, using the token in its data directory. Immutable.
+ *
+ * @param shared the clients to reuse; if empty, each call opens its own
+ */
+public record MemberAdmin(MemberLayout member, ClientLimits limits, Optional<MemberAdmins> shared) {
 
     /** The timeout of a snapshot request, long enough for many keys on a slow disk. */
     private static final Duration SNAPSHOT_DEADLINE = Duration.ofMinutes(2);
+
+    public MemberAdmin(MemberLayout member, ClientLimits limits) {
+        this(member, limits, Optional.empty());
+    }
 
     static MemberAdmin of(MemberLayout member) {
         return new MemberAdmin(member, ClientLimits.defaults());
@@ -73,6 +82,11 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     V2Client membershipClient() throws IOException {
         return V2Client.withAdminToken(
                 member.endpoint(), token(), member.access().guestOptions());
+    }
+
+    /** The member's view of the consensus; empty if the member does not respond. */
+    Optional<RaftStatus> raft() throws InterruptedException {
+        return poll(AdminClient::raft);
     }
 
     /** The injected faults; empty if the member does not respond. */
@@ -145,20 +159,29 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     private <T> Optional<T> poll(Request<T> request) throws InterruptedException {
-        try (AdminClient admin = client()) {
-            return Optional.of(request.send(admin));
+        try {
+            return Optional.of(send(request));
         } catch (IOException | EtcdException _) {
             return Optional.empty();
         }
     }
 
     private <T> T call(String problem, Request<T> request) throws ClusterException, InterruptedException {
-        try (AdminClient admin = client()) {
-            return request.send(admin);
+        try {
+            return send(request);
         } catch (IOException e) {
             throw new ClusterException("cannot read " + ClusterException.reason(e), e);
         } catch (EtcdException e) {
             throw new ClusterException(member.name() + " " + problem + ": " + e.getMessage(), e);
+        }
+    }
+
+    private <T> T send(Request<T> request) throws IOException, EtcdException, InterruptedException {
+        if (shared.isPresent()) {
+            return request.send(shared.get().client(this));
+        }
+        try (AdminClient admin = client()) {
+            return request.send(admin);
         }
     }
 
@@ -168,7 +191,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
                 member.endpoint(), token(), member.access().guestOptions().withLimits(limits));
     }
 
-    private String token() throws IOException {
+    String token() throws IOException {
         return Files.readString(member.dataDirectory().resolve("member").resolve("admin-token"))
                 .trim();
     }

@@ -1,14 +1,11 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.admin.AdminClient;
 import io.e3fx.client.admin.MemberFault;
 import io.e3fx.client.admin.RaftStatus;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,14 +28,17 @@ public final class MemberRoles {
         CONNECTED,
         /** A member with a fault: an isolated follower is preferred. */
         FAULTY,
-        /** A member that is stopped or paused, and so has no role. */
-        INACTIVE;
+        /** A stopped member. It has no role, so either word means the only such member. */
+        STOPPED,
+        /** A paused member, which is chosen like a stopped one. */
+        PAUSED;
 
-        static Need of(ClusterCommand command) {
-            if (command instanceof ClusterCommand.Start
-                    || command instanceof ClusterCommand.StartAfter
-                    || command instanceof ClusterCommand.Resume) {
-                return INACTIVE;
+        public static Need of(ClusterCommand command) {
+            if (command instanceof ClusterCommand.Start || command instanceof ClusterCommand.StartAfter) {
+                return STOPPED;
+            }
+            if (command instanceof ClusterCommand.Resume) {
+                return PAUSED;
             }
             return command instanceof ClusterCommand.Heal ? FAULTY : CONNECTED;
         }
@@ -60,31 +60,16 @@ public final class MemberRoles {
         }
     }
 
-    private final List<String> names;
-    private final List<MemberLayout> awake;
+    private final ClusterStatus status;
 
-    /**
-     * Creates an instance for the current state of a cluster.
-     *
-     * @param awake the members that are running and not paused
-     */
-    MemberRoles(List<MemberLayout> all, List<MemberLayout> awake) {
-        this.names = all.stream().map(MemberLayout::name).toList();
-        this.awake = List.copyOf(awake);
-    }
-
-    public static MemberRoles of(ClusterStatus status) {
-        return new MemberRoles(
-                status.layout().members(),
-                status.members().stream()
-                        .filter(one -> one.state() instanceof ProcessState.Up)
-                        .map(ClusterStatus.ObservedMember::member)
-                        .toList());
+    public MemberRoles(ClusterStatus status) {
+        this.status = status;
     }
 
     /** Whether the word is {@code leader} or {@code follower}, and no member has that name. */
     public boolean isRole(String word) {
-        return (word.equals(LEADER) || word.equals(FOLLOWER)) && !names.contains(word);
+        return (word.equals(LEADER) || word.equals(FOLLOWER))
+                && status.member(word).isEmpty();
     }
 
     /**
@@ -93,31 +78,33 @@ public final class MemberRoles {
      * @throws ClusterException if no member has the role
      */
     public String resolve(String word, Need need) throws ClusterException, InterruptedException {
+        try (MemberAdmins admins = new MemberAdmins()) {
+            return resolve(word, need, admins);
+        }
+    }
+
+    String resolve(String word, Need need, MemberAdmins admins) throws ClusterException, InterruptedException {
         if (!isRole(word)) {
             return word;
         }
-        if (need == Need.INACTIVE) {
-            List<String> inactive = new ArrayList<>(names);
-            awake.forEach(member -> inactive.remove(member.name()));
-            throw new ClusterException("a stopped or paused member is neither leader nor follower: "
-                    + (inactive.isEmpty()
-                            ? "all members are running"
-                            : "use its name (" + String.join(", ", inactive) + ")"));
+        if (need == Need.STOPPED || need == Need.PAUSED) {
+            return onlyInactive(word, need);
         }
-        if (word.equals(FOLLOWER) && names.size() == 1) {
+        int size = status.members().size();
+        if (word.equals(FOLLOWER) && size == 1) {
             throw new ClusterException("there is no follower: the cluster has only one member");
         }
         long deadlineNanos = System.nanoTime() + ELECTION_DEADLINE.toNanos();
         while (true) {
-            List<View> views = views();
+            List<View> views = views(admins);
             Optional<String> found = word.equals(LEADER) ? leader(views).map(View::name) : follower(views, need);
             if (found.isPresent()) {
                 return found.get();
             }
-            long connected =
-                    awake.size() - views.stream().filter(View::isIsolated).count();
-            if (names.size() > 1 && connected <= names.size() / 2) {
-                throw new ClusterException("there is no " + word + ": only " + connected + " of " + names.size()
+            long connected = status.awake().size()
+                    - views.stream().filter(View::isIsolated).count();
+            if (size > 1 && connected <= size / 2) {
+                throw new ClusterException("there is no " + word + ": only " + connected + " of " + size
                         + " members are running and connected, which is no quorum");
             }
             if (System.nanoTime() - deadlineNanos > 0) {
@@ -126,6 +113,24 @@ public final class MemberRoles {
             }
             Thread.sleep(PAUSE);
         }
+    }
+
+    private String onlyInactive(String word, Need need) throws ClusterException {
+        List<String> names = status.members().stream()
+                .filter(one -> need == Need.PAUSED
+                        ? one.state() instanceof ProcessState.Paused
+                        : one.state().processId().isEmpty())
+                .map(one -> one.member().name())
+                .toList();
+        if (names.size() == 1) {
+            return names.getFirst();
+        }
+        String state = need == Need.PAUSED ? "paused" : "stopped";
+        throw new ClusterException(
+                names.isEmpty()
+                        ? "no member is " + state
+                        : "'" + word + "' is ambiguous, because " + String.join(", ", names) + " are " + state
+                                + ": use a name");
     }
 
     /** Returns the member that a majority of the voters, including itself, regard as the leader. */
@@ -149,15 +154,16 @@ public final class MemberRoles {
                 .map(View::name);
     }
 
-    private List<View> views() throws InterruptedException {
+    private List<View> views(MemberAdmins admins) throws InterruptedException {
         List<View> views = new ArrayList<>();
-        for (MemberLayout member : awake) {
-            try (AdminClient admin = MemberAdmin.of(member).client()) {
-                boolean isIsolated = admin.faults().faults().stream()
+        for (MemberLayout member : status.awake()) {
+            MemberAdmin admin = admins.of(member);
+            Optional<RaftStatus> raft = admin.raft();
+            if (raft.isPresent()) {
+                boolean isIsolated = admin.faults().stream()
+                        .flatMap(faults -> faults.faults().stream())
                         .anyMatch(fault -> fault.isTotal() && !(fault.effect() instanceof MemberFault.Effect.Delay));
-                views.add(new View(member.name(), admin.raft(), isIsolated));
-            } catch (IOException | EtcdException _) {
-                // A member that does not respond has no role.
+                views.add(new View(member.name(), raft.get(), isIsolated));
             }
         }
         return views;

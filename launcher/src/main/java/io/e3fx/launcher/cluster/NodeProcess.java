@@ -36,6 +36,9 @@ final class NodeProcess {
 
     private static final Duration HEALTH_PAUSE = Duration.ofMillis(50);
 
+    /** How often to check that an adopted process has exited. The JDK's own check slows down to once in 5 s. */
+    private static final Duration EXIT_PAUSE = Duration.ofMillis(10);
+
     private static final int CONNECT_MILLIS = 1_000;
 
     private final MemberLayout member;
@@ -156,6 +159,8 @@ final class NodeProcess {
     /** Prevents further starts. A running process continues until it is stopped. */
     synchronized void retire() {
         retired = true;
+        // A paused member is about to be killed or, if it is detached, stays paused.
+        closePauseGuard();
     }
 
     private synchronized boolean isRetired() {
@@ -173,7 +178,7 @@ final class NodeProcess {
         if (isGraceful) {
             requestExit(exiting);
         }
-        if (!isGraceful || !exitsWithin(exiting.handle(), deadline)) {
+        if (!isGraceful || !awaitExit(exiting, deadline)) {
             exiting.handle().destroyForcibly();
         }
         awaitExit(exiting);
@@ -258,8 +263,11 @@ final class NodeProcess {
     }
 
     private ManagedProcess requireProcess() throws ClusterException {
-        return process.orElseThrow(() ->
-                new ClusterException(member.name() + " is not running: start it with 'start " + member.name() + "'"));
+        return process.orElseThrow(() -> notRunning(member.name()));
+    }
+
+    static ClusterException notRunning(String member) {
+        return new ClusterException(member + " is not running: start it with 'start " + member + "'");
     }
 
     /** Whether there is a process, paused or not. */
@@ -272,16 +280,11 @@ final class NodeProcess {
         return isRunning() && !isPaused();
     }
 
-    /**
-     * Checks that the process can respond.
-     *
-     * @throws ClusterException if it is paused or not running
-     */
-    synchronized void requireAwake() throws ClusterException {
-        long pid = requireProcess().handle().pid();
-        if (status instanceof ProcessState.Paused || Signals.isPaused(pid)) {
-            throw new ClusterException(member.name() + " is paused: resume it with 'resume " + member.name() + "'");
-        }
+    /** Returns the status, taking into account that another program may have paused the process. */
+    synchronized ProcessState observe() {
+        return status instanceof ProcessState.Up up && Signals.isPaused(up.pid())
+                ? new ProcessState.Paused(up.pid())
+                : status;
     }
 
     private synchronized boolean isPaused() {
@@ -300,8 +303,20 @@ final class NodeProcess {
     /** Waits for the given process to exit, even if another thread restarts the member immediately afterwards. */
     private synchronized void awaitExit(ManagedProcess exiting) throws InterruptedException {
         while (process.filter(exiting::equals).isPresent()) {
-            wait();
+            if (exiting.child().isEmpty() && !exiting.handle().isAlive()) {
+                exited(exiting);
+            } else {
+                wait(EXIT_PAUSE.toMillis());
+            }
         }
+    }
+
+    private synchronized boolean awaitExit(ManagedProcess exiting, Duration deadline) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + deadline.toNanos();
+        while (exiting.handle().isAlive() && System.nanoTime() - deadlineNanos < 0) {
+            wait(EXIT_PAUSE.toMillis());
+        }
+        return !exiting.handle().isAlive();
     }
 
     private static boolean exitsWithin(ProcessHandle exiting, Duration deadline) throws InterruptedException {
@@ -422,6 +437,9 @@ final class NodeProcess {
     }
 
     private synchronized void exited(ManagedProcess managed) {
+        if (!process.equals(Optional.of(managed))) {
+            return; // awaitExit noticed the exit first.
+        }
         closePauseGuard();
         process = Optional.empty();
         if (isStopRequested) {

@@ -78,7 +78,7 @@ public final class EjectCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CommandFailure, ClusterException, IOException {
+    public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         KnownCluster known = context.existingCluster(cluster.name());
         ClusterStatus status = known.readStatus();
         ClusterSecrets secrets = new ClusterSecrets(status.layout().access());
@@ -91,7 +91,7 @@ public final class EjectCommand implements Callable<Integer> {
             secrets.renew(Instant.now());
         }
         NodeRuntime runtime = NodeRuntime.find();
-        List<MemberLayout> wanted = MemberNames.namedOrAll(status, members).stream()
+        List<MemberLayout> wanted = MemberNames.namedOrAll(context, known, status, members).stream()
                 .map(ClusterStatus.ObservedMember::member)
                 .toList();
         Ejection ejection = new Ejection(

@@ -7,8 +7,8 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.ControlRelay;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -41,6 +41,9 @@ import picocli.CommandLine.Option;
         exitCodeList = {"0:done", "1:the cluster does not exist", "2:invalid arguments", "3:the cluster is not running"
         },
         footer = {
+            "",
+            "E3FX_CONTROL_URL and E3FX_CONTROL_TOKEN let test code inject faults over HTTP. For a detached cluster, a small"
+                    + " process serves that URL until the cluster stops.",
             "",
             "Examples:",
             "  eval \"$(e3fx env demo --api 3)\"",
@@ -89,13 +92,18 @@ public final class EnvCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CommandFailure, ClusterException, IOException {
+    public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         if (api.isPresent() && api.get() != 2 && api.get() != 3) {
             throw new CommandFailure(ExitCode.USAGE, "--api must be 2 or 3, not " + api.get());
         }
         Shell language = shell.orElseGet(() -> Shell.detect(context.environment(), OperatingSystem.current()));
         if (unset) {
-            Stream.concat(VARIABLES.stream(), staleVariables(context.environment(), Security.NONE))
+            Stream.of(
+                            VARIABLES.stream(),
+                            CONTROL_VARIABLES.stream(),
+                            staleVariables(context.environment(), Security.NONE))
+                    .flatMap(names -> names)
+                    .distinct()
                     .forEach(name -> context.console().out().println(language.unset(name)));
             return ExitCode.OK;
         }
@@ -113,13 +121,19 @@ public final class EnvCommand implements Callable<Integer> {
                 .forEach(name -> context.console().out().println(language.unset(name)));
         // If the cluster uses TLS or auth, default to API version 3, so that the v2 variables are not exported. A v3
         // etcdctl would warn about them and print their values, including the password.
-        variables(
-                        known.name(),
-                        api.orElse(security.equals(Security.NONE) ? 2 : 3),
-                        status.layout(),
-                        OwnerLink.find(new ClusterFiles(known.folder())))
+        variables(known.name(), api.orElse(security.equals(Security.NONE) ? 2 : 3), status.layout(), control(known))
                 .forEach((name, value) -> context.console().out().println(language.set(name, value)));
         return ExitCode.OK;
+    }
+
+    /** A failure is only a warning, because the other variables are useful without the control API. */
+    private Optional<OwnerLink> control(KnownCluster known) throws InterruptedException {
+        try {
+            return Optional.of(ControlRelay.findOrStart(known));
+        } catch (ClusterException e) {
+            context.warn("the control API is not available: " + e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** Returns the environment variables that point clients at the cluster. */
@@ -146,7 +160,7 @@ public final class EnvCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the variables to unset before switching clusters: the TLS and login variables that e3fx exported earlier.
+     * Returns the variables to unset before switching clusters: the control, TLS and login variables that e3fx exported earlier.
      * If the next cluster has auth, also returns {@code ETCDCTL_PASSWORD}, which would override that cluster's root
      * password.
      */
@@ -154,7 +168,9 @@ public final class EnvCommand implements Callable<Integer> {
         Stream<String> exported = Arrays.stream(
                         environment.getOrDefault(EXPORTED, "").split(","))
                 .filter(name -> name.matches("ETCDCTL_\\w+"));
-        return Stream.concat(exported, next.auth() ? Stream.of(EXPORTED, "ETCDCTL_PASSWORD") : Stream.of(EXPORTED))
+        return Stream.concat(
+                        Stream.concat(CONTROL_VARIABLES.stream(), exported),
+                        next.auth() ? Stream.of(EXPORTED, "ETCDCTL_PASSWORD") : Stream.of(EXPORTED))
                 .filter(environment::containsKey);
     }
 }

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemberNames;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.logs.MergedLogs;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -80,9 +81,10 @@ public final class LogsCommand implements Callable<Integer> {
         if (count < 0) {
             throw new ParameterException(spec.commandLine(), "--lines must be 0 or more");
         }
-        ClusterStatus status = context.existingCluster(cluster.name()).readStatus();
+        KnownCluster known = context.existingCluster(cluster.name());
+        ClusterStatus status = known.readStatus();
         MergedLogs logs = new MergedLogs(
-                MemberNames.namedOrAll(status, members).stream()
+                MemberNames.namedOrAll(context, known, status, members).stream()
                         .map(each -> new LogTail(each.member()))
                         .toList(),
                 (position, prefix) -> context.colours().paint(TONES.get(position % TONES.size()), prefix));

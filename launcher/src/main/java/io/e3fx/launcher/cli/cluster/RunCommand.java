@@ -3,20 +3,27 @@ package io.e3fx.launcher.cli.cluster;
 import io.e3fx.launcher.cli.command.BackupFile;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.terminal.ChildProcesses;
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.TemporaryCluster;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.logs.KeptLogs;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +58,12 @@ import picocli.CommandLine.Spec;
             "The command's environment has ETCDCTL_ENDPOINTS, ETCDCTL_API=3, and the variables for --tls and --auth. It also has"
                     + " E3FX_HOME and E3FX_CLUSTER, so that commands such as 'e3fx kill etcd2' act on this cluster.",
             "",
+            "Test code runs such a command with a POST to E3FX_CONTROL_URL, such as /kill/leader,"
+                    + " /fault/lose-responses?count=1 or /reset, and the header 'Authorization: Bearer E3FX_CONTROL_TOKEN'.",
+            "",
             "Examples:",
             "  e3fx run -- go test ./...",
+            "  e3fx run --keep-logs target/etcd-logs -- mvn verify",
             "  e3fx run --members 1 --from fixture.e3fx -- pytest"
         })
 public final class RunCommand implements Callable<Integer> {
@@ -78,6 +89,12 @@ public final class RunCommand implements Callable<Integer> {
                     "Restore the cluster from an etcd snapshot, an etcd data directory or a file written by 'save'.")
     private Optional<Path> from = Optional.empty();
 
+    @Option(
+            names = "--keep-logs",
+            paramLabel = "DIR",
+            description = "If the command or the cluster fails, copy the members' logs to a new directory in DIR.")
+    private Optional<Path> keepLogs = Optional.empty();
+
     @Mixin
     private final ClusterOptions options = new ClusterOptions();
 
@@ -94,15 +111,21 @@ public final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, IOException {
         ClusterSpec wanted = clusterSpec();
+        if (keepLogs.filter(path -> Files.exists(path) && !Files.isDirectory(path))
+                .isPresent()) {
+            throw new ParameterException(spec.commandLine(), "--keep-logs: " + keepLogs.get() + " is not a directory");
+        }
         try (Interruption _ = new Interruption();
                 TemporaryCluster cluster = new TemporaryCluster()) {
-            wanted = options.withMemberFlags(wanted, context, List.of(), List.of());
-            ClusterLayout layout;
-            try (BackupFile backup = new BackupFile(context)) {
-                wanted = backup.complete(wanted);
-                layout = cluster.start(wanted.withSeed(options.readSeed(context::warn)), NodeRuntime.find());
+            int status = CLUSTER_FAILED;
+            try {
+                status = run(cluster, wanted);
+                return status;
+            } finally {
+                if (status != ExitCode.OK) {
+                    keepLogs.ifPresent(parent -> keepLogs(cluster.home(), parent));
+                }
             }
-            return await(start(cluster.home(), layout));
         } catch (ClusterException e) {
             if (Thread.currentThread().isInterrupted()) {
                 return INTERRUPTED; // Not a failure: the interrupt may have aborted a file operation.
@@ -110,6 +133,34 @@ public final class RunCommand implements Callable<Integer> {
             throw new CommandFailure(CLUSTER_FAILED, "cannot start the cluster: " + e.getMessage());
         } catch (InterruptedException _) {
             return INTERRUPTED;
+        }
+    }
+
+    private int run(TemporaryCluster cluster, ClusterSpec given)
+            throws CommandFailure, ClusterException, IOException, InterruptedException {
+        ClusterSpec wanted = options.withMemberFlags(given, context, List.of(), List.of());
+        ClusterLayout layout;
+        try (BackupFile backup = new BackupFile(context)) {
+            wanted = backup.complete(wanted);
+            layout = cluster.start(wanted.withSeed(options.readSeed(context::warn)), NodeRuntime.find());
+        }
+        return await(start(cluster.home(), layout));
+    }
+
+    /** A failure is only a warning, so that it does not hide the exit status. */
+    private void keepLogs(ClusterHome home, Path parent) {
+        KnownCluster known = home.cluster(ClusterName.DEFAULT);
+        try {
+            List<MemberLayout> all =
+                    known.exists() ? known.readStatus().layout().members() : List.of();
+            KeptLogs.copy(all, parent, LocalDateTime.now(ZoneId.systemDefault()))
+                    .ifPresent(folder -> context.console()
+                            .err()
+                            .println("e3fx: the members' logs are in " + folder.toAbsolutePath()));
+        } catch (IOException e) {
+            context.warn("cannot keep the members' logs: " + ClusterException.reason(e));
+        } catch (ClusterException e) {
+            context.warn("cannot keep the members' logs: " + e.getMessage());
         }
     }
 

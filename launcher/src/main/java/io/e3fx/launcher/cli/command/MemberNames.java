@@ -1,9 +1,13 @@
 package io.e3fx.launcher.cli.command;
 
 import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberRoles;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.text.SimilarWord;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Resolves the member names given on the command line. */
 public final class MemberNames {
@@ -27,16 +31,39 @@ public final class MemberNames {
                                         .orElse(": the members are " + String.join(", ", names))));
     }
 
-    /** Returns the named members without duplicates, or all members if {@code names} is empty. */
-    public static List<ClusterStatus.ObservedMember> namedOrAll(ClusterStatus status, List<String> names)
-            throws CommandFailure {
-        if (names.isEmpty()) {
-            return status.members();
+    /**
+     * Returns the names of existing members, without duplicates, for names that may be {@code leader} or {@code follower}.
+     */
+    public static List<String> resolve(
+            KnownCluster known, ClusterStatus status, List<String> words, MemberRoles.Need need)
+            throws CommandFailure, ClusterException, InterruptedException {
+        MemberRoles roles = new MemberRoles(status);
+        Set<String> names = new LinkedHashSet<>();
+        for (String word : words) {
+            if (roles.isRole(word) && !status.isRunning()) {
+                throw CommandFailure.notRunning(known);
+            }
+            names.add(require(status, roles.resolve(word, need)).member().name());
         }
-        List<ClusterStatus.ObservedMember> members = new ArrayList<>();
-        for (String name : names.stream().distinct().toList()) {
+        return List.copyOf(names);
+    }
+
+    /**
+     * Returns the named members without duplicates, or all members if {@code words} is empty. Reports on standard error
+     * which member has a role that was given in place of a name.
+     */
+    public static List<ClusterStatus.ObservedMember> namedOrAll(
+            CommandContext context, KnownCluster known, ClusterStatus status, List<String> words)
+            throws CommandFailure, ClusterException, InterruptedException {
+        Set<ClusterStatus.ObservedMember> members = new LinkedHashSet<>();
+        for (String word : words) {
+            String name = resolve(known, status, List.of(word), MemberRoles.Need.CONNECTED)
+                    .getFirst();
+            if (!name.equals(word)) {
+                context.console().err().println("e3fx: " + word + " is " + name);
+            }
             members.add(require(status, name));
         }
-        return members;
+        return words.isEmpty() ? status.members() : List.copyOf(members);
     }
 }

@@ -12,6 +12,9 @@ import java.util.List;
  */
 record NameFiles(Path home) {
 
+    /** A filter that adds the words {@code leader} and {@code follower} to a list of members, unless that is empty. */
+    private static final String WITH_ROLES = "sed '${p;s/.*/leader/p;s/.*/follower/;}' | sort -u";
+
     /**
      * Returns the bash and zsh functions that list cluster names ({@code _PROGRAM_clusters}) and member names
      * ({@code _PROGRAM_members CLUSTER}).
@@ -31,7 +34,7 @@ record NameFiles(Path home) {
                 "_" + program + "_members() {",
                 "    grep -o '\"name\" *: *\"[^\"]*\"' \"$(_"
                         + program
-                        + "_home)/$1/cluster.json\" 2>/dev/null | cut -d '\"' -f 4",
+                        + "_home)/$1/cluster.json\" 2>/dev/null | cut -d '\"' -f 4 | " + WITH_ROLES,
                 "}");
     }
 
@@ -54,7 +57,7 @@ record NameFiles(Path home) {
                 "function __" + program + "_members",
                 "    grep -o '\"name\" *: *\"[^\"]*\"' (__"
                         + program
-                        + "_home)/$argv[1]/cluster.json 2>/dev/null | cut -d '\"' -f 4",
+                        + "_home)/$argv[1]/cluster.json 2>/dev/null | cut -d '\"' -f 4 | " + WITH_ROLES,
                 "end");
     }
 }

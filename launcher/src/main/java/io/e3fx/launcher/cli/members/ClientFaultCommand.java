@@ -1,6 +1,5 @@
 package io.e3fx.launcher.cli.members;
 
-import io.e3fx.client.admin.ClientFault;
 import io.e3fx.client.admin.ClientFault.Kind;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
@@ -8,17 +7,19 @@ import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberRoles;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
@@ -47,20 +48,11 @@ import picocli.CommandLine.TypeConversionException;
             "  e3fx fault expire-leases --yes"
         })
 public final class ClientFaultCommand extends FaultCommands.Timed {
-    /**
-     * The maximum length of {@code --prefix}. It keeps the URL-encoded command within the line length that
-     * {@code OwnerPort} accepts.
-     */
-    private static final int MAX_PREFIX_BYTES = 256;
 
     @Parameters(index = "0", paramLabel = "KIND", converter = KindName.class, description = "One of the faults below.")
     private Kind kind = Kind.DELAY;
 
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "MEMBER",
-            description = "Member name (default: all running members).")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "MEMBER", description = MemberCommand.MEMBER_OR_ALL)
     private Optional<String> member = Optional.empty();
 
     @Option(
@@ -68,13 +60,13 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
             paramLabel = "TIME",
             converter = TimeSpanOption.class,
             description = "Latency that 'delay' adds; at most 1m (default: 200ms).")
-    private Duration by = Duration.ofMillis(200);
+    private Optional<Duration> by = Optional.empty();
 
     @Option(
             names = "--prefix",
             paramLabel = "PREFIX",
             description = "Affect only keys with this prefix, or the leases that have one.")
-    private String prefix = "";
+    private Optional<String> prefix = Optional.empty();
 
     @Option(
             names = "--count",
@@ -104,53 +96,41 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
     }
 
     @Override
-    ClusterCommand command() {
-        allowIf("--for", kind.hasDuration());
-        allowIf("--by", kind == Kind.DELAY);
-        allowIf("--prefix", kind.takesPrefix());
-        allowIf("--count", kind.takesCount());
-        allowIf("--lease", kind == Kind.EXPIRE_LEASES);
-        if (!lease.map(ClientFault::isLeaseId).orElse(true)) {
-            throw new ParameterException(spec.commandLine(), "--lease must be a hexadecimal or decimal lease ID");
-        }
-        // Reject an empty --prefix, which may come from an unset shell variable. It would apply the fault to all keys
-        // and leases.
-        if (prefix.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--prefix")) {
-            throw new ParameterException(spec.commandLine(), "--prefix must not be empty");
-        }
-        if (prefix.getBytes(StandardCharsets.UTF_8).length > MAX_PREFIX_BYTES) {
-            throw new ParameterException(
-                    spec.commandLine(), "--prefix must have at most " + MAX_PREFIX_BYTES + " bytes");
-        }
-        Duration delay = kind == Kind.DELAY ? requireInRange("--by", by, ClientFault.MAX_DELAY) : Duration.ZERO;
-        if (count.isPresent() && (count.get() < 1 || count.get() > ClientFault.MAX_COUNT)) {
-            throw new ParameterException(spec.commandLine(), "--count must be between 1 and " + ClientFault.MAX_COUNT);
-        }
-        ClientFault fault = new ClientFault(kind, prefix, delay, lease.orElse(""));
-        return new ClusterCommand.Inject(member, count.map(fault::withCount).orElse(fault), duration());
+    void validate() {
+        var _ = command(member);
     }
 
-    private void allowIf(String option, boolean applies) {
-        if (!applies && spec.commandLine().getParseResult().hasMatchedOption(option)) {
-            throw new ParameterException(spec.commandLine(), option + " does not apply to " + kind);
-        }
+    private ClusterCommand command(Optional<String> name) {
+        return parse(
+                Stream.concat(Stream.of("fault", kind.toString()), name.stream())
+                        .toList(),
+                Map.of(
+                        "by",
+                        by.map(TimeSpan::format),
+                        "prefix",
+                        prefix,
+                        "count",
+                        count.map(String::valueOf),
+                        "lease",
+                        lease));
     }
 
     @Override
     void run(KnownCluster known, ClusterStatus status)
             throws CommandFailure, ClusterException, InterruptedException, IOException {
-        if (member.isPresent()) {
-            requireUp(known, status, member.get());
-        }
+        Optional<String> name = member.isPresent()
+                ? Optional.of(requireUp(known, status, member.get(), MemberRoles.Need.CONNECTED))
+                : member;
         requireRunning(known, status);
         if (kind.destroysData()) {
             String leases = lease.map(id -> "lease " + id)
-                    .orElse(prefix.isEmpty() ? "every lease" : "every lease with a key under " + prefix);
+                    .orElse(prefix.map(text -> "every lease with a key under " + text)
+                            .orElse("every lease"));
             yes.confirm(
                     context,
                     (kind == Kind.COMPACT ? "the v3 history" : leases + " and all its keys") + " in cluster '"
                             + known.name() + "'");
         }
-        send(known, command());
+        send(known, command(name));
     }
 }

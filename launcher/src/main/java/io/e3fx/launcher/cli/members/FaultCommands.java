@@ -1,15 +1,20 @@
 package io.e3fx.launcher.cli.members;
 
-import io.e3fx.client.admin.ClientFault;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberRoles;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.CommandCodec;
+import io.e3fx.launcher.cluster.owner.CommandWords;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,49 +37,46 @@ public final class FaultCommands {
         @Option(
                 names = "--for",
                 paramLabel = "TIME",
-                defaultValue = "60s",
                 converter = TimeSpanOption.class,
                 description = "Duration of the fault, such as 30s, 5m or 1m30s; at most 1h (default: 60s).")
-        private Duration time = Duration.ofMinutes(1);
+        private Optional<Duration> time = Optional.empty();
 
         Timed(CommandContext context) {
             super(context);
         }
 
-        /** Returns the command to send. Throws a {@link ParameterException} if an option is invalid. */
-        abstract ClusterCommand command();
-
-        @Override
-        final void validate() {
-            var _ = command();
-        }
-
-        final Duration duration() {
-            return requireInRange("--for", time, ClientFault.MAX_DURATION);
-        }
-
-        final Duration requireInRange(String option, Duration value, Duration max) {
-            if (value.isPositive() && value.compareTo(max) <= 0) {
-                return value;
+        /** Validates the command's words and options, which get {@code --for} added. */
+        final ClusterCommand parse(List<String> words, Map<String, Optional<String>> options) {
+            Map<String, String> given = new HashMap<>();
+            options.forEach((name, value) -> value.ifPresent(text -> given.put(name, text)));
+            time.ifPresent(value -> given.put("for", TimeSpan.format(value)));
+            try {
+                return CommandCodec.parse(new CommandWords(words, given), "--");
+            } catch (IllegalArgumentException e) {
+                throw new ParameterException(spec.commandLine(), e.getMessage(), e);
             }
-            throw new ParameterException(
-                    spec.commandLine(), option + " must be between 1ms and " + TimeSpan.format(max));
         }
     }
 
     abstract static class PeerFault extends Timed {
-        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
-        String member = "";
+        @Parameters(paramLabel = "MEMBER", description = MemberCommand.MEMBER)
+        private String member = "";
 
         PeerFault(CommandContext context) {
             super(context);
         }
 
+        abstract ClusterCommand command(String name);
+
+        @Override
+        final void validate() {
+            var _ = command(member);
+        }
+
         @Override
         final void run(KnownCluster known, ClusterStatus status)
                 throws CommandFailure, ClusterException, InterruptedException {
-            requireUp(known, status, member);
-            send(known, command());
+            send(known, command(requireUp(known, status, member, MemberRoles.Need.CONNECTED)));
         }
     }
 
@@ -92,8 +94,8 @@ public final class FaultCommands {
         }
 
         @Override
-        ClusterCommand command() {
-            return new ClusterCommand.Isolate(member, duration());
+        ClusterCommand command(String name) {
+            return parse(List.of("isolate", name), Map.of());
         }
     }
 
@@ -109,18 +111,17 @@ public final class FaultCommands {
         @Option(
                 names = "--by",
                 paramLabel = "TIME",
-                defaultValue = "200ms",
                 converter = TimeSpanOption.class,
                 description = "Latency added to each message; at most 1m (default: 200ms).")
-        private Duration by = Duration.ofMillis(200);
+        private Optional<Duration> by = Optional.empty();
 
         public Slow(CommandContext context) {
             super(context);
         }
 
         @Override
-        ClusterCommand command() {
-            return new ClusterCommand.Slow(member, requireInRange("--by", by, ClientFault.MAX_DELAY), duration());
+        ClusterCommand command(String name) {
+            return parse(List.of("slow", name), Map.of("by", by.map(TimeSpan::format)));
         }
     }
 
@@ -133,7 +134,7 @@ public final class FaultCommands {
             footer = {"", "Examples:", "  e3fx heal", "  e3fx heal -c demo etcd2"})
     public static final class Heal extends MemberCommand {
 
-        @Parameters(arity = "0..1", paramLabel = "MEMBER", description = "Member name (default: all running members).")
+        @Parameters(arity = "0..1", paramLabel = "MEMBER", description = MemberCommand.MEMBER_OR_ALL)
         private Optional<String> member = Optional.empty();
 
         public Heal(CommandContext context) {
@@ -143,10 +144,12 @@ public final class FaultCommands {
         @Override
         void run(KnownCluster known, ClusterStatus status)
                 throws CommandFailure, ClusterException, InterruptedException {
-            if (member.isPresent()) {
-                requireUp(known, status, member.get());
-            }
-            send(known, new ClusterCommand.Heal(member));
+            send(
+                    known,
+                    new ClusterCommand.Heal(
+                            member.isPresent()
+                                    ? Optional.of(requireUp(known, status, member.get(), MemberRoles.Need.FAULTY))
+                                    : member));
         }
     }
 }

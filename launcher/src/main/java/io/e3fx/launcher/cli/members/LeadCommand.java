@@ -4,6 +4,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberRoles;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import picocli.CommandLine.Command;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  e3fx lead etcd2", "  e3fx lead -c demo etcd3"})
 public final class LeadCommand extends MemberCommand {
 
-    @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
+    @Parameters(paramLabel = "MEMBER", description = MemberCommand.MEMBER)
     private String member = "";
 
     public LeadCommand(CommandContext context) {
@@ -25,7 +26,6 @@ public final class LeadCommand extends MemberCommand {
 
     @Override
     void run(KnownCluster known, ClusterStatus status) throws CommandFailure, ClusterException, InterruptedException {
-        var _ = requireUp(known, status, member);
-        send(known, new ClusterCommand.Lead(member));
+        send(known, new ClusterCommand.Lead(requireUp(known, status, member, MemberRoles.Need.CONNECTED)));
     }
 }

@@ -6,6 +6,7 @@ import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemberNames;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberRoles;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -53,7 +54,7 @@ public final class LifecycleCommand extends MemberCommand {
 
     private final Kind kind;
 
-    @Parameters(arity = "1..*", paramLabel = "MEMBER", description = "Member name, such as etcd2.")
+    @Parameters(arity = "1..*", paramLabel = "MEMBER", description = MemberCommand.MEMBER)
     private List<String> members = new ArrayList<>();
 
     private LifecycleCommand(CommandContext context, Kind kind) {
@@ -74,13 +75,15 @@ public final class LifecycleCommand extends MemberCommand {
 
     @Override
     void run(KnownCluster known, ClusterStatus status) throws CommandFailure, ClusterException, InterruptedException {
-        for (String member : members) {
-            MemberNames.require(status, member);
-        }
-        for (String member : members) {
+        List<String> names = MemberNames.resolve(
+                known,
+                status,
+                members,
+                MemberRoles.Need.of(kind.commands(members).getFirst()));
+        for (String member : names) {
             checkProcessState(known, status, member);
         }
-        for (ClusterCommand command : kind.commands(members)) {
+        for (ClusterCommand command : kind.commands(names)) {
             send(known, command);
         }
     }

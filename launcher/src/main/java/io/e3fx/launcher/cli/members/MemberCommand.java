@@ -7,12 +7,14 @@ import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemberNames;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberRoles;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,6 +29,9 @@ import picocli.CommandLine.Mixin;
             "3:the cluster is not running"
         })
 abstract class MemberCommand implements Callable<Integer> {
+
+    static final String MEMBER = "Member name, such as etcd2, or leader or follower.";
+    static final String MEMBER_OR_ALL = "Member name, leader or follower (default: all running members).";
 
     final CommandContext context;
 
@@ -63,16 +68,16 @@ abstract class MemberCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the named member, which must be running and not paused.
+     * Returns the name of the member that the word means, which must be running and not paused.
      *
      * @throws CommandFailure if the member is unknown, not running or paused; the message suggests a fix
      */
-    static ClusterStatus.ObservedMember requireUp(KnownCluster known, ClusterStatus status, String name)
-            throws CommandFailure {
-        ClusterStatus.ObservedMember member = MemberNames.require(status, name);
+    static String requireUp(KnownCluster known, ClusterStatus status, String word, MemberRoles.Need need)
+            throws CommandFailure, ClusterException, InterruptedException {
+        String name = MemberNames.resolve(known, status, List.of(word), need).getFirst();
         requireRunning(known, status);
-        return switch (member.state()) {
-            case ProcessState.Up _ -> member;
+        return switch (MemberNames.require(status, name).state()) {
+            case ProcessState.Up _ -> name;
             case ProcessState.Paused _ ->
                 throw new CommandFailure(
                         ExitCode.FAILED,

@@ -7,10 +7,12 @@ import io.e3fx.launcher.cli.command.MemberNames;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberRoles;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -29,7 +31,7 @@ public final class MembershipCommands {
         @Mixin
         private final YesOption yes = new YesOption();
 
-        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
+        @Parameters(paramLabel = "MEMBER", description = MemberCommand.MEMBER)
         private String member = "";
 
         private final Function<String, ClusterCommand> command;
@@ -42,10 +44,11 @@ public final class MembershipCommands {
         @Override
         final void run(KnownCluster known, ClusterStatus status)
                 throws CommandFailure, ClusterException, InterruptedException, IOException {
-            var _ = MemberNames.require(status, member);
+            String name = MemberNames.resolve(known, status, List.of(member), MemberRoles.Need.CONNECTED)
+                    .getFirst();
             requireRunning(known, status);
-            yes.confirm(context, "the data of member " + member);
-            send(known, command.apply(member));
+            yes.confirm(context, "the data of member " + name);
+            send(known, command.apply(name));
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  * <li>{@code stop-PID}: asks that member to stop; only on Windows
  * <li>{@code owner}: the PID of the owner process, and the client URLs
  * <li>{@code orders}: the port on which the owner accepts commands, and their secret; readable only by the user
+ * <li>{@code control}: the same for the process that serves the control API of a detached cluster
  * <li>{@code initial.snap}: the snapshot from which the initial members bootstrap; deleted once all have started
  * <li>{@code seeding}: exists until all keys of the seed file have been written
  * <li>{@code secrets}, {@code auth-enabled}: see {@link ClusterSecrets}
@@ -84,6 +85,10 @@ public final class ClusterFiles {
 
     public Path commandPortFile() {
         return commandPortFile;
+    }
+
+    public Path relayPortFile() {
+        return folder.resolve("control");
     }
 
     /** Returns whether the cluster record exists, even if it is corrupt. */

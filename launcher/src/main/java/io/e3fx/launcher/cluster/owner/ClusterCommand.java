@@ -23,6 +23,9 @@ public sealed interface ClusterCommand {
         String resolveMember(ClusterCommand command, String word) throws ClusterException, InterruptedException;
     }
 
+    /** A command that needs only the members' admin APIs, and not their processes. */
+    sealed interface Admin extends ClusterCommand {}
+
     /**
      * Starts stopped members. All are started before any is awaited, because they may need each other for a quorum.
      *
@@ -56,19 +59,19 @@ public sealed interface ClusterCommand {
     record Resume(String member) implements ClusterCommand {}
 
     /** Transfers leadership to a member, and waits until it is the leader. */
-    record Lead(String member) implements ClusterCommand {}
+    record Lead(String member) implements Admin {}
 
     /** Temporarily drops all traffic between a member and its peers. */
-    record Isolate(String member, Duration duration) implements ClusterCommand {}
+    record Isolate(String member, Duration duration) implements Admin {}
 
     /** Temporarily delays all traffic between a member and its peers. */
-    record Slow(String member, Duration latency, Duration duration) implements ClusterCommand {}
+    record Slow(String member, Duration latency, Duration duration) implements Admin {}
 
     /** Injects a client-facing fault into one member, or into all running members if none is given. */
-    record Inject(Optional<String> member, ClientFault fault, Duration duration) implements ClusterCommand {}
+    record Inject(Optional<String> member, ClientFault fault, Duration duration) implements Admin {}
 
     /** Clears the injected faults of one member, or of all members if none is given. */
-    record Heal(Optional<String> member) implements ClusterCommand {}
+    record Heal(Optional<String> member) implements Admin {}
 
     /** Returns a temporary cluster to its initial state, between two tests. Other clusters reject it. */
     record Reset() implements ClusterCommand {}

@@ -78,6 +78,7 @@ public final class CommandCodec {
         options.put("lease", fault.lease());
         options.put("by", fault.delay().isZero() ? "" : TimeSpan.format(fault.delay()));
         options.put("for", fault.kind().hasDuration() ? TimeSpan.format(duration) : "");
+        fault.count().ifPresent(count -> options.put("count", Integer.toString(count.requests())));
         options.values().removeIf(String::isEmpty);
         return options;
     }
@@ -141,9 +142,20 @@ public final class CommandCodec {
         }
         String lease = kind == Kind.EXPIRE_LEASES ? option("lease").orElse("") : "";
         if (!lease.isEmpty() && !ClientFault.isLeaseId(lease)) {
-            throw invalid("lease", "must be a hexadecimal lease ID");
+            throw invalid("lease", "must be a hexadecimal or decimal lease ID");
         }
-        return new ClusterCommand.Inject(optionalMember(), new ClientFault(kind, prefix, delay, lease), duration);
+        ClientFault fault = new ClientFault(kind, prefix, delay, lease);
+        Optional<Integer> count = kind.takesCount() ? option("count").map(this::count) : Optional.empty();
+        return new ClusterCommand.Inject(
+                optionalMember(), count.map(fault::withCount).orElse(fault), duration);
+    }
+
+    private int count(String digits) {
+        int count = digits.matches("[0-9]{1,9}") ? Integer.parseInt(digits) : 0;
+        if (count < 1 || count > ClientFault.MAX_COUNT) {
+            throw invalid("count", "must be between 1 and " + ClientFault.MAX_COUNT);
+        }
+        return count;
     }
 
     private String name() {

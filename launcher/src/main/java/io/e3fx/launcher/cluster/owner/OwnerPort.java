@@ -19,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -81,13 +82,20 @@ public final class OwnerPort implements AutoCloseable {
         listener.start();
     }
 
+    /** Whether the port file still names this port. */
+    public boolean isPublished() {
+        return OwnerLink.read(portFile).equals(Optional.of(link));
+    }
+
     /**
      * Stops listening. Waits briefly for commands in progress, so that a shutdown command can still send its response.
      */
     @Override
     public void close() {
         try {
-            Files.deleteIfExists(portFile);
+            if (isPublished()) {
+                Files.deleteIfExists(portFile);
+            }
             socket.close();
             listener.interrupt();
             if (listener.getState() != Thread.State.NEW) {
@@ -200,19 +208,18 @@ public final class OwnerPort implements AutoCloseable {
 
     private static boolean isForTests(ClusterCommand command) {
         return switch (command) {
-            case ClusterCommand.Start _,
-                    ClusterCommand.StartAfter _,
+            case ClusterCommand.Admin _,
+                    ClusterCommand.Start _,
                     ClusterCommand.Stop _,
                     ClusterCommand.Kill _,
                     ClusterCommand.Pause _,
                     ClusterCommand.Resume _,
-                    ClusterCommand.Lead _,
-                    ClusterCommand.Isolate _,
-                    ClusterCommand.Slow _,
-                    ClusterCommand.Inject _,
-                    ClusterCommand.Heal _,
                     ClusterCommand.Reset _ -> true;
-            case ClusterCommand.Add _, ClusterCommand.Remove _, ClusterCommand.Wipe _, ClusterCommand.Down _ -> false;
+            case ClusterCommand.StartAfter _,
+                    ClusterCommand.Add _,
+                    ClusterCommand.Remove _,
+                    ClusterCommand.Wipe _,
+                    ClusterCommand.Down _ -> false;
         };
     }
 

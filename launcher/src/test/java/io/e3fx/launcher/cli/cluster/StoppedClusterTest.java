@@ -326,7 +326,8 @@ class StoppedClusterTest {
     @Test
     void unsetsVariablesWithShellSpecificSyntax() {
         assertThat(run("env", "--unset", "--shell", "sh").out())
-                .isEqualTo("unset E3FX_CLUSTER\nunset ETCDCTL_API\nunset ETCDCTL_ENDPOINTS\n");
+                .isEqualTo("unset E3FX_CLUSTER\nunset ETCDCTL_API\nunset ETCDCTL_ENDPOINTS\n"
+                        + "unset E3FX_CONTROL_URL\nunset E3FX_CONTROL_TOKEN\n");
         assertThat(CommandRun.of(Map.of("SHELL", "/usr/bin/fish"), "env", "-u").out())
                 .startsWith("set -e E3FX_CLUSTER\n");
         assertThat(run("env", "-u", "-s", "powershell").out())

@@ -138,10 +138,12 @@ class CompletionTest {
     @ParameterizedTest
     @EnumSource
     void completesMembersOfSelectedCluster(Completion.Shell shell) throws Exception {
-        assertThat(candidates(shell, "stop", "")).containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
+        assertThat(candidates(shell, "stop", ""))
+                .containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3", "leader", "follower");
         assertThat(candidates(shell, "logs", "-f", "etcd1", "etc"))
                 .containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
-        assertThat(candidates(shell, "stop", "-c", "dev.2", "")).containsExactlyInAnyOrder("etcd1", "etcd2", "other.x");
+        assertThat(candidates(shell, "stop", "-c", "dev.2", ""))
+                .containsExactlyInAnyOrder("etcd1", "etcd2", "other.x", "leader", "follower");
         assertThat(candidates(shell, "stop", "--cluster", "dev.2", "o")).containsExactly("other.x");
         assertThat(candidates(shell, "stop", "-c", "nosuch", "")).isEmpty();
     }

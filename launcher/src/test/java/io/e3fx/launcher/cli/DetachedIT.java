@@ -16,9 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -81,6 +83,28 @@ class DetachedIT {
                 .isEqualTo(new CommandRun(0, "default: all members are stopped; the data is kept\n", ""));
         assertThat(run("down").status()).isEqualTo(3);
         assertThat(run("ps").out()).doesNotContain(" Up ").contains("Stopped");
+    }
+
+    @Test
+    void controlUrlOfDetachedClusterLastsUntilItStops() throws Exception {
+        String exports = run("env", "-s", "sh").out();
+        Map<String, String> variables = Pattern.compile("(E3FX_CONTROL_\\w+)='?([^'\\s]+)")
+                .matcher(exports)
+                .results()
+                .collect(Collectors.toMap(match -> match.group(1), match -> match.group(2)));
+        Path portFile = home.resolve("clusters", "default", "control");
+
+        assertThat(run("env", "-s", "sh").out()).isEqualTo(exports);
+        assertThat(ControlCall.post(variables, "/fault/lose-responses?count=1")).startsWith("200 ");
+        assertThat(ControlCall.post(variables, "/kill/leader")).contains("was killed");
+        assertThat(ControlCall.post(variables, "/start/leader")).contains("is ready at");
+        assertThat(ControlCall.post(variables, "/kill/etcd9")).startsWith("404 ");
+        assertThat(ControlCall.post(variables, "/reset")).startsWith("409 ").contains("only a cluster of 'e3fx run'");
+        assertThat(run("ls").out()).contains("detached", "3 of 3");
+
+        assertThat(portFile).exists();
+        assertThat(run("down").status()).isZero();
+        ClusterFixture.await("the relay exits", TIMEOUT, () -> Files.notExists(portFile));
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,8 +54,9 @@ class RunIT {
 
     @Test
     void concurrentRunsUseSeparateClustersAndPropagateExitStatus() throws Exception {
-        Process one = start("-m", "1", "--", "sh", "-c", SCRIPT);
-        Process three = start("sh", "-c", SCRIPT);
+        Path logs = folder.resolve("logs");
+        Process one = start("-m", "1", "--keep-logs", logs.toString(), "--", "sh", "-c", SCRIPT);
+        Process three = start("--keep-logs", logs.toString(), "sh", "-c", SCRIPT);
         Map<String, String> first = variables(one);
         Map<String, String> second = variables(three);
         List<ProcessHandle> children = three.descendants().toList();
@@ -66,9 +68,30 @@ class RunIT {
         assertThat(run(first, "env -s sh").out()).contains("export ETCDCTL_API=2\n");
         assertThat(run(first, "env -s sh --api 3").out()).contains("export ETCDCTL_API=3\n");
 
+        assertThat(run(first, "env -s sh").out())
+                .contains(first.get("E3FX_CONTROL_URL"), first.get("E3FX_CONTROL_TOKEN"));
+        assertThat(ControlCall.post(first, "/kill/follower")).startsWith("409 ").contains("only one member");
+        assertControlsByRole(second);
+
         assertThat(finish(one, 0)).isZero();
+        assertThat(logs).doesNotExist();
         assertThat(finish(three, 42)).isEqualTo(42);
         assertNothingIsLeft(children);
+        try (Stream<Path> kept = Files.walk(logs)) {
+            assertThat(kept.filter(Files::isRegularFile).map(file -> String.valueOf(file.getFileName())))
+                    .containsExactlyInAnyOrder("etcd1.log", "etcd2.log", "etcd3.log");
+        }
+    }
+
+    private static void assertControlsByRole(Map<String, String> variables) throws Exception {
+        assertThat(ControlCall.post(variables, "/lead/etcd2")).startsWith("200 ");
+        assertThat(ControlCall.post(variables, "/isolate/leader?for=5m"))
+                .isEqualTo("200 {\"message\":\"etcd2 is isolated for 5m\",\"member\":\"etcd2\"}");
+        assertThat(run(variables, "kill leader").out()).matches("etcd[13] was killed\n");
+        assertThat(ControlCall.post(variables, "/kill/leader"))
+                .startsWith("409 ")
+                .contains("no quorum");
+        assertThat(ControlCall.post(variables, "/heal")).startsWith("200 ");
     }
 
     @Test

@@ -126,8 +126,8 @@ class StoppedClusterTest {
     void suggestsSimilarNameForUnknownMember() {
         assertThat(run("start", "-c", "demo", "etdc2"))
                 .isEqualTo(new CommandRun(1, "", "e3fx: unknown member 'etdc2': did you mean 'etcd2'?\n"));
-        assertThat(run("logs", "-c", "demo", "leader").err())
-                .isEqualTo("e3fx: unknown member 'leader': the members are etcd1, etcd2, etcd3\n");
+        assertThat(run("logs", "-c", "demo", "master").err())
+                .isEqualTo("e3fx: unknown member 'master': the members are etcd1, etcd2, etcd3\n");
         assertThat(run("eject", "-c", "demo", "etcd4").status()).isEqualTo(1);
     }
 

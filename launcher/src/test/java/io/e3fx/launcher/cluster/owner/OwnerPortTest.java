@@ -8,6 +8,7 @@ import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class OwnerPortTest {
@@ -109,6 +112,94 @@ class OwnerPortTest {
         assertThatThrownBy(() -> guess.send(new ClusterCommand.Down()))
                 .hasMessageContaining("token is missing or wrong");
         assertThat(executed).isEmpty();
+    }
+
+    @Test
+    void appliesDefaultsAndReportsResolvedMember() throws Exception {
+        String response = post("/fault/delay/leader?prefix=/a%20b&count=2", "");
+
+        assertThat(response).startsWith("HTTP/1.1 200 ").endsWith(",\"member\":\"etcd3\"}\n");
+        assertThat(executed)
+                .map(command -> CommandCodec.format(command).target())
+                .containsExactly("/fault/delay/etcd3?by=200ms&count=2&for=1m&prefix=%2Fa+b");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            /                              | 404 | unknown command ''
+            /explode                       | 404 | unknown command 'explode'
+            /kill                          | 400 | kill needs a member
+            /kill/etcd1/etcd2              | 400 | kill takes only one member
+            /heal/                         | 400 | has an empty segment
+            /reset/etcd1                   | 400 | reset takes no member
+            /fault                         | 400 | fault needs a kind
+            /fault/fire                    | 400 | unknown fault 'fire'
+            /fault/delay?prefx=/a          | 400 | 'prefx' does not apply to delay, which takes for, by, prefix, count
+            /fault/delay?count=0           | 400 | 'count' must be between 1 and 1000000
+            /fault/delay?count=1&count=2   | 400 | 'count' is given twice
+            /fault/delay?prefix=%zz        | 400 | invalid percent-encoding
+            /fault/expire-leases?lease=    | 400 | 'lease' must not be empty
+            /isolate/etcd1?for=2h          | 400 | 'for' must be between 1ms and 1h
+            /isolate/etcd1?for=soon        | 400 | invalid duration 'soon'
+            /down                          | 403 | does not allow this command
+            /add                           | 403 | does not allow this command
+            /remove/etcd1                  | 403 | does not allow this command
+            /wipe/leader                   | 403 | does not allow this command
+            """)
+    void rejectsInvalidAndDestructiveCalls(String target, int status, String error) throws Exception {
+        assertThat(post(target, "")).startsWith("HTTP/1.1 " + status).contains("{\"error\":", error);
+        assertThat(executed).isEmpty();
+    }
+
+    @Test
+    void rejectsBrowsersBodiesOtherMethodsAndMissingToken() throws Exception {
+        String token = "Authorization: Bearer " + port.link().controlToken() + "\r\n";
+
+        assertThat(post("/heal", "Origin: http://localhost\r\n")).startsWith("HTTP/1.1 403");
+        assertThat(post("/heal", "Content-Length: 7\r\n\r\ncount=1")).contains("put the options in the query");
+        assertThat(raw(port.link().port(), "GET /heal HTTP/1.1\r\n" + token + "\r\n"))
+                .startsWith("HTTP/1.1 405");
+        assertThat(raw(port.link().port(), "POST /heal HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 401");
+        assertThat(executed).isEmpty();
+        assertThat(post("/heal", "Transfer-Encoding: chunked\r\n\r\n0\r\n")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void earlierReleaseFindsOwnerButCannotCommandIt() throws Exception {
+        OwnerLink link = port.link();
+
+        assertThat(raw(link.port(), link.secret() + " hello\n")).startsWith("ok ");
+        assertThat(raw(link.port(), link.secret() + " down\n")).startsWith("error a newer release");
+    }
+
+    @Test
+    void findsAndStopsOwnerOfEarlierRelease() throws Exception {
+        try (ServerSocket earlier = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            Files.writeString(files.commandPortFile(), earlier.getLocalPort() + " secret\n");
+            FutureTask<List<String>> lines =
+                    new FutureTask<>(() -> List.of(respond(earlier, "ok hello"), respond(earlier, "ok stopped")));
+            Thread.ofPlatform().start(lines);
+
+            assertThat(OwnerLink.find(files).orElseThrow().send(new ClusterCommand.Down()))
+                    .contains("stopped");
+            assertThat(lines.get()).containsExactly("secret hello", "secret down");
+        }
+    }
+
+    private static String respond(ServerSocket server, String response) throws Exception {
+        try (Socket socket = server.accept()) {
+            ControlConnection connection = new ControlConnection(socket);
+            String line = connection.readLine();
+            connection.write(response + "\n");
+            return line;
+        }
+    }
+
+    private String post(String target, String headers) throws Exception {
+        return raw(
+                port.link().port(),
+                "POST " + target + " HTTP/1.1\r\nAuthorization: Bearer "
+                        + port.link().controlToken() + "\r\n" + headers + "\r\n");
     }
 
     @Test

@@ -38,7 +38,7 @@ class ArchitectureTest {
             cli.members: cli.command cli.terminal cluster..
             cli.terminal:
             cli.transfer: cli.command cli.eject cli.terminal cluster.. health recovery transfer usage
-            cluster: transfer cluster.files cluster.logs cluster.owner cluster.ports cluster.process cluster.spec
+            cluster: reset transfer cluster.files cluster.logs cluster.owner cluster.ports cluster.process cluster.spec
             cluster.doctor: cluster cluster.ports cluster.process cluster.spec
             cluster.files: cluster.ports cluster.process cluster.spec
             cluster.logs: cluster.spec
@@ -49,6 +49,7 @@ class ArchitectureTest {
             experiment: cluster..
             health: usage
             recovery: cluster..
+            reset:
             transfer:
             usage:
             """);

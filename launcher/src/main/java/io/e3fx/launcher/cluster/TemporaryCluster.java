@@ -25,6 +25,7 @@ public final class TemporaryCluster implements AutoCloseable {
     private final ClusterHome home;
     private @Nullable PortReservation ports;
     private @Nullable LocalCluster cluster;
+    private @Nullable ClusterReset reset;
 
     /** Creates a home directory for the cluster in the system's temporary directory. */
     public TemporaryCluster() throws IOException {
@@ -58,6 +59,12 @@ public final class TemporaryCluster implements AutoCloseable {
             throw e;
         }
         requireReady(opened);
+        ClusterReset action = new ClusterReset(opened);
+        reset = action;
+        if (spec.seed().isPresent() || spec.snapshot().isPresent()) {
+            action.recordKeys();
+        }
+        opened.allowReset(action);
         return opened.layout();
     }
 
@@ -74,7 +81,8 @@ public final class TemporaryCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (PortReservation _ = ports) {
+        try (PortReservation _ = ports;
+                ClusterReset _ = reset) {
             if (cluster != null) {
                 cluster.stopAndClose();
             }

@@ -2,11 +2,22 @@ package io.e3fx.launcher.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.StartedMembers;
 import io.e3fx.launcher.cluster.spec.StartedMembers.Program;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -33,6 +45,8 @@ class CommandsBenchmark {
     private static final Duration REACTION_TIME = Duration.ofSeconds(1);
     private static final String ETCD = "etcd";
     private static final String UP = "`e3fx up -d`, new cluster";
+    private static final String RESET = "reset of `e3fx run` to a seed of 100 keys";
+    private static final int RESETS = 9;
     private static final String GET = "`e3fx etcdctl get foo`";
 
     @TempDir
@@ -47,6 +61,7 @@ class CommandsBenchmark {
         String baseline = System.getProperty("e3fx.baseline", "");
         for (int round = 0; round < ROUNDS; round++) {
             timeE3fx(ours);
+            timeResets(ours);
             timeEtcd();
             if (!baseline.isEmpty()) {
                 timeE3fx(baseline);
@@ -87,6 +102,47 @@ class CommandsBenchmark {
         }
     }
 
+    /** Before each reset, a test deletes ten keys of the seed, changes one and adds ten on a lease. */
+    private void timeResets(String e3fx) throws Exception {
+        Path home = Files.createTempDirectory(folder, "run");
+        Path seed = Files.write(
+                home.resolve("seed.properties"),
+                IntStream.range(0, 100).mapToObj("k%02d=value"::formatted).toList());
+        String script = "echo $ETCDCTL_ENDPOINTS $E3FX_CONTROL_URL $E3FX_CONTROL_TOKEN; cat";
+        Process run = builder(home, e3fx, "run", "--seed", seed.toString(), "--", "sh", "-c", script)
+                .redirectOutput(ProcessBuilder.Redirect.PIPE)
+                .start();
+        String[] words = run.inputReader().readLine().split(" ", -1);
+        HttpRequest reset = HttpRequest.newBuilder(URI.create(words[1] + "/reset"))
+                .header("Authorization", "Bearer " + words[2])
+                .POST(HttpRequest.BodyPublishers.noBody())
+                .build();
+        List<Double> times = new ArrayList<>();
+        try (HttpClient http = HttpClient.newHttpClient();
+                V3Client client = new V3Client(
+                        Stream.of(words[0].split(",", -1)).map(Endpoint::parse).toList(), ClientOptions.defaults())) {
+            while (times.size() < RESETS) {
+                Ttl lease = new Ttl.OnLease(client.leases().grant(Duration.ofMinutes(1)));
+                List<Write> writes = new ArrayList<>(List.of(Write.update(Key.of("k50"), Bytes.of("new"), Ttl.NONE)));
+                for (int i = 0; i < 10; i++) {
+                    writes.add(Write.delete(Key.of("k1" + i)));
+                    writes.add(Write.create(Key.of("new" + i), Bytes.of("new"), lease));
+                }
+                assertThat(writes.stream().map(client.keys()::write)).allMatch(WriteOutcome.Applied.class::isInstance);
+                long start = System.nanoTime();
+                assertThat(http.send(reset, HttpResponse.BodyHandlers.discarding())
+                                .statusCode())
+                        .isEqualTo(200);
+                times.add((System.nanoTime() - start) / 1e9);
+            }
+        } finally {
+            run.getOutputStream().close();
+            run.waitFor();
+        }
+        add(RESET, e3fx, times.stream().sorted().toList().get(RESETS / 2));
+        add("the first such reset", e3fx, times.getFirst());
+    }
+
     private void timeApp(String e3fx) throws Exception {
         Path home = Files.createTempDirectory(folder, "app");
         AppScreen screen = new AppScreen();
@@ -113,7 +169,9 @@ class CommandsBenchmark {
         try (StartedMembers members = StartedMembers.start(Program.ETCD, home)) {
             Endpoint member = members.endpoints().getFirst();
             HttpConnection.awaitWrite(member);
-            add(UP, ETCD, (System.nanoTime() - start) / 1e9);
+            double startSeconds = (System.nanoTime() - start) / 1e9;
+            add(UP, ETCD, startSeconds);
+            add(RESET, ETCD, startSeconds);
             run(home, "etcdctl", "--endpoints=" + member, "put", "foo", "bar");
             add(GET, ETCD, run(home, "etcdctl", "--endpoints=" + member, "get", "foo"));
         }

@@ -62,7 +62,7 @@ record ClientListeners(NodeConfig config) {
         Optional<ServerTls> tls = url.scheme().isSecure()
                 ? Optional.of(ServerTls.open(config.access().clientTls().orElseThrow()))
                 : Optional.empty();
-        return new Listener(url.address(), tls, protocols);
+        return new Listener(url.address(), tls, protocols, config.access().isOfLocalCluster());
     }
 
     private ApiSettings settings(List<Listener> listeners) {

@@ -43,6 +43,15 @@ class SecureClusterIT {
                     .contains("Insufficient credentials");
             assertThat(shell("curl -s --cacert \"$ETCDCTL_CACERT\" $ETCDCTL_ENDPOINTS/version"))
                     .isEmpty();
+            assertThat(run("logs")).doesNotContain("common name");
+            for (int i = 0; i < 2; i++) {
+                assertThat(
+                                shell(
+                                        "curl -s --cacert \"$ETCDCTL_CACERT\" --cert \"$ETCDCTL_CERT\" --key \"$ETCDCTL_KEY\""
+                                                + " $ETCDCTL_ENDPOINTS/v3/auth/authenticate -d '{\"name\":\"root\",\"password\":\"'${ETCDCTL_USER#*:}'\"}'"))
+                        .contains("\"token\"");
+            }
+            assertThat(run("logs")).containsOnlyOnce("a certificate with a common name");
             run("save", home.resolve("saved").toString());
             for (String api : List.of("2", "3")) {
                 run("bench", "--api", api, "-l", "get", "-n", "1", "--rounds", "1", "--time", "100ms");

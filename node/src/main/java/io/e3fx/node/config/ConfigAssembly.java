@@ -48,6 +48,7 @@ final class ConfigAssembly {
         return new Access(
                 settings.value(Flags.CORS),
                 settings.value(Flags.HOST_WHITELIST),
+                settings.value(Flags.LOCAL_CLUSTER),
                 TlsAssembly.client(settings, clientUrls, forClients),
                 TlsAssembly.peer(settings, urls.listenPeer(), forPeers),
                 settings.value(Flags.ENABLE_V2) ? V2Api.SERVED : V2Api.OFF,

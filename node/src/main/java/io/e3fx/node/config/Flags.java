@@ -177,6 +177,12 @@ final class Flags {
             "false",
             PROCESS,
             "Allow injecting faults and clock skew, for testing.");
+    static final Flag<Boolean> LOCAL_CLUSTER = supportedFlag(
+            "local-cluster",
+            FlagTypes.SWITCH,
+            "false",
+            PROCESS,
+            "Serve the admin API only at 127.0.0.1, and check host names on all addresses as on loopback.");
     static final Flag<Boolean> VERSION =
             supportedFlag("version", FlagTypes.SWITCH, "false", PROCESS, "Print the versions and exit.");
     static final Flag<Boolean> HELP =
@@ -216,6 +222,7 @@ final class Flags {
                             STAY_FILE,
                             SETUP_FILE,
                             FAULT_INJECTION,
+                            LOCAL_CLUSTER,
                             VERSION,
                             HELP),
                     ClusterFlags.ALL,

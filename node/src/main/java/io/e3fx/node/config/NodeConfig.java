@@ -92,6 +92,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      *
      * @param cors the allowed origins, in lower case; may contain {@code *}
      * @param hostWhitelist the allowed host names; may contain {@code *}
+     * @param isOfLocalCluster whether {@code --local-cluster} is set
      * @param clientTls for client and metrics listeners; empty if none of them uses TLS
      * @param peerTls empty if the peer URLs are http
      * @param selfSigned the certificates to create before {@code clientTls} and {@code peerTls} are opened
@@ -99,6 +100,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
     public record Access(
             List<String> cors,
             List<String> hostWhitelist,
+            boolean isOfLocalCluster,
             Optional<TlsSettings> clientTls,
             Optional<TlsSettings> peerTls,
             V2Api v2Api,

@@ -50,6 +50,7 @@ class InvocationTest {
                 new Access(
                         List.of("*"),
                         List.of("*"),
+                        false,
                         Optional.empty(),
                         Optional.empty(),
                         V2Api.SERVED,
@@ -173,6 +174,7 @@ class InvocationTest {
                 new Access(
                         List.of("https://a.example", "http://b.example:8080"),
                         List.of("x", "y"),
+                        false,
                         Optional.empty(),
                         Optional.empty(),
                         V2Api.OFF,

@@ -18,6 +18,7 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterListener;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
@@ -165,7 +166,7 @@ public final class UpReport implements ClusterListener {
     }
 
     /** Prints the member table, the members' command lines and example requests. */
-    synchronized void ready(LocalCluster cluster, OnExit onExit) {
+    synchronized void ready(LocalCluster cluster, OnExit onExit) throws InterruptedException {
         List<MemberLayout> members = cluster.layout().members();
         Table table = new Table("Member", "Client", "Peer", "State");
         V2Client client = cluster.client();
@@ -179,6 +180,16 @@ public final class UpReport implements ClusterListener {
         List<String> lines = new ArrayList<>();
         lines.add("");
         lines.addAll(table.lines(colours));
+        ListenReport.address(cluster.layout())
+                .ifPresent(address -> lines.addAll(List.of("", "Also listening on " + address)));
+        if (cluster.layout()
+                .settings()
+                .listen()
+                .filter(ListenAddress::isWildcard)
+                .isPresent()) {
+            lines.add(
+                    "The members advertise 127.0.0.1. For clients that sync their endpoints, listen on a specific address.");
+        }
         lines.add("");
         lines.add("To start a member manually:");
         for (MemberLayout member : members) {
@@ -214,6 +225,8 @@ public final class UpReport implements ClusterListener {
                     case DETACHED -> "The members keep running in the background: " + nextCommands(cluster.layout());
                 });
         console.out().println(String.join("\n", lines));
+        ListenReport.warning(cluster.layout())
+                .ifPresent(warning -> console.err().println("e3fx: warning: " + warning));
         isServing = true;
     }
 

@@ -26,7 +26,9 @@ public final class V3Api {
             V3Limits limits,
             WatchSettings watching,
             AuthSettings auth) {
-        return new Rpcs(rpcs(member, changes, feed, leases, limits, watching, auth));
+        return new Rpcs(
+                rpcs(member, changes, feed, leases, limits, watching, auth),
+                () -> member.consensus().applied().state().v3Auth().isEnabled());
     }
 
     static List<Rpc<?, ?>> rpcs(

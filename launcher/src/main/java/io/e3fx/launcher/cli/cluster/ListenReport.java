@@ -1,0 +1,70 @@
+package io.e3fx.launcher.cli.cluster;
+
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.MemberAdmin;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.Security;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** What {@code up} and {@code status} print about a cluster's additional client address. */
+final class ListenReport {
+    /** The timeouts are short, because a healthy local member responds within milliseconds. */
+    private static final ClientLimits LIMITS =
+            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1500));
+
+    private ListenReport() {}
+
+    /** Returns the address and the URLs for containers; empty if the members listen only on 127.0.0.1. */
+    static Optional<String> address(ClusterLayout layout) {
+        return layout.settings()
+                .listen()
+                .flatMap(address -> layout.listenEndpoints()
+                        .map(urls -> address.isWildcard() ? "all addresses; for containers: " + urls : urls));
+    }
+
+    /**
+     * Returns a warning if clients beyond loopback may need no credentials. Asks the members, because auth may have been
+     * disabled since the cluster was created.
+     */
+    static Optional<String> warning(ClusterLayout layout) throws InterruptedException {
+        Security security = layout.settings().security();
+        if (layout.settings().exposedAddress().isEmpty() || security.clientCertificates()) {
+            return Optional.empty();
+        }
+        ListenAddress address = layout.settings().exposedAddress().get();
+        String risk =
+                "anyone who reaches " + (address.isWildcard() ? "this machine" : address) + " can read and change data";
+        if (!security.auth()) {
+            return Optional.of(
+                    "the cluster has neither --auth nor --tls: unless you restrict guests yourself, " + risk);
+        }
+        String up = ClusterName.commandLine(
+                "up --auth", String.valueOf(layout.folder().getFileName()));
+        return isAuthDisabled(layout)
+                ? Optional.of("auth was disabled, so " + risk + ": restart the cluster with '" + up + "'")
+                : Optional.empty();
+    }
+
+    /** Returns whether the first member that responds has auth disabled for v2 or v3. */
+    private static boolean isAuthDisabled(ClusterLayout layout) throws InterruptedException {
+        ClientLimits limits = layout.access().withHandshakeTimeout(LIMITS);
+        for (MemberLayout member : layout.members()) {
+            try (V2Client guest = new V2Client(
+                    List.of(member.endpoint()), layout.access().guestOptions().withLimits(limits))) {
+                return !guest.auth().isEnabled().value()
+                        || new MemberAdmin(member, limits).unprotectedKeyspace().isPresent();
+            } catch (IOException | EtcdException _) {
+                // Ask the next member.
+            }
+        }
+        return false;
+    }
+}

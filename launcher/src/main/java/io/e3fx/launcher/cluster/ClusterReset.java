@@ -67,9 +67,10 @@ final class ClusterReset implements LocalCluster.ResetAction, AutoCloseable {
             if (process.isRunning() && !process.isAwake()) {
                 var _ = commands.executeCommand(new ClusterCommand.Resume(name));
             }
-            if (process.isServing()) {
+            if (process.isRunning() && process.isListening()) {
                 var _ = commands.executeCommand(new ClusterCommand.Heal(Optional.of(name)));
-            } else {
+            }
+            if (!process.isServing()) {
                 absent.add(name);
             }
         }

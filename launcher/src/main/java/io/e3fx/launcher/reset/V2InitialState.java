@@ -2,13 +2,11 @@ package io.e3fx.launcher.reset;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v2.V2Node;
-import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +20,8 @@ record V2InitialState(List<V2Node> nodes) {
     static final V2InitialState EMPTY = new V2InitialState(List.of());
 
     static V2InitialState read(V2Client client) throws EtcdException, InterruptedException {
-        try {
-            return new V2InitialState(client.get("/", ReadOption.RECURSIVE, ReadOption.QUORUM)
-                    .value()
-                    .nodes());
-        } catch (UnexpectedReplyException e) {
-            if (e.httpStatus() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-            return EMPTY; // The members run with --enable-v2=false.
-        }
+        return new V2InitialState(
+                client.get("/", ReadOption.RECURSIVE, ReadOption.QUORUM).value().nodes());
     }
 
     /** Corrects what differs from this state, and returns whether anything did. */

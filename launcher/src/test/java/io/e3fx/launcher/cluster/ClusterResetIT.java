@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.admin.AdminClient;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -19,6 +20,7 @@ import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.Security;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +48,6 @@ class ClusterResetIT {
             ClusterLayout layout = cluster.start(
                     ClusterSpec.ANY
                             .withSecurity(new Security(false, true))
-                            .withMemberFlags(Optional.of(List.of("--enable-v2=false")))
                             .withSeed(Optional.of(new SpooledFile(file, "", TreePath.SLASH, ListMode.KEYS))),
                     NodeRuntime.find());
             OwnerLink owner = OwnerLink.find(new ClusterFiles(layout.folder())).orElseThrow();
@@ -73,7 +74,14 @@ class ClusterResetIT {
                     assertThat(client.leases().ids()).isEmpty();
                 }
             }
-            assertThat(CommandRun.of(cluster.home().root(), "ps").out()).doesNotContain(" for ");
+            for (MemberLayout member : layout.members()) {
+                try (AdminClient admin = MemberAdmin.of(member).client()) {
+                    assertThat(admin.faults())
+                            .satisfies(
+                                    left -> assertThat(left.faults()).isEmpty(),
+                                    left -> assertThat(left.clientFaults()).isEmpty());
+                }
+            }
         }
     }
 }

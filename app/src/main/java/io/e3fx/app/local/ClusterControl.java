@@ -85,6 +85,11 @@ public interface ClusterControl {
         return Optional.empty();
     }
 
+    /** Says how to repair a local cluster's stored password, if that is what the rejected connection used. Does not block. */
+    default Optional<String> loginAdvice(ConnectionSettings rejected) {
+        return Optional.empty();
+    }
+
     /**
      * Returns the settings for connecting to this cluster, with the certificates and root password that were last read
      * from its files. Does not block.

@@ -6,11 +6,13 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
@@ -46,6 +48,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     private final ClusterTexts texts;
     private @Nullable LocalCluster cluster;
     private volatile Function<List<Endpoint>, ConnectionSettings> connections = ConnectionSettings::of;
+    private volatile Function<ConnectionSettings, Optional<String>> loginAdvice = _ -> Optional.empty();
 
     public LocalClusterControl(Path folder, ClusterTexts texts) {
         this.folder = folder;
@@ -89,7 +92,10 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             throws InterruptedException {
         try {
             opened.start();
-            spawned.accept(opened.layout().endpoints());
+            // During the setup, a tab could show only errors.
+            if (!new ClusterSetup(folder).isPending()) {
+                spawned.accept(opened.layout().endpoints());
+            }
             opened.awaitReady(READY_TIMEOUT);
             return ready(opened);
         } catch (ClusterException failure) {
@@ -111,7 +117,14 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             if (seen.ownership() != ClusterStatus.Ownership.DETACHED || !seen.isRunning()) {
                 return Optional.empty();
             }
-            return Optional.of(ready(opened(ClusterSpec.ANY, events)));
+            LocalCluster opened = opened(ClusterSpec.ANY, events);
+            if (!new ClusterSetup(folder).isPending()) {
+                return Optional.of(ready(opened));
+            }
+            // The previous owner exited before auth was in place.
+            return startAndAwaitReady(opened, _ -> {}) instanceof Outcome.Ready ready
+                    ? Optional.of(ready)
+                    : Optional.empty();
         } catch (ClusterException _) {
             // The cluster was never started, or another process has just adopted it.
             return Optional.empty();
@@ -133,6 +146,9 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             Optional<ConnectionSettings.Tls> tls = access.security().tls()
                     ? Optional.of(ConnectionSettings.Tls.read(access.tlsFiles(), ""))
                     : Optional.empty();
+            loginAdvice = used -> root.isPresent() && root.equals(used.credentials())
+                    ? Optional.of(texts.message(new ClusterException(StoredPassword.advice(access, used.api()))))
+                    : Optional.empty();
             connections = endpoints -> new ConnectionSettings(endpoints, root, tls, AddressMap.NONE);
             return Optional.empty();
         } catch (ClusterException failure) {
@@ -145,6 +161,11 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     @Override
     public ConnectionSettings connection(List<Endpoint> endpoints) {
         return connections.apply(endpoints);
+    }
+
+    @Override
+    public Optional<String> loginAdvice(ConnectionSettings rejected) {
+        return loginAdvice.apply(rejected);
     }
 
     @Override

@@ -144,7 +144,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
      * Starts the cluster, creating it from {@code spec} if it is new.
      *
      * @param release runs, on any thread, once the files of {@code spec} are no longer needed
-     * @param show receives the client endpoints as soon as the processes have started. It is called again when the
+     * @param show receives the client endpoints as soon as the processes have started, unless a seed or auth is pending. It is called again when the
      *     cluster is ready, if the endpoints have changed.
      */
     public void start(ClusterSpec spec, Runnable release, Consumer<List<Endpoint>> show) {
@@ -213,6 +213,11 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     /** Returns a connection with the cluster's certificates and root password, if it has any. */
     public ConnectionSettings connection(List<Endpoint> members) {
         return control.connection(members);
+    }
+
+    @Override
+    public Optional<String> loginAdvice(ConnectionSettings rejected) {
+        return control.loginAdvice(rejected);
     }
 
     /** Toggles whether the members keep running when the app exits. Does nothing unless the cluster is running. */

@@ -13,6 +13,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 
@@ -57,6 +58,9 @@ public interface ShownCluster {
     EditorViewModel editor();
 
     ReadOnlyObjectProperty<ConnectionStatus> statusProperty();
+
+    /** Says how to repair a local cluster's stored password, if this page uses it and the cluster has rejected it. */
+    Optional<String> loginAdvice();
 
     /** Adds a listener that receives watch updates in batches, at most once per pulse, while the cluster is open. */
     void onWatchUpdates(Consumer<? super List<WatchUpdate>> listener);

@@ -12,7 +12,6 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
-import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
@@ -70,7 +69,15 @@ record ClusterOpening(
      * @throws ClusterException if a port or the directory cannot be used
      */
     static ClusterOpening of(Path folder, ClusterSpec spec) throws ClusterException, InterruptedException {
-        return locked(folder, (files, lock) -> initialize(folder, files, lock, spec));
+        ClusterOpening opening = locked(folder, (files, lock) -> initialize(folder, files, lock, spec));
+        try {
+            new ClusterSetup(folder)
+                    .prepare(ClusterLayout.of(folder, opening.cluster()).access());
+            return opening;
+        } catch (IOException e) {
+            opening.release();
+            throw unusable(folder, e);
+        }
     }
 
     /**
@@ -124,10 +131,10 @@ record ClusterOpening(
             throws IOException, ClusterException, InterruptedException {
         Optional<ClusterRecord> stored = files.record();
         if (stored.isPresent()) {
-            Seeding.requireFinished(files);
+            Seeding.requireFinishable(files, spec);
         }
         if (stored.isPresent() && (hasData(folder, stored.get()) || Files.exists(files.initialSnapshot()))) {
-            requireCompatible(stored.get(), spec, String.valueOf(files.folder().getFileName()));
+            requireCompatible(stored.get(), spec);
             ClusterRecord cluster = stored.get().with(stored.get().settings().changedBy(spec));
             if (!cluster.equals(stored.get())) {
                 files.save(cluster);
@@ -186,16 +193,11 @@ record ClusterOpening(
         }
     }
 
-    private static void requireCompatible(ClusterRecord stored, ClusterSpec spec, String name) throws ClusterException {
+    private static void requireCompatible(ClusterRecord stored, ClusterSpec spec) throws ClusterException {
         if (spec.snapshot().isPresent()) {
             throw new ClusterException(
                     "this cluster already exists: restore the file under another name, or recreate this"
                             + " cluster with --fresh, which deletes its data");
-        }
-        if (spec.seed().isPresent()) {
-            throw new ClusterException("this cluster already exists: start it without --seed and use '"
-                    + ClusterName.commandLine("import FILE", name)
-                    + "', or recreate it with --fresh, which deletes its data");
         }
         int members = stored.members().size();
         if (spec.members().isPresent() && spec.members().getAsInt() != members) {

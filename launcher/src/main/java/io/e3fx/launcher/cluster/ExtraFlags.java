@@ -36,7 +36,7 @@ public final class ExtraFlags {
                     "'e3fx up --tls' manages the certificates"),
             new Owned("enable-v2", "e3fx manages the members through the v2 API"),
             new Owned(
-                    "config-file|log-outputs?|exit-on-stdin-close|stay-file|fault-injection|local-cluster|version|help|h",
+                    "config-file|log-outputs?|exit-on-stdin-close|(stay|setup)-file|fault-injection|local-cluster|version|help|h",
                     "e3fx manages the member processes"));
 
     /**

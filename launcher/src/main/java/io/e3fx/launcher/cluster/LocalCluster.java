@@ -58,6 +58,7 @@ public final class LocalCluster implements AutoCloseable {
             ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));
 
     private final ClusterOpening opening;
+    private final ClusterSetup setup;
     private final NodeRuntime runtime;
     private final ClusterListener listener;
     private final V2Client client;
@@ -83,14 +84,15 @@ public final class LocalCluster implements AutoCloseable {
     private LocalCluster(Path folder, ClusterOpening opening, NodeRuntime runtime, ClusterListener listener)
             throws IOException {
         this.opening = opening;
+        this.setup = new ClusterSetup(folder);
         this.runtime = runtime;
         this.listener = listener;
         this.record = opening.cluster();
         this.layout = ClusterLayout.of(folder, record);
         this.changes = new MemberChanges(this);
         this.handler = new CommandHandler(this);
-        ClientOptions options =
-                layout.access().guestOptions().withLimits(layout.access().withHandshakeTimeout(HEALTH_LIMITS));
+        ClientOptions options = setup.admitted(layout.access().guestOptions())
+                .withLimits(layout.access().withHandshakeTimeout(HEALTH_LIMITS));
         // Bind the port before creating the client, so that a failure to bind leaves nothing to close.
         this.ownerPort = new OwnerPort(opening.files().commandPortFile(), handler, handler);
         this.client = new V2Client(layout.endpoints(), options);
@@ -188,8 +190,8 @@ public final class LocalCluster implements AutoCloseable {
      * Waits until every member is ready or has failed. If too few members are running for a quorum, they cannot become
      * ready, so this method waits only until they respond. {@link #quorum} and {@link #status} report the result.
      *
-     * <p>After the wait, this method finishes any pending setup. It enables auth, completes a membership change that a
-     * crash interrupted, and imports the seed keys of a new cluster. A failed membership change emits
+     * <p>After the wait, this method finishes any pending setup. It enables auth, imports the seed keys of a new cluster,
+     * lets clients in, and completes a membership change that a crash interrupted. A failed membership change emits
      * {@link ClusterEvent.ChangeUnfinished}; a failed import throws.
      *
      * @param gracePeriod how long to wait for the remaining members once one is ready; there is no timeout for the
@@ -217,11 +219,26 @@ public final class LocalCluster implements AutoCloseable {
             AuthSetup.run(this);
         }
         dropInitialSnapshot();
-        changes.finishAll();
         if (seed.isPresent()) {
             Seeding.run(seed.get(), layout, () -> closed.get() || !quorum().hasMajority());
             seed = Optional.empty();
         }
+        if (setup.isPending()) {
+            finishSetup();
+        }
+        changes.finishAll();
+    }
+
+    /** Lets clients in, and emits the {@link ClusterEvent.Ready} events that {@link #emit} has withheld. */
+    private void finishSetup() throws ClusterException, InterruptedException {
+        setup.finish(processes());
+        for (NodeProcess process : processes()) {
+            if (process.isServing()) {
+                emit(new ClusterEvent.Ready(
+                        process.member().name(), process.member().endpoint()));
+            }
+        }
+        awaitDeliveries();
     }
 
     /** Deletes the initial snapshot once all initial members have restored it. */
@@ -238,7 +255,11 @@ public final class LocalCluster implements AutoCloseable {
     /** Waits for the given members to become ready, fail or time out. */
     void awaitStart(List<NodeProcess> started, Duration gracePeriod, Duration deadline) throws InterruptedException {
         new StartWait(started, this::quorum, this::emit, nextChange::get).await(gracePeriod, deadline);
-        // Wait until the listener has received all queued events, so that it sees them before this method returns.
+        awaitDeliveries();
+    }
+
+    /** Waits until the listener has received all queued events. */
+    private void awaitDeliveries() throws InterruptedException {
         CountDownLatch delivered = new CountDownLatch(1);
         try {
             deliveries.execute(delivered::countDown);
@@ -495,6 +516,10 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Queues an event for in-order delivery to the listener. */
     void emit(ClusterEvent event) {
+        if (event instanceof ClusterEvent.Ready && setup.isPending()) {
+            signalChange();
+            return;
+        }
         table.onEvent(event);
         try {
             deliveries.execute(() -> listener.onEvent(event));

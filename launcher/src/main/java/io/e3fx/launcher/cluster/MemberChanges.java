@@ -334,6 +334,7 @@ final class MemberChanges {
     }
 
     private void require(MembershipChange change, String name) throws ClusterException, InterruptedException {
+        new ClusterSetup(cluster.layout().folder()).requireFinished();
         Optional<ClusterRejection> rejection = change.rejection(
                 name,
                 othersOf(name).stream().map(MemberLayout::name).toList(),

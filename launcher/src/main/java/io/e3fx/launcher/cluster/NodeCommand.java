@@ -99,6 +99,9 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
         if (member.origin() == MemberLayout.Origin.INITIAL && Files.exists(files.initialSnapshot())) {
             flags.addAll(List.of("--initial-snapshot", files.initialSnapshot().toString()));
         }
+        if (Files.exists(files.setupFile())) {
+            flags.addAll(List.of("--setup-file", files.setupFile().toString()));
+        }
         return new NodeCommand(
                 runtime.command(heapOptions(cluster.settings().memory()), flags), files.detachedMarker());
     }

@@ -126,7 +126,7 @@ final class AccountFields {
                 .filter(EtcdException::mayNeedLogin)
                 .map(failure -> failure.needsLogin() ? "problem.login" : "stale.denied.why")
                 .orElse("accounts.SIGN_IN.newTab");
-        form.paragraph(page.text(reason))
+        form.paragraph(page.cluster().loginAdvice().orElseGet(() -> page.text(reason)))
                 .input(ui.text("name.user"), name)
                 .input(ui.text("password"), ui.id("password", password))
                 .focusing(name.getText().isEmpty() ? name : password);

@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.members;
 
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
@@ -15,6 +16,11 @@ public interface MemberActions {
 
     /** The name of the local member with this peer URL. Does not block. */
     default Optional<String> memberAt(URI peerUrl) {
+        return Optional.empty();
+    }
+
+    /** Says how to repair a local cluster's stored password, if that is what the rejected connection used. Does not block. */
+    default Optional<String> loginAdvice(ConnectionSettings rejected) {
         return Optional.empty();
     }
 

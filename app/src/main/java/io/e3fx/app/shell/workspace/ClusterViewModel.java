@@ -215,6 +215,13 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     }
 
     @Override
+    public Optional<String> loginAdvice() {
+        return statusProperty().get().needsLogin()
+                ? memberActions.loginAdvice(session().access())
+                : Optional.empty();
+    }
+
+    @Override
     public ReadOnlyObjectProperty<ConnectionStatus> statusProperty() {
         return status.getReadOnlyProperty();
     }

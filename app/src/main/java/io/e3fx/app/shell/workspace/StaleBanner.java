@@ -15,6 +15,7 @@ import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.scene.control.Button;
 
 /** Shown while the page is out of date. States the age of the data and offers remedies. */
@@ -23,6 +24,7 @@ final class StaleBanner {
     private final Banner banner = new Banner();
     private final Optional<ProcessTunnel> tunnel;
     private final MemberActions members;
+    private final Supplier<Optional<String>> loginAdvice;
     private final MemberDataViewModel memberData;
     private final PageContext context;
     private final Button start;
@@ -37,6 +39,7 @@ final class StaleBanner {
      * Creates the banner, initially hidden.
      *
      * @param tunnel the connection's tunnel; if it fails, that failure is shown as the cause
+     * @param loginAdvice replaces the usual explanation of a rejected login
      * @param startLocal starts a stopped local cluster
      * @param memberData offers a member's local data when there is no quorum
      * @param reconnect retries the connection
@@ -47,6 +50,7 @@ final class StaleBanner {
     StaleBanner(
             Optional<ProcessTunnel> tunnel,
             MemberActions members,
+            Supplier<Optional<String>> loginAdvice,
             MemberDataViewModel memberData,
             Runnable startLocal,
             Runnable reconnect,
@@ -56,6 +60,7 @@ final class StaleBanner {
             PageContext context) {
         this.tunnel = tunnel;
         this.members = members;
+        this.loginAdvice = loginAdvice;
         this.memberData = memberData;
         this.context = context;
         this.start = smallButton(Icon.START, "stale.start", startLocal);
@@ -103,10 +108,15 @@ final class StaleBanner {
         if (members.isStopped()) {
             banner.display(now.tone(), context.texts().get("stale.stopped"), isOther ? message : "", start);
         } else if (failure.filter(EtcdException::needsLogin).isPresent()) {
-            warn(now, "stale.login", message, signIn);
+            warn(now, "stale.login", loginAdvice.get().orElse(message), signIn);
         } else if (now.needsLogin()) {
             Texts texts = context.texts();
-            banner.display(now.tone(), texts.get("stale.denied"), texts.get("stale.denied.why"), signIn, retry);
+            banner.display(
+                    now.tone(),
+                    texts.get("stale.denied"),
+                    loginAdvice.get().orElseGet(() -> texts.get("stale.denied.why")),
+                    signIn,
+                    retry);
         } else if (now.rollback().isPresent()) {
             banner.display(now.tone(), message, "");
         } else if (isOther) {

@@ -125,6 +125,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         stale = new StaleBanner(
                 cluster.session().access().via(),
                 cluster.memberActions(),
+                cluster::loginAdvice,
                 memberData,
                 host::startLocalCluster,
                 cluster.session()::reconnect,

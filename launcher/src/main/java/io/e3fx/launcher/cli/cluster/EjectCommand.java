@@ -9,6 +9,7 @@ import io.e3fx.launcher.cli.eject.Ejection;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.Seeding;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
@@ -87,6 +88,7 @@ public final class EjectCommand implements Callable<Integer> {
                     ExitCode.FAILED,
                     "auth is not enabled yet: run '" + ClusterName.commandLine("up", known.name()) + "' first");
         }
+        Seeding.requireFinished(known.folder());
         if (status.ownership() != ClusterStatus.Ownership.OWNED) {
             secrets.renew(Instant.now());
         }

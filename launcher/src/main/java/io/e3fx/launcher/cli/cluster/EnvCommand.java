@@ -1,14 +1,17 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.eject.Shell;
+import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ControlRelay;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -38,7 +41,12 @@ import picocli.CommandLine.Option;
             "etcdctl, 'e3fx etcdctl' and the other e3fx commands read these variables."
         },
         exitCodeListHeading = "%nExit statuses:%n",
-        exitCodeList = {"0:done", "1:the cluster does not exist", "2:invalid arguments", "3:the cluster is not running"
+        exitCodeList = {
+            "0:done",
+            "1:the cluster does not exist",
+            "2:invalid arguments",
+            "3:the cluster is not running",
+            "4:the cluster's seed or auth is not in place yet"
         },
         footer = {
             "",
@@ -112,6 +120,11 @@ public final class EnvCommand implements Callable<Integer> {
         if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);
         }
+        ClusterSetup setup = new ClusterSetup(known.folder());
+        if (setup.isPending()) {
+            throw new CommandFailure(ExitCode.DEGRADED, setup.rejection().message());
+        }
+        StoredPassword.check(status, ApiVersion.V3, ApiVersion.V2).ifPresent(context::warn);
         if (status.ownership() == ClusterStatus.Ownership.DETACHED) {
             // Renew the certificates here, because a detached cluster has no owner process to do it.
             new ClusterSecrets(status.layout().access()).renew(Instant.now());

@@ -12,6 +12,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.process.ProcessState;
@@ -26,11 +27,13 @@ import java.util.OptionalLong;
  * The member information that {@code ps} and {@code status} print.
  *
  * @param isServing whether the member is ready and has a leader
+ * @param isInSetup whether the member runs, but rejects clients until the cluster's seed and auth are in place
  * @param response absent if the member did not respond
  */
 record MemberReport(
         ClusterStatus.ObservedMember observed,
         boolean isServing,
+        boolean isInSetup,
         Optional<Response> response,
         Optional<MemberFaults> faults)
         implements MemberPoller.Claim {
@@ -41,6 +44,16 @@ record MemberReport(
 
     /** Polls the running members concurrently; the result is in the order of the members. */
     static List<MemberReport> of(ClusterStatus cluster) throws ClusterException, InterruptedException {
+        if (new ClusterSetup(cluster.layout().folder()).isPending()) {
+            return cluster.members().stream()
+                    .map(observed -> new MemberReport(
+                            observed,
+                            false,
+                            observed.state() instanceof ProcessState.Up,
+                            Optional.empty(),
+                            Optional.empty()))
+                    .toList();
+        }
         try (V2Client client = new V2Client(
                 cluster.layout().endpoints(),
                 options(cluster).withLimits(cluster.layout().access().withHandshakeTimeout(LIMITS)))) {
@@ -58,18 +71,18 @@ record MemberReport(
 
     private static MemberReport of(ClusterStatus.ObservedMember observed, V2Client client) throws InterruptedException {
         if (!(observed.state() instanceof ProcessState.Up)) {
-            return new MemberReport(observed, false, Optional.empty(), Optional.empty());
+            return new MemberReport(observed, false, false, Optional.empty(), Optional.empty());
         }
         Optional<MemberFaults> faults = admin(observed).faults();
         Endpoint address = observed.member().endpoint();
         MemberPoller poller = new MemberPoller(client, Scheduler.SYSTEM);
         Optional<Response> response = poller.poll(address);
-        MemberReport report = new MemberReport(observed, false, Optional.empty(), faults);
+        MemberReport report = new MemberReport(observed, false, false, Optional.empty(), faults);
         try {
             if (response.isPresent()) {
-                report = new MemberReport(observed, client.via(address).isReady(), response, faults);
+                report = new MemberReport(observed, client.via(address).isReady(), false, response, faults);
                 Response indexed = poller.withIndexes(address, response.get(), KeyRange.ALL);
-                return new MemberReport(observed, report.isServing(), Optional.of(indexed), faults);
+                return new MemberReport(observed, report.isServing(), false, Optional.of(indexed), faults);
             }
         } catch (EtcdException _) {
             // Return the partial report: the member has stopped responding, or reads require a login.

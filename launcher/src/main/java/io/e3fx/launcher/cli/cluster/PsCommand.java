@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
@@ -15,6 +16,7 @@ import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.ProcessMemory;
 import io.e3fx.launcher.cluster.StorageStatus;
+import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
@@ -68,6 +70,7 @@ public final class PsCommand implements Callable<Integer> {
             context.print(StorageReport.problems(storage, context.colours()));
             context.print(FailedMember.lines(seen));
         }
+        StoredPassword.check(seen, ApiVersion.V2).ifPresent(context::warn);
         return ExitCode.OK;
     }
 
@@ -116,6 +119,7 @@ public final class PsCommand implements Callable<Integer> {
     static String state(MemberReport report) {
         return switch (report.observed().state()) {
             case ProcessState.Up _ when report.isServing() -> "Up";
+            case ProcessState.Up _ when report.isInSetup() -> "Up (not ready)";
             case ProcessState.Up _ when report.response().isPresent() -> "Up (no leader)";
             case ProcessState.Up _ -> "Up (not responding)";
             case ProcessState.Paused _ -> "Paused";

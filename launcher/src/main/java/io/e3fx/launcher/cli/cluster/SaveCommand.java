@@ -5,6 +5,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.YesOption;
+import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
@@ -70,6 +71,7 @@ public final class SaveCommand implements Callable<Integer> {
                     file + " is not a regular file, or its directory does not exist: specify another path");
         }
         if (known.readStatus().isRunning()) {
+            new ClusterSetup(known.folder()).requireFinished();
             known.save(file);
         } else {
             context.console().err().println("The cluster is not running. Starting it temporarily…");

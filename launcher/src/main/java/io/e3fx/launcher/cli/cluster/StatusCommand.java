@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.admin.SpaceQuota;
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.transport.Endpoint;
@@ -14,6 +15,7 @@ import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterStatus.Ownership;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.StorageStatus;
+import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.text.Sizes;
@@ -37,7 +39,7 @@ import picocli.CommandLine.Mixin;
             "1:the cluster does not exist or cannot be read",
             "2:invalid arguments",
             "3:the cluster is not running",
-            "4:the cluster is running, but a member is not ready, there is no leader, an alarm"
+            "4:the cluster is running, but its seed or auth is not in place yet, a member is not ready, there is no leader, an alarm"
                     + " is active or the disk is full"
         },
         footer = {"", "Examples:", "  e3fx status", "  e3fx status demo --json"})
@@ -47,6 +49,7 @@ public final class StatusCommand implements Callable<Integer> {
         HEALTHY,
         DEGRADED,
         NO_LEADER,
+        NOT_READY,
         STOPPED
     }
 
@@ -72,6 +75,9 @@ public final class StatusCommand implements Callable<Integer> {
         Health health() {
             if (!status.isRunning()) {
                 return Health.STOPPED;
+            }
+            if (members.stream().anyMatch(MemberReport::isInSetup)) {
+                return Health.NOT_READY;
             }
             long serving = servingCount();
             if (serving == 0) {
@@ -117,9 +123,12 @@ public final class StatusCommand implements Callable<Integer> {
         } else {
             context.print(lines(report, context.colours()));
         }
+        if (report.servingCount() > 0) {
+            StoredPassword.check(status, ApiVersion.V3, ApiVersion.V2).ifPresent(context::warn);
+        }
         return switch (report.health()) {
             case HEALTHY -> ExitCode.OK;
-            case DEGRADED, NO_LEADER -> ExitCode.DEGRADED;
+            case DEGRADED, NO_LEADER, NOT_READY -> ExitCode.DEGRADED;
             case STOPPED -> ExitCode.NOT_RUNNING;
         };
     }
@@ -130,7 +139,7 @@ public final class StatusCommand implements Callable<Integer> {
                 + colours.paint(AnsiColours.Tone.STRONG, report.known().name())
                 + ": "
                 + verdict(report, colours));
-        if (report.health() != Health.STOPPED) {
+        if (report.health() != Health.STOPPED && report.health() != Health.NOT_READY) {
             lines.add("  Leader      "
                     + report.leader().map(MemberReport::name).orElse("none")
                     + (report.raftTerm().isPresent()
@@ -183,6 +192,8 @@ public final class StatusCommand implements Callable<Integer> {
                 colours.paint(AnsiColours.Tone.BAD, "no leader")
                         + ": "
                         + report.status().quorum().message();
+            case NOT_READY ->
+                colours.paint(AnsiColours.Tone.WARNING, "not ready") + ": its seed or auth is not in place yet";
             case STOPPED -> colours.paint(AnsiColours.Tone.FAINT, "stopped");
         };
     }

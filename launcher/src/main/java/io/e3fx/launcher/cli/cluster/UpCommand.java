@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.launcher.cli.command.BackupFile;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
@@ -12,8 +13,11 @@ import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.Seeding;
+import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
@@ -169,7 +173,7 @@ public final class UpCommand implements Callable<Integer> {
             shutdown.closeOnExit(opened);
             running.ifPresent(before ->
                     report.settingsPending(known.name(), before, opened.layout().settings()));
-            return serve(known, opened, report, shutdown);
+            return serve(known, opened, requestedSpec, report, shutdown);
         } catch (ClusterException e) {
             if (!shutdown.isInProgress()) {
                 report.failed(e);
@@ -202,8 +206,9 @@ public final class UpCommand implements Callable<Integer> {
                 .map(before -> before.layout().settings());
     }
 
-    private int serve(KnownCluster known, LocalCluster opened, UpReport report, UpShutdown shutdown)
-            throws ClusterException, InterruptedException {
+    private int serve(
+            KnownCluster known, LocalCluster opened, ClusterSpec requested, UpReport report, UpShutdown shutdown)
+            throws ClusterException, InterruptedException, IOException {
         report.starting(opened.layout());
         if (from.isPresent() && options.memory().isEmpty()) {
             opened.layout().settings().memory().ifPresent(report::memorySelected);
@@ -212,6 +217,9 @@ public final class UpCommand implements Callable<Integer> {
         // the root password.
         boolean restoresAuth =
                 options.auth() && !new ClusterSecrets(opened.layout().access()).isAuthPending();
+        Optional<Seeding.Skip> skipped = requested.seed().isPresent()
+                ? Seeding.skip(known.folder(), requested.seed().get())
+                : Optional.empty();
         opened.start();
         opened.awaitReady(READY_TIMEOUT);
         if (restoresAuth) {
@@ -220,15 +228,39 @@ public final class UpCommand implements Callable<Integer> {
         if (detach) {
             opened.keepRunning();
             report.ready(opened, UpReport.OnExit.DETACHED);
+            reportSetup(known, skipped);
             reportStorage(known, report);
             return opened.quorum().hasMajority() ? ExitCode.OK : ExitCode.FAILED;
         }
         report.ready(opened, opened.isDetached() ? UpReport.OnExit.ALREADY_DETACHED : UpReport.OnExit.STOPPED);
         shutdown.serving();
+        reportSetup(known, skipped);
         do {
             reportStorage(known, report);
         } while (!opened.awaitDown(STORAGE_INTERVAL));
         return ExitCode.OK;
+    }
+
+    /** Reports where the cluster differs from what its seed and stored password suggest. */
+    private void reportSetup(KnownCluster known, Optional<Seeding.Skip> skipped)
+            throws ClusterException, InterruptedException {
+        String remedy = ", so --seed was not imported and the data is kept: add the keys with '"
+                + ClusterName.commandLine("import FILE", known.name())
+                + "', or recreate the cluster with --fresh, which deletes its data";
+        skipped.ifPresent(reason -> {
+            switch (reason) {
+                case SAME_SEED ->
+                    context.print(
+                            List.of(
+                                    "This cluster was already seeded with these keys. They were not imported again, and the data is kept."));
+                case OTHER_SEED -> context.warn("this cluster was seeded with different keys" + remedy);
+                case NO_RECORD -> context.warn("this cluster already exists and has no record of a seed" + remedy);
+            }
+        });
+        if (!options.auth()) {
+            StoredPassword.check(known.readStatus(), ApiVersion.V3, ApiVersion.V2)
+                    .ifPresent(context::warn);
+        }
     }
 
     private static void reportStorage(KnownCluster known, UpReport report) throws InterruptedException {

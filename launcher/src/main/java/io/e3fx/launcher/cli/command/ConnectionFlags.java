@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.command;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
@@ -9,8 +10,10 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.etcdctl.ConnectionSettings;
+import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
@@ -92,8 +95,12 @@ public final class ConnectionFlags {
         return typed(ENDPOINTS);
     }
 
-    /** Returns the cluster at {@code --endpoints}, or else the local one, which must be running. Sends no request. */
-    public Target resolve(Optional<String> cluster) throws CommandFailure, ClusterException, IOException {
+    /**
+     * Returns the cluster at {@code --endpoints}, or else the local one, which must be running and set up. Sends no
+     * request, except to warn if the API rejects a local cluster's stored password.
+     */
+    public Target resolve(Optional<String> cluster, ApiVersion api)
+            throws CommandFailure, ClusterException, IOException, InterruptedException {
         ClientLimits limits = limits();
         if (endpoints().isPresent()) {
             if (cluster.isPresent()) {
@@ -110,13 +117,17 @@ public final class ConnectionFlags {
         if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);
         }
+        new ClusterSetup(known.folder()).requireFinished();
         // A local cluster's own certificates and password take precedence over the variables, which may belong to
         // another cluster.
         LocalAccess own = status.layout().access();
         TlsFiles files =
                 own.security().tls() ? new ConnectionSettings(this::typed).tlsFiles(own.tlsFiles()) : tlsFiles();
-        Optional<Credentials> login =
-                own.security().auth() && typed("--user").isEmpty() ? own.credentials() : credentials();
+        boolean usesStored = own.security().auth() && typed("--user").isEmpty();
+        Optional<Credentials> login = usesStored ? own.credentials() : credentials();
+        if (usesStored) {
+            StoredPassword.check(status, api).ifPresent(context::warn);
+        }
         return target("cluster '" + known.name() + "'", status.layout().endpoints(), limits, files, login);
     }
 

@@ -51,10 +51,11 @@ public final class TargetOptions {
         connection.validate();
     }
 
-    /** Returns the cluster at {@code --endpoints}, or else the local one, which must be running. Sends no request. */
-    public Target resolve(Optional<String> cluster) throws CommandFailure, ClusterException, IOException {
+    /** Returns the cluster at {@code --endpoints}, or else the local one, as {@link ConnectionFlags#resolve} does. */
+    public Target resolve(Optional<String> cluster)
+            throws CommandFailure, ClusterException, IOException, InterruptedException {
         validate();
-        Target target = connection.resolve(cluster);
+        Target target = connection.resolve(cluster, ApiVersion.V3);
         return new Target(target.name(), target.members(), target.options().withSeparator(separator));
     }
 

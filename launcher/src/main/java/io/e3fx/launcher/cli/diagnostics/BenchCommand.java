@@ -142,7 +142,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
         Rounds wanted = validatedRounds();
-        List<Target> targets = new ArrayList<>(List.of(connection.resolve(cluster.name())));
+        List<Target> targets = new ArrayList<>(List.of(connection.resolve(cluster.name(), api())));
         if (compared.isPresent()) {
             targets.add(connection.remote("--compare", compared.get()));
         }

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.diagnostics;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tls.Validity;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.json.JsonObject;
@@ -121,7 +122,7 @@ public final class DoctorCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw connection.invalid(String.valueOf(e.getMessage()));
         }
-        Target target = connection.resolve(cluster.name());
+        Target target = connection.resolve(cluster.name(), ApiVersion.V3);
         Optional<Validity> certificate =
                 connection.tlsFiles().clientCertificate("").map(Validity::of);
         if (context.console().isTerminal()) {

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.diagnostics;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.launcher.cli.command.ClusterOption;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
@@ -9,7 +10,9 @@ import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cli.terminal.Table;
+import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import io.e3fx.launcher.experiment.Experiment;
@@ -83,7 +86,7 @@ public final class ExperimentCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CommandFailure, ClusterException, IOException {
+    public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         if (!hold.isPositive() || hold.compareTo(Experiment.MAX_HOLD) > 0) {
             throw new ParameterException(
                     spec.commandLine(), "--hold must be between 1ms and " + TimeSpan.format(Experiment.MAX_HOLD));
@@ -96,6 +99,8 @@ public final class ExperimentCommand implements Callable<Integer> {
         if (!known.readStatus().isRunning()) {
             throw CommandFailure.notRunning(known);
         }
+        new ClusterSetup(known.folder()).requireFinished();
+        StoredPassword.check(known.readStatus(), ApiVersion.V3).ifPresent(context::warn);
         if (name.get() == Experiment.WIPE_AND_REJOIN) {
             yes.confirm(context, "one follower's copy of the data");
         }

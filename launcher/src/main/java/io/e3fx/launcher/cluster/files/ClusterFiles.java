@@ -30,6 +30,8 @@ import java.util.stream.Collectors;
  * <li>{@code control}: the same for the process that serves the control API of a detached cluster
  * <li>{@code initial.snap}: the snapshot from which the initial members bootstrap; deleted once all have started
  * <li>{@code seeding}: exists until all keys of the seed file have been written
+ * <li>{@code seed}: the digest of the seed, once it has been imported
+ * <li>{@code setup}: exists until seed and auth are in place; holds the token with which the owner reaches the members
  * <li>{@code secrets}, {@code auth-enabled}: see {@link ClusterSecrets}
  * <li>{@code lock}: locked by the process that owns the cluster
  * </ul>
@@ -77,6 +79,14 @@ public final class ClusterFiles {
 
     public Path seedingMarker() {
         return folder.resolve("seeding");
+    }
+
+    public Path seedDigest() {
+        return folder.resolve("seed");
+    }
+
+    public Path setupFile() {
+        return folder.resolve("setup");
     }
 
     public Path initialSnapshot() {

@@ -1,0 +1,79 @@
+package io.e3fx.launcher.cluster;
+
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Detects that root's password was changed in a local cluster, and says how to repair the stored one. */
+public final class StoredPassword {
+
+    /** The timeouts are short, because the check only adds advice to what a command does. */
+    private static final ClientLimits LIMITS =
+            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));
+
+    private StoredPassword() {}
+
+    /**
+     * Logs in to one member through each API.
+     *
+     * @return the advice for the first API that rejects the password; empty if none does, or if that is unknown
+     */
+    public static Optional<String> check(ClusterStatus cluster, ApiVersion... apis) throws InterruptedException {
+        LocalAccess access = cluster.layout().access();
+        if (!access.security().auth() || !cluster.quorum().hasMajority()) {
+            return Optional.empty();
+        }
+        List<Endpoint> member = cluster.members().stream()
+                .filter(observed -> observed.state() instanceof ProcessState.Up)
+                .map(observed -> observed.member().endpoint())
+                .limit(1)
+                .toList();
+        for (ApiVersion api : apis) {
+            if (isRejected(access, member, api)) {
+                return Optional.of(advice(access, api).message());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the advice for a password that the API has rejected. */
+    public static ClusterRejection advice(LocalAccess access, ApiVersion api) {
+        Path name = access.folder().getFileName();
+        return ClusterRejection.of(
+                ClusterRejection.Reason.STORED_PASSWORD,
+                api,
+                access.passwordFile(),
+                ClusterName.commandLine("down", String.valueOf(name)),
+                ClusterName.commandLine("up", String.valueOf(name)) + " --auth");
+    }
+
+    private static boolean isRejected(LocalAccess access, List<Endpoint> member, ApiVersion api)
+            throws InterruptedException {
+        try {
+            ClientOptions options = access.options().withLimits(access.withHandshakeTimeout(LIMITS));
+            try (ClusterClient client = ClusterClients.open(api, member, options)) {
+                var _ = client.readSerializable(Key.of("/_e3fx"));
+                return false;
+            }
+        } catch (EtcdException e) {
+            return e.mayNeedLogin();
+        } catch (IOException _) {
+            // The command reports an unreadable file when it needs it.
+            return false;
+        }
+    }
+}

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.owner.OwnerPort;
 import io.e3fx.launcher.cluster.process.DetachedProcess;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -113,9 +114,13 @@ public final class ControlRelay {
         }
     }
 
-    private void serve() throws IOException, InterruptedException {
+    private void serve() throws ClusterException, IOException, InterruptedException {
         try (OwnerPort port = new OwnerPort(files.relayPortFile(), this::execute, this::resolve)) {
             port.open();
+            // Connect now, so that the first call is as fast as the others.
+            for (MemberLayout member : cluster.readStatus().awake()) {
+                var _ = admins.of(member).faults();
+            }
             long lastRunningNanos = System.nanoTime();
             // The detached marker is briefly missing while a command starts the first member, so look twice.
             for (int misses = 0; misses < 2 && port.isPublished(); ) {

@@ -12,11 +12,11 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
-import io.e3fx.launcher.cluster.spec.Security;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -136,6 +136,7 @@ record ClusterOpening(
         if (stored.isPresent() && (hasData(folder, stored.get()) || Files.exists(files.initialSnapshot()))) {
             requireCompatible(stored.get(), spec);
             ClusterRecord cluster = stored.get().with(stored.get().settings().changedBy(spec));
+            requireListenChangeable(files, stored.get(), cluster);
             if (!cluster.equals(stored.get())) {
                 files.save(cluster);
             }
@@ -152,7 +153,7 @@ record ClusterOpening(
         // Hold the lock until the ports are saved, so that no other process selects the same ports.
         try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
             PortPlan plan = PortPlan.bootstrapping(
-                    wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
+                    wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.of(settings));
             ClusterRecord cluster = plan.applyTo(wanted).with(settings.withNewToken());
             Seeding.begin(files, spec);
             Files.deleteIfExists(secrets(folder, cluster).authMarker());
@@ -179,17 +180,32 @@ record ClusterOpening(
         if (files.hasOwner()) {
             awaitPorts(stored, toCheck);
         }
+        // A lost listen address must not prevent commands that start no member, such as 'down'.
+        PortProbe probe = toCheck.isEmpty() ? PortProbe.ofLoopback() : PortProbe.of(stored.settings());
         if (toCheck.stream().map(stored::entry).noneMatch(ClusterRecord.Entry::isPortShifted)
-                && !PortPlan.isAnyBusy(stored.ports(), toCheck, PortProbe.ofLoopback())) {
+                && !PortPlan.isAnyBusy(stored.ports(), toCheck, probe)) {
             return new ClusterOpening(files, lock, stored, List.of(), runningProcesses);
         }
         try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
-            PortPlan plan = PortPlan.restarting(
-                    stored, toCheck, ClusterHome.portsOfOtherClusters(files.folder()), PortProbe.ofLoopback());
+            PortPlan plan =
+                    PortPlan.restarting(stored, toCheck, ClusterHome.portsOfOtherClusters(files.folder()), probe);
             ClusterRecord cluster = plan.applyTo(stored);
             // Record the ports while holding the lock, so that other commands see them as taken.
             files.save(cluster);
             return new ClusterOpening(files, lock, cluster, plan.shifts(), runningProcesses);
+        }
+    }
+
+    /** Rejects a change that running members would not follow, because the stored address says who can reach them. */
+    private static void requireListenChangeable(ClusterFiles files, ClusterRecord stored, ClusterRecord next)
+            throws ClusterException {
+        if (!next.settings().listen().equals(stored.settings().listen())
+                && files.isDetached()
+                && !files.runningProcesses().isEmpty()) {
+            throw new ClusterException("this cluster is running: stop it with '"
+                    + ClusterName.commandLine(
+                            "down", String.valueOf(files.folder().getFileName()))
+                    + "' before you change --listen");
         }
     }
 
@@ -205,11 +221,10 @@ record ClusterOpening(
                     + (members == 1 ? " member" : " members")
                     + ": start it without a member count, or recreate it with --fresh, which deletes its data");
         }
-        Security has = stored.settings().security();
-        if (!has.plus(spec.security()).equals(has)) {
-            String option = spec.security().tls() && !has.tls() ? "--tls" : "--auth";
+        Optional<String> option = stored.settings().security().missingOption(spec.security());
+        if (option.isPresent()) {
             throw new ClusterException(
-                    "this cluster already exists without " + option
+                    "this cluster already exists without " + option.get()
                             + ": copy it with 'save' and 'up NAME --from', or recreate it with --fresh, which deletes its data");
         }
         if (!spec.matchesBasePort(stored)) {

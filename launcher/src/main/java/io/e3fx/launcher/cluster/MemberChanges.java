@@ -155,7 +155,10 @@ final class MemberChanges {
         Path folder = cluster.layout().folder();
         try (ClustersLock _ = ClustersLock.acquire(OtherClusterPorts.clustersFolder(folder))) {
             PortPlan plan = PortPlan.joining(
-                    cluster.record(), name, ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
+                    cluster.record(),
+                    name,
+                    ClusterHome.portsOfOtherClusters(folder),
+                    PortProbe.of(cluster.record().settings()));
             plan.shifts().forEach(cluster::emit);
             MemberPorts ports = plan.ports().firstEntry().getValue();
             cluster.putEntry(new Entry(name, ports, Origin.JOINED, Optional.of(new Unfinished.Joining())));

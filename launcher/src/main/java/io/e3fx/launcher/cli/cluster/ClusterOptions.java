@@ -9,7 +9,9 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cluster.ExtraFlags;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.Security;
 import io.e3fx.launcher.transfer.TransferTexts;
@@ -45,8 +47,24 @@ final class ClusterOptions {
                     "Require TLS and client certificates in a new cluster. A CA and all certificates are generated.")
     private boolean tls;
 
+    @Option(names = "--server-tls", description = "Like --tls, but clients need no certificate.")
+    private boolean serverTls;
+
     @Option(names = "--auth", description = "Enable auth in a new cluster, with a generated password for root.")
     private boolean auth;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "ADDRESS",
+            converter = AddressConverter.class,
+            description = {
+                "Also accept clients, such as containers, on this IP address of the machine, or on all with 0.0.0.0.",
+                "Beyond loopback, it needs --auth, --tls or --insecure. It is stored with the cluster; 127.0.0.1 removes it."
+            })
+    private Optional<ListenAddress> listen = Optional.empty();
+
+    @Option(names = "--insecure", description = "Let anyone who reaches the --listen address read and change all data.")
+    private boolean insecure;
 
     @Option(
             names = "--seed",
@@ -115,6 +133,11 @@ final class ClusterOptions {
         }
     }
 
+    /** Returns whether the options can make a stored cluster reachable by more clients. */
+    boolean mayExpose() {
+        return listen.isPresent() || serverTls;
+    }
+
     boolean auth() {
         return auth;
     }
@@ -123,9 +146,37 @@ final class ClusterOptions {
         return memory;
     }
 
-    /** Returns the spec with {@code --memory}, {@code --tls} and {@code --auth} applied. */
+    /**
+     * Returns the spec of a cluster without stored settings, with the memory, security and listen options applied.
+     *
+     * @throws IllegalArgumentException with a one-line message for the user
+     */
     ClusterSpec applyTo(ClusterSpec spec) {
-        return spec.withMemory(memory).withSecurity(new Security(tls, auth));
+        return applyTo(spec, ClusterSettings.NONE);
+    }
+
+    /** Like {@link #applyTo(ClusterSpec)}, for a cluster whose {@code stored} settings remain in effect. */
+    ClusterSpec applyTo(ClusterSpec spec, ClusterSettings stored) {
+        if (tls && serverTls) {
+            throw new IllegalArgumentException("--tls and --server-tls exclude each other");
+        }
+        if (insecure && listen.isEmpty()) {
+            throw new IllegalArgumentException("--insecure needs --listen");
+        }
+        ClusterSpec wanted = spec.withMemory(memory)
+                .withSecurity(serverTls ? new Security(Security.Transport.SERVER_TLS, auth) : new Security(tls, auth))
+                .withListen(listen);
+        ClusterSettings next = stored.changedBy(wanted);
+        // A stored address of an open cluster was stored with --insecure.
+        boolean isAccepted = insecure || (listen.isEmpty() && stored.security().isOpen());
+        if (next.exposedAddress().isPresent() && next.security().isOpen() && !isAccepted) {
+            throw new IllegalArgumentException(
+                    "with --listen " + next.exposedAddress().get()
+                            + ", anyone who reaches this machine could read and change all data"
+                            + (next.security().tls() ? ", because --server-tls admits every client" : "")
+                            + ": create the cluster with --auth or --tls, or accept that with --insecure");
+        }
+        return wanted;
     }
 
     /**
@@ -137,6 +188,17 @@ final class ClusterOptions {
         @SuppressWarnings("JdkObsolete") // picocli's interface uses Stack.
         public void consumeParameters(Stack<String> arguments, ArgSpec option, CommandSpec command) {
             option.<List<String>>getValue().add(arguments.isEmpty() ? "" : arguments.pop());
+        }
+    }
+
+    static final class AddressConverter implements ITypeConverter<ListenAddress> {
+        @Override
+        public ListenAddress convert(String text) {
+            try {
+                return ListenAddress.parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
         }
     }
 

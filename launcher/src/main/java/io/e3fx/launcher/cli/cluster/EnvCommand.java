@@ -65,6 +65,9 @@ public final class EnvCommand implements Callable<Integer> {
     private static final List<String> VARIABLES =
             List.of(CommandContext.CLUSTER_VARIABLE, "ETCDCTL_API", "ETCDCTL_ENDPOINTS");
 
+    /** The members' URLs on the address of {@code --listen}. */
+    private static final String LISTEN_ENDPOINTS = "E3FX_LISTEN_ENDPOINTS";
+
     /** The URL and the token of the control API. */
     private static final List<String> CONTROL_VARIABLES = List.of("E3FX_CONTROL_URL", "E3FX_CONTROL_TOKEN");
 
@@ -158,6 +161,7 @@ public final class EnvCommand implements Callable<Integer> {
         values.put(
                 VARIABLES.get(2),
                 layout.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(",")));
+        layout.listenEndpoints().ifPresent(urls -> values.put(LISTEN_ENDPOINTS, urls));
         control.ifPresent(link -> {
             values.put(CONTROL_VARIABLES.get(0), link.url().toString());
             values.put(CONTROL_VARIABLES.get(1), link.controlToken());
@@ -183,7 +187,9 @@ public final class EnvCommand implements Callable<Integer> {
                 .filter(name -> name.matches("ETCDCTL_\\w+"));
         return Stream.concat(
                         Stream.concat(CONTROL_VARIABLES.stream(), exported),
-                        next.auth() ? Stream.of(EXPORTED, "ETCDCTL_PASSWORD") : Stream.of(EXPORTED))
+                        next.auth()
+                                ? Stream.of(EXPORTED, LISTEN_ENDPOINTS, "ETCDCTL_PASSWORD")
+                                : Stream.of(EXPORTED, LISTEN_ENDPOINTS))
                 .filter(environment::containsKey);
     }
 }

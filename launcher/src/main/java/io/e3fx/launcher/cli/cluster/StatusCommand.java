@@ -18,6 +18,7 @@ import io.e3fx.launcher.cluster.StorageStatus;
 import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.text.Sizes;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,7 @@ public final class StatusCommand implements Callable<Integer> {
             ClusterStatus status,
             List<MemberReport> members,
             Optional<String> unprotectedKeyspace,
+            Optional<String> listenWarning,
             StorageStatus storage) {
 
         Health health() {
@@ -116,8 +118,13 @@ public final class StatusCommand implements Callable<Integer> {
         KnownCluster known = context.existingCluster(cluster.name());
         ClusterStatus status = known.readStatus();
         List<MemberReport> members = MemberReport.of(status);
-        Report report =
-                new Report(known, status, members, MemberReport.unprotectedKeyspace(members), known.storage(status));
+        Report report = new Report(
+                known,
+                status,
+                members,
+                MemberReport.unprotectedKeyspace(members),
+                ListenReport.warning(status.layout()),
+                known.storage(status));
         if (json.isEnabled()) {
             context.console().out().println(JsonOption.text(json(report)));
         } else {
@@ -162,6 +169,9 @@ public final class StatusCommand implements Callable<Integer> {
                 + report.status().layout().endpoints().stream()
                         .map(Endpoint::toString)
                         .collect(Collectors.joining(",")));
+        ListenReport.address(report.status().layout()).ifPresent(address -> lines.add("  Listen      " + address));
+        report.listenWarning()
+                .ifPresent(line -> lines.add("  Exposed     " + colours.paint(AnsiColours.Tone.WARNING, line)));
         lines.add("  Data        "
                 + report.known().folder()
                 + " ("
@@ -222,6 +232,8 @@ public final class StatusCommand implements Callable<Integer> {
                         "members",
                         report.members().stream().map(StatusCommand::json).toList())
                 .with("clientUrls", report.status().layout().endpoints())
+                .with("listen", report.status().layout().settings().listen().map(ListenAddress::toString))
+                .with("listenWarning", report.listenWarning())
                 .with("folder", report.known().folder())
                 .with("folderBytes", report.known().sizeBytes())
                 .with("unprotectedKeyspace", report.unprotectedKeyspace())

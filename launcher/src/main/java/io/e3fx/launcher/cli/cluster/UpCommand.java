@@ -63,6 +63,7 @@ import picocli.CommandLine.Spec;
             "  e3fx up demo --members 5 --base-port 4001",
             "  e3fx up --detach --memory 8g",
             "  e3fx up secure --tls --auth",
+            "  e3fx up --listen 172.17.0.1 --auth",
             "  e3fx up --fresh --yes",
             "  e3fx up copy --from monday.e3fx"
         })
@@ -143,10 +144,10 @@ public final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, InterruptedException, IOException {
         KnownCluster known = context.cluster(cluster.name());
-        ClusterSpec requestedSpec = requestedSpec();
         UpReport report = new UpReport(context);
         UpShutdown shutdown = new UpShutdown(report);
         try {
+            ClusterSpec requestedSpec = requestedSpec(known);
             if (options.hasMemberFlags() || !unsetFlags.isEmpty()) {
                 List<String> stored =
                         known.exists() ? known.readStatus().layout().settings().memberFlags() : List.of();
@@ -272,10 +273,23 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private ClusterSpec requestedSpec() {
+    /** Returns the requested settings, and checks them before anything is stored or deleted. */
+    private ClusterSpec requestedSpec(KnownCluster known) throws ClusterException {
+        ClusterSettings stored = options.mayExpose() && known.exists()
+                ? known.readStatus().layout().settings()
+                : ClusterSettings.NONE;
         try {
-            return options.applyTo(new ClusterSpec(
-                    toOptionalInt(members), toOptionalInt(basePort), hostWhitelist, from.map(SavedCluster::new)));
+            ClusterSpec requested = options.applyTo(
+                    new ClusterSpec(
+                            toOptionalInt(members),
+                            toOptionalInt(basePort),
+                            hostWhitelist,
+                            from.map(SavedCluster::new)),
+                    stored);
+            if (requested.listen().isPresent()) {
+                requested.listen().get().requirePresent();
+            }
+            return requested;
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

@@ -95,6 +95,21 @@ class ClientFaultsIT {
     }
 
     @Test
+    void countedFaultsAffectOnlyTheNextRequestAndNoKeepAlive() throws Exception {
+        long lease = done(client.getLeaseClient().grant(3600)).getID();
+        run("fault lose-responses --count 1 --for 1h");
+        run("fault delay --count 1 --by 1ms --for 1h");
+        done(client.getLeaseClient().keepAliveOnce(lease));
+        assertThat(run("ps")).contains("lose-responses for the next request within", "1ms for the next request");
+
+        assertThatThrownBy(() -> done(put("/counted"))).hasMessageContaining("request timed out");
+
+        assertThat(exists("/counted")).isTrue();
+        done(client.getLeaseClient().revoke(lease));
+        assertThat(run("ps")).doesNotContain("next request");
+    }
+
+    @Test
     void delaysClientsButNotMonitoring() throws Exception {
         run("fault delay --by 300ms --for 1h");
         long start = System.nanoTime();
@@ -184,7 +199,8 @@ class ClientFaultsIT {
             compact, 1, pass --yes
             expire-leases, 1, pass --yes
             expire-leases -y --lease 7, 1, lease 7 not found
-            expire-leases -y --lease=, 2, hexadecimal
+            expire-leases -y --lease=, 2, must not be empty
+            expire-leases -y --lease 1.5, 2, hexadecimal or decimal
             expire-leases -y --prefix=, 2, must not be empty
             compact -y --prefix /a, 2, --prefix does not apply to compact
             disconnect --for 1s, 2, --for does not apply to disconnect

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.client.admin.ClientFault;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
@@ -34,8 +35,10 @@ import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.support.CloseableClient;
 import io.etcd.jetcd.support.Observers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -129,6 +132,37 @@ class JetcdIT {
         assertThatThrownBy(() -> done(keys.get(bytes("kv/a"), before)))
                 .isInstanceOf(ExecutionException.class)
                 .hasMessageContaining("mvcc: required revision has been compacted");
+    }
+
+    @Test
+    void countedFaultLosesThatManyResponsesInTheWholeCluster() throws Exception {
+        ClientFault fault = new ClientFault(ClientFault.Kind.LOSE_RESPONSES, "counted/", Duration.ZERO, "");
+        String[] endpoints =
+                members().stream().map(member -> member.endpoint().toString()).toArray(String[]::new);
+        try (Client balanced = Client.builder()
+                .endpoints(endpoints)
+                .loadBalancerPolicy("round_robin")
+                .retryMaxAttempts(0)
+                .build()) {
+            for (int count : new int[] {1, 50}) {
+                cluster.commandReceiver()
+                        .executeCommand(new ClusterCommand.Inject(
+                                Optional.empty(), fault.withCount(count), Duration.ofHours(1)));
+                done(balanced.getKVClient().put(bytes("uncounted"), bytes("")));
+
+                List<CompletableFuture<Boolean>> lost = IntStream.range(0, 200)
+                        .mapToObj(i -> balanced.getKVClient()
+                                .put(bytes("counted/" + i), bytes(""))
+                                .handle((_, failure) -> failure != null))
+                        .toList();
+
+                assertThat(lost.stream().filter(CompletableFuture::join)).hasSize(count);
+                DeleteOption all = DeleteOption.builder().isPrefix(true).build();
+                assertThat(done(balanced.getKVClient().delete(bytes("counted/"), all))
+                                .getDeleted())
+                        .isEqualTo(200);
+            }
+        }
     }
 
     private static TxnResponse replace(KV keys, String expected, String value) throws Exception {

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  * <li>{@code cluster.json}: the members' names and ports; stored twice, because the cluster is unusable without it
  * <li>{@code processes.json}: each member's most recent process
  * <li>{@code stay}: exists while the cluster is detached, that is, while the members outlive their owner
+ * <li>{@code fault-counts}: written by the members, which share the counts of injected faults through it
  * <li>{@code stop-PID}: asks that member to stop; only on Windows
  * <li>{@code owner}: the PID of the owner process, and the client URLs
  * <li>{@code orders}: the port on which the owner accepts commands, and their secret; readable only by the user

@@ -49,7 +49,8 @@ class ArchitectureTest {
             experiment: cluster..
             health: usage
             recovery: cluster..
-            reset:
+            reset: reset.v2
+            reset.v2:
             transfer:
             usage:
             """);

@@ -9,6 +9,7 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.launcher.reset.v2.V2InitialState;
 import io.e3fx.messages.DeleteRangeRequest;
 import java.io.IOException;
 import java.nio.file.Path;

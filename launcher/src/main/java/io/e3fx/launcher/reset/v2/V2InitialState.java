@@ -1,4 +1,4 @@
-package io.e3fx.launcher.reset;
+package io.e3fx.launcher.reset.v2;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
@@ -16,16 +16,16 @@ import java.util.Map;
  *
  * @param nodes the children of the root directory
  */
-record V2InitialState(List<V2Node> nodes) {
-    static final V2InitialState EMPTY = new V2InitialState(List.of());
+public record V2InitialState(List<V2Node> nodes) {
+    public static final V2InitialState EMPTY = new V2InitialState(List.of());
 
-    static V2InitialState read(V2Client client) throws EtcdException, InterruptedException {
+    public static V2InitialState read(V2Client client) throws EtcdException, InterruptedException {
         return new V2InitialState(
                 client.get("/", ReadOption.RECURSIVE, ReadOption.QUORUM).value().nodes());
     }
 
     /** Corrects what differs from this state, and returns whether anything did. */
-    boolean restore(V2Client client) throws EtcdException, InterruptedException {
+    public boolean restore(V2Client client) throws EtcdException, InterruptedException {
         return restore(client, nodes, read(client).nodes());
     }
 

@@ -150,6 +150,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
                     ? Optional.of(texts.message(new ClusterException(StoredPassword.advice(access, used.api()))))
                     : Optional.empty();
             connections = endpoints -> new ConnectionSettings(endpoints, root, tls, AddressMap.NONE);
+            new ClusterSetup(folder).requireFinished();
             return Optional.empty();
         } catch (ClusterException failure) {
             return Optional.of(texts.message(failure));
@@ -331,7 +332,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
         if (cluster == null) {
             ClusterSpec requested = new KnownCluster(folder).exists() ? ClusterSpec.ANY : spec;
             cluster = LocalCluster.open(folder, requested, NodeRuntime.find(), events::accept);
-            var _ = readLogin(); // No error is expected, because open() has just read the credentials.
+            var _ = readLogin(); // open() has just read the credentials, and the start finishes the setup.
         }
         return cluster;
     }

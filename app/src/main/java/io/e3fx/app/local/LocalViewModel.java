@@ -203,7 +203,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
 
     /**
      * Reads the certificates and root password of a cluster that another process runs, for use by {@link #connection}.
-     * {@code done} receives the error, if any.
+     * {@code done} receives the error, if any, which may be that the cluster is not ready.
      */
     public void readLogin(Consumer<Optional<String>> done) {
         var _ = background.request(

@@ -201,7 +201,7 @@ final class ClusterTabs implements AutoCloseable {
 
     /**
      * Selects the tab with this title. A disconnected tab is also rebuilt if its cluster has moved to other endpoints
-     * or has been replaced.
+     * or has been replaced, or if its login was rejected: a session never sends a rejected password again.
      *
      * @return false if there is no such tab
      */
@@ -211,7 +211,7 @@ final class ClusterTabs implements AutoCloseable {
             ClusterPages old = pages(tab).orElseThrow();
             ConnectionStatus now = old.shown().cluster().statusProperty().get();
             boolean isSameCluster = isFor(tab, access) && !now.isDifferentCluster();
-            if (!isSameCluster && !now.isConnected()) {
+            if ((!isSameCluster || now.needsLogin()) && !now.isConnected()) {
                 old.close();
                 tab.setUserData(new Place(access.identity(), Optional.empty()));
                 tab.setContent(pages.apply(access.with(old.access().api())));

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.FailureText;
@@ -53,7 +54,15 @@ final class ClusterReset implements LocalCluster.ResetAction, AutoCloseable {
                 throw new ClusterException("the reset is incomplete, because a client keeps writing: stop it first");
             }
         } catch (EtcdException | IOException e) {
-            throw new ClusterException("the reset is incomplete: " + FailureText.of(e), e);
+            Optional<String> advice = Optional.empty();
+            if (e instanceof EtcdException rejected && rejected.mayNeedLogin()) {
+                // The next reset reads the stored password again.
+                close();
+                clients = null;
+                advice = StoredPassword.check(
+                        new KnownCluster(cluster.layout().folder()).readStatus(), ApiVersion.V3, ApiVersion.V2);
+            }
+            throw new ClusterException("the reset is incomplete: " + advice.orElseGet(() -> FailureText.of(e)), e);
         }
         return "the cluster is reset";
     }

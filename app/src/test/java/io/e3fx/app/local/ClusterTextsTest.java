@@ -12,6 +12,6 @@ class ClusterTextsTest {
     @ParameterizedTest
     @EnumSource
     void everyRejectionReasonHasMessage(ClusterRejection.Reason reason) {
-        assertThat(Texts.load().get("rejection." + reason, "1", "2")).doesNotContain("{", "e3fx");
+        assertThat(Texts.load().get("rejection." + reason, "1", "2", "3", "4")).doesNotContain("{", "e3fx");
     }
 }

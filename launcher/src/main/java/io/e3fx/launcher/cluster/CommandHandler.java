@@ -238,6 +238,9 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
         if (problem.isPresent()) {
             throw new ClusterException(problem.get());
         }
+        if (new ClusterSetup(cluster.layout().folder()).isPending()) {
+            return name + " is running, but the cluster is not ready yet";
+        }
         return name + " is ready at " + process.member().endpoint();
     }
 }

@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.net.URI;
 import java.nio.file.Path;
@@ -127,6 +128,11 @@ public interface ClusterControl {
      * start will use, provided that their ports are free.
      */
     List<Endpoint> addresses();
+
+    /** Returns the address beyond loopback on which the members accept clients, if any. */
+    default Optional<ListenAddress> exposedAddress() {
+        return Optional.empty();
+    }
 
     /** Why a member's process crashed or failed to start, with the path of its log. Does not block. */
     Optional<String> failure(String member);

@@ -99,7 +99,13 @@ public final class LocalCard extends VBox implements AutoCloseable {
                 texts.get("local.fact.data", abbreviate(model.folder(), Path.of(System.getProperty("user.home"))))));
         data.setWrapText(false);
         data.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
-        facts.getChildren().addAll(portsText, data, fact(Icon.CHECK, texts.get("local.fact.loopback")));
+        Label reach = fact(Icon.CHECK, "");
+        subscriptions.add(model.exposedAddressProperty().subscribe(address -> {
+            reach.setText(address.map(exposed -> texts.get("local.fact.exposed", exposed.toString()))
+                    .orElseGet(() -> texts.get("local.fact.loopback")));
+            reach.setGraphic((address.isPresent() ? Icon.WARNING : Icon.CHECK).view());
+        }));
+        facts.getChildren().addAll(portsText, data, reach);
 
         steps.setId("start-steps");
 

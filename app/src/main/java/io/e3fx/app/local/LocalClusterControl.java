@@ -21,6 +21,7 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.IOException;
@@ -222,6 +223,11 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     @Override
     public List<Endpoint> endpoints() {
         return current().map(running -> running.layout().endpoints()).orElse(List.of());
+    }
+
+    @Override
+    public Optional<ListenAddress> exposedAddress() {
+        return new KnownCluster(folder).listenAddress().filter(address -> !address.isLoopback());
     }
 
     @Override

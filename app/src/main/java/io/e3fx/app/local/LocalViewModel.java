@@ -16,6 +16,7 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.net.URI;
 import java.nio.file.Path;
@@ -60,6 +61,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     private final ReadOnlyObjectWrapper<Optional<Failure>> failure = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<Endpoint>> endpoints = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<Endpoint>> addresses = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<Optional<ListenAddress>> exposedAddress =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<ClusterControl.Origin> origin =
             new ReadOnlyObjectWrapper<>(ClusterControl.Origin.STARTED);
     private final ReadOnlyBooleanWrapper keptRunning = new ReadOnlyBooleanWrapper();
@@ -106,6 +109,11 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
      */
     public ReadOnlyObjectProperty<List<Endpoint>> addressesProperty() {
         return addresses.getReadOnlyProperty();
+    }
+
+    /** The address beyond loopback on which the members accept clients, if {@code up --listen} has stored one. */
+    public ReadOnlyObjectProperty<Optional<ListenAddress>> exposedAddressProperty() {
+        return exposedAddress.getReadOnlyProperty();
     }
 
     /** Who started the members. Meaningful only while the cluster is running. */
@@ -424,6 +432,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     void refreshAddresses() {
         if (!isClosed) {
             background.run(control::addresses, addresses::set);
+            background.run(control::exposedAddress, exposedAddress::set);
         }
     }
 

@@ -49,7 +49,7 @@ public record ClusterStatus(
     }
 
     /** Returns the members that are running and not paused. */
-    List<MemberLayout> awake() {
+    public List<MemberLayout> awake() {
         return members.stream()
                 .filter(observed -> observed.state() instanceof ProcessState.Up)
                 .map(ObservedMember::member)

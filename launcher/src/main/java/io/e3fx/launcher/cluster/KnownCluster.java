@@ -18,6 +18,7 @@ import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
@@ -335,6 +336,15 @@ public final class KnownCluster {
             return ClusterSpec.defaultPorts().values().stream()
                     .map(MemberPorts::endpoint)
                     .toList();
+        }
+    }
+
+    /** Returns the stored address of {@code --listen}; empty also if the cluster does not exist or cannot be read. */
+    public Optional<ListenAddress> listenAddress() {
+        try {
+            return exists() ? readStatus().layout().settings().listen() : Optional.empty();
+        } catch (ClusterException _) {
+            return Optional.empty();
         }
     }
 

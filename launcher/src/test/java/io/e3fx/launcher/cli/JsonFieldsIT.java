@@ -7,8 +7,12 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.AwkwardFolder;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,6 +52,7 @@ class JsonFieldsIT {
         Files.writeString(corrupt.resolve("cluster.json"), "{\"form");
         Path folder = ClusterFixture.prepare(clusters.resolve("default"));
         collectShapesWithBusyPort();
+        collectStatusOfExposedCluster(clusters.resolve("exposed"));
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
             cluster.awaitReady(TIMEOUT);
@@ -86,6 +92,18 @@ class JsonFieldsIT {
         }
     }
 
+    /** The cluster is never started, so nothing listens. */
+    private void collectStatusOfExposedCluster(Path folder) throws Exception {
+        ClusterRecord plain =
+                new ClusterFiles(ClusterFixture.prepare(folder)).record().orElseThrow();
+        ClusterSpec exposed = ClusterSpec.ANY.withListen(Optional.of(ListenAddress.parse("0.0.0.0")));
+        new ClusterFiles(folder).save(plain.with(plain.settings().changedBy(exposed)));
+        shapes.merge(
+                "status",
+                JsonShape.of(CommandRun.of(home, "status", "exposed", "--json").out()),
+                JsonShape::and);
+    }
+
     /** Occupies a port, so that {@code doctor} reports a problem. */
     private void collectShapesWithBusyPort() throws Exception {
         int port = Integer.parseInt(
@@ -96,7 +114,7 @@ class JsonFieldsIT {
     }
 
     /**
-     * Injects three faults into the first member: one affects all peers, one a single peer, and one the clients. Uses
+     * Injects faults into the first member: one affects all peers, one a single peer, and two the clients. Uses
      * the admin API, because the command line cannot target a single peer.
      */
     private static void injectFaults(List<MemberLayout> members) throws Exception {
@@ -107,8 +125,11 @@ class JsonFieldsIT {
             peer = client.stats().value().id();
         }
         try (HttpClient http = HttpClient.newHttpClient()) {
-            for (String query :
-                    List.of("effect=delay&delayMillis=1", "effect=drop&peer=" + peer, "kind=stall-watches")) {
+            for (String query : List.of(
+                    "effect=delay&delayMillis=1",
+                    "effect=drop&peer=" + peer,
+                    "kind=stall-watches",
+                    "kind=lose-responses&count=5&prefix=/unused")) {
                 HttpRequest request = HttpRequest.newBuilder(
                                 URI.create(first.endpoint() + "/e3fx/v1/admin/faults?lastingMillis=600000&" + query))
                         .header("Authorization", "Bearer " + token.trim())

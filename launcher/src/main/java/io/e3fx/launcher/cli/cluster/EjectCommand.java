@@ -6,6 +6,7 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemberNames;
 import io.e3fx.launcher.cli.eject.Ejection;
+import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
@@ -89,6 +90,7 @@ public final class EjectCommand implements Callable<Integer> {
                     "auth is not enabled yet: run '" + ClusterName.commandLine("up", known.name()) + "' first");
         }
         Seeding.requireFinished(known.folder());
+        new ClusterSetup(known.folder()).requireFinished();
         if (status.ownership() != ClusterStatus.Ownership.OWNED) {
             secrets.renew(Instant.now());
         }

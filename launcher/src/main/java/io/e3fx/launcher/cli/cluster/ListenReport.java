@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli.cluster;
 
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
@@ -31,10 +32,9 @@ final class ListenReport {
     }
 
     /**
-     * Returns a warning if clients beyond loopback may need no credentials. Asks the members, because auth may have been
-     * disabled since the cluster was created.
+     * Returns a warning if clients beyond loopback may need no credentials. Asks the running members, because auth may have been disabled since the cluster was created.
      */
-    static Optional<String> warning(ClusterLayout layout) throws InterruptedException {
+    static Optional<String> warning(ClusterLayout layout, List<Endpoint> running) throws InterruptedException {
         Security security = layout.settings().security();
         if (layout.settings().exposedAddress().isEmpty() || security.clientCertificates()) {
             return Optional.empty();
@@ -48,15 +48,17 @@ final class ListenReport {
         }
         String up = ClusterName.commandLine(
                 "up --auth", String.valueOf(layout.folder().getFileName()));
-        return isAuthDisabled(layout)
+        return isAuthDisabled(layout, running)
                 ? Optional.of("auth was disabled, so " + risk + ": restart the cluster with '" + up + "'")
                 : Optional.empty();
     }
 
     /** Returns whether the first member that responds has auth disabled for v2 or v3. */
-    private static boolean isAuthDisabled(ClusterLayout layout) throws InterruptedException {
+    private static boolean isAuthDisabled(ClusterLayout layout, List<Endpoint> running) throws InterruptedException {
         ClientLimits limits = layout.access().withHandshakeTimeout(LIMITS);
-        for (MemberLayout member : layout.members()) {
+        for (MemberLayout member : layout.members().stream()
+                .filter(one -> running.contains(one.endpoint()))
+                .toList()) {
             try (V2Client guest = new V2Client(
                     List.of(member.endpoint()), layout.access().guestOptions().withLimits(limits))) {
                 return !guest.auth().isEnabled().value()

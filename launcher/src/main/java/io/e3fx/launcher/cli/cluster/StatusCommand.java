@@ -19,6 +19,7 @@ import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ListenAddress;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.text.Sizes;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +124,9 @@ public final class StatusCommand implements Callable<Integer> {
                 status,
                 members,
                 MemberReport.unprotectedKeyspace(members),
-                ListenReport.warning(status.layout()),
+                ListenReport.warning(
+                        status.layout(),
+                        status.awake().stream().map(MemberLayout::endpoint).toList()),
                 known.storage(status));
         if (json.isEnabled()) {
             context.console().out().println(JsonOption.text(json(report)));

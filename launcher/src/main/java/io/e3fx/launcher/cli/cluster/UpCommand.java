@@ -20,6 +20,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -286,8 +287,10 @@ public final class UpCommand implements Callable<Integer> {
                             hostWhitelist,
                             from.map(SavedCluster::new)),
                     stored);
-            if (requested.listen().isPresent()) {
-                requested.listen().get().requirePresent();
+            Optional<ListenAddress> address =
+                    requested.listen().or(() -> fresh ? known.listenAddress() : Optional.empty());
+            if (address.isPresent()) {
+                address.get().requirePresent();
             }
             return requested;
         } catch (IllegalArgumentException e) {

@@ -225,7 +225,7 @@ public final class UpReport implements ClusterListener {
                     case DETACHED -> "The members keep running in the background: " + nextCommands(cluster.layout());
                 });
         console.out().println(String.join("\n", lines));
-        ListenReport.warning(cluster.layout())
+        ListenReport.warning(cluster.layout(), cluster.endpoints())
                 .ifPresent(warning -> console.err().println("e3fx: warning: " + warning));
         isServing = true;
     }

@@ -73,17 +73,20 @@ record AdminCommands(ClusterStatus status, MemberAdmins admins, Consumer<Cluster
 
     private String healAll() throws ClusterException, InterruptedException {
         List<String> problems = new ArrayList<>();
+        boolean isAnyHealed = false;
         for (ClusterStatus.ObservedMember observed : status.members()) {
             if (observed.state().processId().isPresent()) {
                 try {
                     var _ = heal(observed.member().name());
+                    isAnyHealed = true;
                 } catch (ClusterException e) {
                     problems.add(e.getMessage());
                 }
             }
         }
         if (!problems.isEmpty()) {
-            throw new ClusterException(String.join("; ", problems));
+            throw new ClusterException(
+                    String.join("; ", problems) + (isAnyHealed ? "; the other members are healed" : ""));
         }
         return "all members are healed";
     }

@@ -1,9 +1,7 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
@@ -37,7 +35,8 @@ final class ClusterReset implements LocalCluster.ResetAction, AutoCloseable {
             initial = InitialState.read(
                     open.v3(), open.v2(), cluster.layout().folder().resolve("initial-keys"));
         } catch (EtcdException | IOException e) {
-            unrecordedCause = Optional.of(FailureText.of(e));
+            unrecordedCause =
+                    Optional.of(StoredPassword.explain(cluster.layout().access(), e));
         }
     }
 
@@ -54,15 +53,15 @@ final class ClusterReset implements LocalCluster.ResetAction, AutoCloseable {
                 throw new ClusterException("the reset is incomplete, because a client keeps writing: stop it first");
             }
         } catch (EtcdException | IOException e) {
-            Optional<String> advice = Optional.empty();
             if (e instanceof EtcdException rejected && rejected.mayNeedLogin()) {
                 // The next reset reads the stored password again.
                 close();
                 clients = null;
-                advice = StoredPassword.check(
-                        new KnownCluster(cluster.layout().folder()).readStatus(), ApiVersion.V3, ApiVersion.V2);
             }
-            throw new ClusterException("the reset is incomplete: " + advice.orElseGet(() -> FailureText.of(e)), e);
+            throw new ClusterException(
+                    "the reset is incomplete: "
+                            + StoredPassword.explain(cluster.layout().access(), e),
+                    e);
         }
         return "the cluster is reset";
     }

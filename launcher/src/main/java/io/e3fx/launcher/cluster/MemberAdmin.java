@@ -123,8 +123,8 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits, Optional<Mem
                 + (fault.prefix().isEmpty() ? "" : " on " + fault.prefix()) + " for "
                 + fault.count()
                         .map(count -> count.requests() == 1
-                                ? "the next request within "
-                                : "the next " + count.requests() + " requests within ")
+                                ? "the cluster's next request within "
+                                : "the cluster's next " + count.requests() + " requests within ")
                         .orElse("")
                 + TimeSpan.format(duration);
     }

@@ -62,6 +62,11 @@ final class NodeProcess {
      * @param child present if this JVM started the process, and empty if it was adopted
      */
     private record ManagedProcess(ProcessHandle handle, Optional<Process> child) {
+        /** An adopted member's parent is the init process, which may take seconds to reap it. */
+        boolean hasExited() {
+            return !handle.isAlive() || (child.isEmpty() && Signals.isZombie(handle.pid()));
+        }
+
         OptionalInt exitCode() {
             return child.map(exited -> OptionalInt.of(exited.exitValue())).orElseGet(OptionalInt::empty);
         }
@@ -303,7 +308,7 @@ final class NodeProcess {
     /** Waits for the given process to exit, even if another thread restarts the member immediately afterwards. */
     private synchronized void awaitExit(ManagedProcess exiting) throws InterruptedException {
         while (process.filter(exiting::equals).isPresent()) {
-            if (exiting.child().isEmpty() && !exiting.handle().isAlive()) {
+            if (exiting.child().isEmpty() && exiting.hasExited()) {
                 exited(exiting);
             } else {
                 wait(EXIT_PAUSE.toMillis());
@@ -313,10 +318,10 @@ final class NodeProcess {
 
     private synchronized boolean awaitExit(ManagedProcess exiting, Duration deadline) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + deadline.toNanos();
-        while (exiting.handle().isAlive() && System.nanoTime() - deadlineNanos < 0) {
+        while (!exiting.hasExited() && System.nanoTime() - deadlineNanos < 0) {
             wait(EXIT_PAUSE.toMillis());
         }
-        return !exiting.handle().isAlive();
+        return exiting.hasExited();
     }
 
     private static boolean exitsWithin(ProcessHandle exiting, Duration deadline) throws InterruptedException {

@@ -3,7 +3,6 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Digests;
@@ -139,7 +138,7 @@ public final class Seeding {
             Files.deleteIfExists(files.seedingMarker());
             AtomicFile.sync(layout.folder());
         } catch (EtcdException | IOException | UncheckedIOException e) {
-            throw new ClusterException("the seed is incomplete: " + FailureText.of(e));
+            throw new ClusterException("the seed is incomplete: " + StoredPassword.explain(layout.access(), e));
         }
     }
 }

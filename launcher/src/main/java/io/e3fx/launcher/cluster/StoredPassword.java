@@ -8,6 +8,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureText;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
@@ -59,6 +60,19 @@ public final class StoredPassword {
                 access.passwordFile(),
                 ClusterName.commandLine("down", String.valueOf(name)),
                 ClusterName.commandLine("up", String.valueOf(name)) + " --auth");
+    }
+
+    /** Describes why a seed or a reset has failed, with the remedy if it could not log in. */
+    static String explain(LocalAccess access, Exception failure) {
+        String cause = FailureText.of(failure);
+        if (!(failure instanceof EtcdException rejected && rejected.mayNeedLogin())) {
+            return cause;
+        }
+        return cause
+                + (access.security().auth()
+                        ? "; if root's password was changed, set it in both APIs and write it to "
+                                + access.passwordFile()
+                        : "; auth is enabled, so start the cluster with --auth, which gives e3fx root's password");
     }
 
     private static boolean isRejected(LocalAccess access, List<Endpoint> member, ApiVersion api)

@@ -4,7 +4,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.maintenance.Maintenance;
-import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -43,12 +43,18 @@ public final class InitialState {
      */
     public boolean restore(V3Client v3, V2Client v2) throws EtcdException, IOException, InterruptedException {
         Retries retries = Retries.forTask(v3.calls().scheduler(), () -> false);
+        boolean mayHaveAlarm = true;
+        boolean hasV2Differed = true;
         for (int pass = 1; pass <= MAX_PASSES; pass++) {
             try {
                 awaitMembers(v3, retries);
-                clearQuotaAlarms(v3);
+                if (mayHaveAlarm) {
+                    clearQuotaAlarms(v3);
+                    mayHaveAlarm = false;
+                }
                 boolean hasV3Differed = v3Keys.restore(v3);
-                if (!v2Keys.restore(v2) && !hasV3Differed) {
+                hasV2Differed = hasV2Differed && v2Keys.restore(v2);
+                if (!hasV2Differed && !hasV3Differed) {
                     return true;
                 }
             } catch (EtcdException e) {
@@ -56,6 +62,7 @@ public final class InitialState {
                 if (pass == MAX_PASSES) {
                     throw e;
                 }
+                mayHaveAlarm = true;
             }
         }
         return false;
@@ -63,9 +70,7 @@ public final class InitialState {
 
     /** A member lists leases from its own state, and the next test may read from it without a quorum. */
     private static void awaitMembers(V3Client v3, Retries retries) throws EtcdException, InterruptedException {
-        for (Endpoint member : v3.endpoints()) {
-            var _ = retries.repeat(v3.via(member)::confirm);
-        }
+        var _ = InFlight.map(v3.calls().scheduler(), v3.endpoints(), member -> retries.repeat(v3.via(member)::confirm));
     }
 
     /** Deletes all v3 keys and their history if they have filled the quota, so that the recorded ones fit again. */

@@ -100,7 +100,8 @@ class ClientFaultsIT {
         run("fault lose-responses --count 1 --for 1h");
         run("fault delay --count 1 --by 1ms --for 1h");
         done(client.getLeaseClient().keepAliveOnce(lease));
-        assertThat(run("ps")).contains("lose-responses for the next request within", "1ms for the next request");
+        assertThat(run("ps"))
+                .contains("lose-responses for the cluster's next request within", "1ms for the cluster's next request");
 
         assertThatThrownBy(() -> done(put("/counted"))).hasMessageContaining("request timed out");
 

@@ -59,7 +59,7 @@ final class ClusterOptions {
             converter = AddressConverter.class,
             description = {
                 "Also accept clients, such as containers, on this IP address of the machine, or on all with 0.0.0.0.",
-                "Beyond loopback, it needs --auth, --tls or --insecure. It is stored with the cluster; 127.0.0.1 removes it."
+                "Beyond loopback, it needs --auth, --tls or --insecure. 'up' stores it; 127.0.0.1 removes it."
             })
     private Optional<ListenAddress> listen = Optional.empty();
 

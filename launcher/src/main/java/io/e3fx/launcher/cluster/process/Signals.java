@@ -4,6 +4,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.os.OperatingSystem;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,6 +66,16 @@ public final class Signals {
                     ? stateInProc(Files.readString(stat)).equals("T")
                     : canPause() && stateByPs(pid).startsWith("T");
         } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Returns whether all threads of a Linux process have exited, although its parent has not reaped it yet. */
+    public static boolean isZombie(long pid) {
+        Path process = Path.of("/proc", Long.toString(pid));
+        try (Stream<Path> threads = Files.list(process.resolve("task"))) {
+            return stateInProc(Files.readString(process.resolve("stat"))).equals("Z") && threads.count() == 1;
+        } catch (IOException | UncheckedIOException _) {
             return false;
         }
     }

@@ -15,17 +15,15 @@ import picocli.CommandLine.Spec;
         versionProvider = VersionCommand.class,
         footer = {
             "",
-            "Other commands:",
-            "  app      open the desktop app (the default); app FILE opens a snapshot",
-            "  node     run one member in the foreground, with etcd's flags",
-            "",
             "Examples:",
             "  e3fx up",
             "  e3fx up demo --members 5 --detach",
             "  e3fx ps demo",
             "  e3fx etcdctl put greeting Hello",
             "  e3fx etcdctl --endpoints http://127.0.0.1:22379 member list",
-            "  e3fx run -- go test ./..."
+            "  e3fx run -- go test ./...",
+            "",
+            "'e3fx help COMMAND' explains a command. In the app, Help > Manual opens the manual."
         })
 final class E3fxCommand implements Callable<Integer> {
 

@@ -123,6 +123,7 @@ public final class Main {
             }
         });
         addHelp(line);
+        CommandGroups.replaceCommandList(line);
         if (needsAll || commandName.equals(CTL)) {
             // Help and completion list the etcdctl subcommand, and ctl inspects it to recognize v3-only commands. It
             // already has its own help options, so it must be added after addHelp.
@@ -138,7 +139,7 @@ public final class Main {
         return line;
     }
 
-    /** The subcommands by name, in the order of the help. */
+    /** The subcommands by name. {@link CommandGroups} orders them in the help. */
     private static Map<String, Supplier<Object>> commands(CommandContext context) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("up", () -> new UpCommand(context));

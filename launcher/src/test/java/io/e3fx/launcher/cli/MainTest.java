@@ -11,7 +11,10 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +31,22 @@ class MainTest {
         assertThat(runResult.status()).isZero();
         assertThat(runResult.out()).contains("up ", "run ", "ctl ", "e3fx etcdctl put ", "node ", "app ", "Examples:");
         assertThat(runResult.err()).isEmpty();
+    }
+
+    @Test
+    void helpListsEveryCommandOnceInItsGroup() {
+        String help = run("help").out();
+        List<String> names = new ArrayList<>(List.of("app", "node"));
+        CommandHelpTest.line().getSubcommands().values().stream()
+                .distinct()
+                .forEach(command -> names.add(command.getCommandName()));
+
+        assertThat(Pattern.compile("(?m)^  ([a-z]+)  +[A-Z]")
+                        .matcher(help)
+                        .results()
+                        .map(row -> row.group(1)))
+                .containsExactlyInAnyOrderElementsOf(names);
+        assertThat(help).containsSubsequence("Get started:", "  up ", "  etcdctl ", "Inject faults", "  kill ");
     }
 
     @Test

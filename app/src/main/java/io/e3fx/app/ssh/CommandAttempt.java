@@ -22,6 +22,7 @@ final class CommandAttempt implements Attempt {
     private static final int POLL_MILLIS = 200;
 
     private final Route.Command route;
+    private final LoginPath loginPath;
     private final Set<Integer> claimedPorts;
     private final List<Integer> ports;
     private final Runnable onReady;
@@ -32,8 +33,9 @@ final class CommandAttempt implements Attempt {
      *
      * @param claimedPorts the ports of all running tunnel commands, including those that are not listening yet
      */
-    CommandAttempt(Route.Command route, Set<Integer> claimedPorts, Runnable onReady) {
+    CommandAttempt(Route.Command route, LoginPath loginPath, Set<Integer> claimedPorts, Runnable onReady) {
         this.route = route;
+        this.loginPath = loginPath;
         this.claimedPorts = claimedPorts;
         this.onReady = onReady;
         this.ports = route.addresses().stream().map(InetSocketAddress::getPort).toList();
@@ -56,7 +58,7 @@ final class CommandAttempt implements Attempt {
             }
             Thread.sleep(POLL_MILLIS);
         }
-        try (ChildProcess process = new ChildProcess(new ProcessBuilder(route.words()), Optional.empty())) {
+        try (ChildProcess process = new ChildProcess(loginPath.builder(route.words()), Optional.empty())) {
             Kind kind = follow(process);
             isDenied = TunnelFailure.of(route, process.lastLines()).kind() == Kind.DENIED;
             return new TunnelFailure(route, kind, TunnelFailure.tail(process.lastLines()));

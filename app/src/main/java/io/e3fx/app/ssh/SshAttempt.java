@@ -56,6 +56,7 @@ final class SshAttempt implements Attempt {
             "LogVerbose=none");
 
     private final List<String> program;
+    private final LoginPath loginPath;
     private final Route.Ssh route;
     private final SshPrompt.Handler prompts;
     private final BiConsumer<Proxy, Map<String, byte[]>> onReady;
@@ -75,10 +76,12 @@ final class SshAttempt implements Attempt {
     /** Creates the attempt. {@code onReady} receives the SOCKS proxy and the remote files after the login. */
     SshAttempt(
             List<String> program,
+            LoginPath loginPath,
             Route.Ssh route,
             SshPrompt.Handler prompts,
             BiConsumer<Proxy, Map<String, byte[]>> onReady) {
         this.program = program;
+        this.loginPath = loginPath;
         this.route = route;
         this.transfer = route.files().new Transfer();
         this.prompts = prompts;
@@ -111,7 +114,7 @@ final class SshAttempt implements Attempt {
 
     private TunnelFailure run(Optional<Askpass> askpass) throws IOException, InterruptedException {
         InetSocketAddress socks = freeAddress();
-        ProcessBuilder builder = new ProcessBuilder(command(socks, askpass.isPresent()));
+        ProcessBuilder builder = loginPath.builder(command(socks, askpass.isPresent()));
         askpass.ifPresent(present -> builder.environment().putAll(present.environment()));
         ChildProcess ssh;
         try {

@@ -11,6 +11,7 @@ public final class Tunnels implements AutoCloseable {
 
     private final List<String> program;
     private final SshPrompt.Handler prompts;
+    private final LoginPath loginPath = new LoginPath();
     private final Set<Integer> claimedPorts = ConcurrentHashMap.newKeySet();
     private final Map<Route, ProcessTunnel> tunnels = new ConcurrentHashMap<>();
 
@@ -36,9 +37,9 @@ public final class Tunnels implements AutoCloseable {
 
     private Attempt attempt(ProcessTunnel tunnel) {
         return switch (tunnel.route()) {
-            case Route.Ssh ssh -> new SshAttempt(program, ssh, prompts, tunnel::ready);
+            case Route.Ssh ssh -> new SshAttempt(program, loginPath, ssh, prompts, tunnel::ready);
             case Route.Command command ->
-                new CommandAttempt(command, claimedPorts, () -> tunnel.ready(Proxy.NO_PROXY, Map.of()));
+                new CommandAttempt(command, loginPath, claimedPorts, () -> tunnel.ready(Proxy.NO_PROXY, Map.of()));
         };
     }
 

@@ -35,8 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Times the commands that a user waits for, and writes the results to docs/performance.md. The property
- * {@code e3fx.command} is the path of a built {@code e3fx} script, and {@code e3fx.baseline} that of a release to
- * compare with. The app is timed only if the display meets the requirements of {@link AppScreen}.
+ * {@code e3fx.command} is the path of a built {@code e3fx} script. The app is timed only if the display meets the requirements of {@link AppScreen}.
  */
 @EnabledIfSystemProperty(named = "e3fx.command", matches = ".+")
 class CommandsBenchmark {
@@ -56,23 +55,19 @@ class CommandsBenchmark {
     private final Map<String, Map<String, List<Double>>> seconds = new LinkedHashMap<>();
 
     @Test
-    void comparesCommandDurationsWithEtcdAndBaselineRelease() throws Exception {
+    void comparesCommandDurationsWithEtcd() throws Exception {
         String ours = System.getProperty("e3fx.command");
-        String baseline = System.getProperty("e3fx.baseline", "");
         for (int round = 0; round < ROUNDS; round++) {
             timeE3fx(ours);
             timeResets(ours);
             timeEtcd();
-            if (!baseline.isEmpty()) {
-                timeE3fx(baseline);
-            }
         }
         for (String row : seconds.keySet()) {
             double time = median(row, ours).orElseThrow();
-            Optional<Double> before = median(row, baseline);
+            Optional<Double> etcd = median(row, ETCD);
             PerformanceTable.writeCells(
                     row,
-                    Stream.of(Optional.of(time), median(row, ETCD), before, before.map(old -> time / old))
+                    Stream.of(Optional.of(time), etcd, etcd.map(theirs -> time / theirs))
                             .map(cell -> cell.map(number -> PerformanceTable.number("%.2f", number))
                                     .orElse(""))
                             .toArray(String[]::new));

@@ -10,17 +10,25 @@ import io.e3fx.app.ui.FileManager;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
 
-/** Shows the latest unexpected error in a banner, opens the log and copies diagnostics. Confined to the FX thread. */
+/** Shows the latest unexpected error in a banner, opens the manual and the log, and copies diagnostics. Confined to the FX thread. */
 public final class Diagnostics {
 
+    public static final AppCommand MANUAL = new AppCommand("manual", Icon.BOOK, AppCommand.Place.WINDOW);
     public static final AppCommand OPEN_LOG = new AppCommand("openLog", AppCommand.Place.WINDOW);
     public static final AppCommand COPY = new AppCommand("copyDiagnostics", Icon.COPY, AppCommand.Place.WINDOW);
+
+    private static final String MANUAL_PAGE = "app/manual/README.html";
 
     private final AppLog log;
     private final PageHost host;
@@ -56,31 +64,48 @@ public final class Diagnostics {
     public void openLog() {
         context.background().run(log::flush, isWritten -> {
             if (isWritten) {
-                launchViewer();
+                view(log.file(), "diagnostics.notOpened");
             } else {
                 host.warn(texts.get("diagnostics.notWritten", log.file()));
             }
         });
     }
 
-    private void launchViewer() {
+    /** Opens the manual in the browser, or says where it is. */
+    public void openManual() {
+        context.background()
+                .run(
+                        Diagnostics::manual,
+                        page -> page.ifPresentOrElse(
+                                found -> view(found, "manual.notOpened"),
+                                () -> host.warn(texts.get("manual.missing"))));
+    }
+
+    /** Empty if the app runs from its classes, as in an IDE. */
+    private static Optional<Path> manual() {
         try {
-            // xdg-open may run until the viewer is closed. Explorer's exit status is 1 even on success.
-            var _ = FileManager.open(log.file()).onExit().thenAccept(opener -> {
-                if (opener.exitValue() != 0 && !OperatingSystem.current().isWindows()) {
-                    context.background().mailbox().post(this::showPath);
-                }
-            });
-        } catch (IOException _) {
-            showPath();
+            return Optional.of(NodeRuntime.find().nodeLib().resolveSibling(MANUAL_PAGE))
+                    .filter(Files::exists);
+        } catch (ClusterException _) {
+            return Optional.empty();
         }
     }
 
-    private void showPath() {
-        host.warn(
-                texts.get("diagnostics.notOpened", log.file()),
+    private void view(Path file, String failureKey) {
+        Runnable showPath = () -> host.warn(
+                texts.get(failureKey, file),
                 texts.get("diagnostics.copyPath"),
-                () -> host.copy(log.file().toString(), texts.get("diagnostics.path")));
+                () -> host.copy(file.toString(), texts.get("diagnostics.path")));
+        try {
+            // xdg-open may run until the viewer is closed. Explorer's exit status is 1 even on success.
+            var _ = FileManager.open(file).onExit().thenAccept(opener -> {
+                if (opener.exitValue() != 0 && !OperatingSystem.current().isWindows()) {
+                    context.background().mailbox().post(showPath);
+                }
+            });
+        } catch (IOException _) {
+            showPath.run();
+        }
     }
 
     /** Copies a text for a bug report. It names no address, user, key or file. */

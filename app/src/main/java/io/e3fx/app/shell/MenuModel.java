@@ -67,7 +67,7 @@ final class MenuModel {
                         keyMenu(),
                         menu(
                                 "help",
-                                items(AppCommand.PALETTE, AppCommand.SHORTCUTS),
+                                items(Diagnostics.MANUAL, AppCommand.PALETTE, AppCommand.SHORTCUTS),
                                 items(Diagnostics.OPEN_LOG, Diagnostics.COPY),
                                 items(AppCommand.ABOUT)));
         Runnable tidy = () -> bar.getMenus().forEach(menu -> MenuItems.hideRedundantItems(menu.getItems()));

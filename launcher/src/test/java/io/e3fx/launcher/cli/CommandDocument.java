@@ -16,6 +16,9 @@ public final class CommandDocument {
 
     private static final Path DOCUMENT = Path.of("..", "docs", "commands.md");
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
+    private static final Pattern EXAMPLES = Pattern.compile("\\A.*\\R+```\\R([^`]*)```");
+    /** An invocation ends with its line, at a redirection, or at the end of a command substitution. */
+    private static final Pattern INVOCATION = Pattern.compile("\\be3fx ([^>)\\n]+)");
 
     private CommandDocument() {}
 
@@ -26,6 +29,16 @@ public final class CommandDocument {
                         .contains(command))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no section about " + command));
+    }
+
+    /** Returns the arguments of each example of the command in the code block that starts its section. */
+    static List<List<String>> examples(String command) throws IOException {
+        return EXAMPLES.matcher(section(command))
+                .results()
+                .flatMap(block -> INVOCATION.matcher(block.group(1)).results())
+                .map(invocation -> List.of(invocation.group(1).strip().split(" ", -1)))
+                .filter(arguments -> arguments.getFirst().equals(command))
+                .toList();
     }
 
     /** Returns the command's documented JSON fields and their possible types. */

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.e3fx.launcher.cli.terminal.Console;
 import java.io.InputStream;
@@ -16,13 +17,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Every command has help with examples, and docs/commands.md lists its options and exit statuses. */
+/** Every command has help with examples, and docs/commands.md has an example, its options and its exit statuses. */
 class CommandHelpTest {
 
     static List<String> commands() {
+        return allCommands().stream()
+                .filter(name -> !List.of("ctl", "etcdctl", "help", "version").contains(name))
+                .toList();
+    }
+
+    static List<String> allCommands() {
         return line().getSubcommands().values().stream()
                 .map(CommandLine::getCommandName)
-                .filter(name -> !List.of("ctl", "etcdctl", "help", "version").contains(name))
                 .distinct()
                 .toList();
     }
@@ -77,6 +83,16 @@ class CommandHelpTest {
                 .startsWith("e3fx " + command + ": ")
                 .endsWith("Try: e3fx " + command + " --help\n")
                 .hasLineCount(2);
+    }
+
+    @ParameterizedTest
+    @MethodSource("allCommands")
+    void sectionStartsWithExamplesThatParse(String command) throws Exception {
+        assertThat(CommandDocument.examples(command))
+                .as("examples of " + command)
+                .isNotEmpty()
+                .allSatisfy(arguments ->
+                        assertThatNoException().isThrownBy(() -> line().parseArgs(arguments.toArray(String[]::new))));
     }
 
     @ParameterizedTest

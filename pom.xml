@@ -36,31 +36,32 @@
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <atlantafx.version>2.1.0</atlantafx.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <controlsfx.version>11.2.4</controlsfx.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <jackson.version>3.2.4</jackson.version>
+    <errorprone.version>2.53.0</errorprone.version>
+    <jackson.version>3.3.1</jackson.version>
     <javakeyring.version>1.0.4</javakeyring.version>
     <javadiffutils.version>4.18</javadiffutils.version>
-    <fastcsv.version>4.2.0</fastcsv.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <javafx.version>26.0.2</javafx.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <jetty.version>12.1.14</jetty.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <jsvg.version>2.0.0</jsvg.version>
-    <junit.version>5.14.1</junit.version>
+    <jetty.version>12.1.16</jetty.version>
+    <jna.version>5.19.1</jna.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <jsvg.version>2.2.0</jsvg.version>
+    <junit.version>5.14.5</junit.version>
     <kubernetes-proto.version>27.0.1</kubernetes-proto.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
-    <spring-security.version>7.1.2</spring-security.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <spring-security.version>7.2.1</spring-security.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <!-- Since 3.6.1, parallel forks work when Maven's own JDK cannot load the test classes. 3.7 needs Maven 3.9. -->
     <surefire.version>3.6.1</surefire.version>
@@ -137,6 +138,9 @@
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency><groupId>com.github.javakeyring</groupId><artifactId>java-keyring</artifactId><version>${javakeyring.version}</version></dependency>
+      <!-- java-keyring asks for JNA 5.13. -->
+      <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
+      <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna-platform</artifactId><version>${jna.version}</version></dependency>
       <dependency><groupId>com.github.weisj</groupId><artifactId>jsvg</artifactId><version>${jsvg.version}</version></dependency>
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
@@ -158,30 +162,31 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
           <configuration>
             <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
           </configuration>
         </plugin>
         <!-- The last release series that runs on Maven 3.8; 4 and later need 3.9. -->
         <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.3</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.2</version></plugin>
-        <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version></plugin>
+        <!-- The last release series that runs on Maven 3.8. -->
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+        <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version></plugin>
         <!-- The last release series that runs on Maven 3.8. -->
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <!-- Forked, because Maven may run on an older JDK. Error Prone runs in the module .ci/lint. -->
             <fork>true</fork>
@@ -255,7 +260,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <executions>
           <execution>
             <goals><goal>enforce</goal></goals>

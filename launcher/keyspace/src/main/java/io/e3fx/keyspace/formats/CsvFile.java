@@ -287,7 +287,6 @@ final class CsvFile {
         return CsvReader.builder()
                 .fieldSeparator(separator.charAt(0))
                 .trimWhitespacesAroundQuotes(handler.isSpaced)
-                .allowExtraCharsAfterClosingQuote(false)
                 .skipEmptyLines(false)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE)

@@ -21,9 +21,9 @@
     <module>node/base</module>
     <module>node/messages</module>
     <module>node/snapshot</module>
+    <module>node</module>
     <module>launcher/client</module>
     <module>launcher/keyspace</module>
-    <module>node</module>
     <module>.ci/lint</module>
     <module>launcher</module>
     <module>app</module>
@@ -98,9 +98,17 @@
       <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>snapshot</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version><classifier>classes</classifier></dependency>
-      <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency>
+        <groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version><classifier>classes</classifier>
+        <!-- The client already has a logging provider. -->
+        <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version><type>test-jar</type>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>keyspace</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>

@@ -24,15 +24,10 @@
     <dependency><groupId>com.github.javakeyring</groupId><artifactId>java-keyring</artifactId></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><scope>test</scope></dependency>
-    <!-- The test kit. The client already has a logging provider. -->
-    <dependency>
-      <groupId>io.e3fx</groupId><artifactId>node</artifactId><classifier>classes</classifier><scope>test</scope>
-      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.e3fx</groupId><artifactId>node</artifactId><type>test-jar</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <!-- The test kit, and the members that it runs. -->
+    <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><classifier>classes</classifier><scope>test</scope></dependency>
+    <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <build>

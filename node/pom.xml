@@ -27,11 +27,6 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>runtime</scope></dependency>
-    <!-- For the test kit, which connects clients to members in the same process. -->
-    <dependency>
-      <groupId>io.e3fx</groupId><artifactId>client</artifactId><scope>test</scope>
-      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId></exclusion></exclusions>
-    </dependency>
   </dependencies>
 
   <build>
@@ -90,7 +85,8 @@
             <configuration><classifier>classes</classifier></configuration>
           </execution>
           <execution>
-            <id>test-kit</id>
+            <!-- The in-memory parts of a member, on which the client's test kit builds, and helpers for all modules. -->
+            <id>test-support</id>
             <goals><goal>test-jar</goal></goals>
             <configuration>
               <!-- Maven resolves this jar even with -Dmaven.test.skip, so it must exist, if only empty. -->

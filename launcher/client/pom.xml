@@ -6,8 +6,7 @@
   <name>e3fx client</name>
 
   <properties>
-    <!-- The tests that need a server are in the launcher, which can start one. -->
-    <test.forks>1</test.forks>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
@@ -18,5 +17,31 @@
     <dependency><groupId>org.eclipse.jetty.http2</groupId><artifactId>jetty-http2-client-transport</artifactId></dependency>
     <!-- Exceptions report everything that Jetty logs. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>runtime</scope></dependency>
+    <!-- The members that the test kit runs. -->
+    <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><classifier>classes</classifier><scope>test</scope></dependency>
+    <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <!-- Its generated stubs serve as scripted gRPC servers. -->
+    <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The test kit, and the fakes and contracts that the launcher's tests use too. -->
+            <id>test-kit</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <!-- Maven resolves this jar even with -Dmaven.test.skip, so it must exist, if only empty. -->
+              <skip>false</skip>
+              <excludes><exclude>**/*Test.class</exclude><exclude>**/*Test$*.class</exclude></excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

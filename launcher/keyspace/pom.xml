@@ -6,8 +6,7 @@
   <name>e3fx keyspace</name>
 
   <properties>
-    <!-- The tests that need a cluster are in the app. -->
-    <test.forks>1</test.forks>
+    <test.forks>2</test.forks>
     <!-- The size limit of an imported key follows the heap. -->
     <test.argLine>-Xmx512m</test.argLine>
   </properties>
@@ -17,5 +16,9 @@
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
+    <!-- The test kit, and the members that it runs. -->
+    <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><classifier>classes</classifier><scope>test</scope></dependency>
+    <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

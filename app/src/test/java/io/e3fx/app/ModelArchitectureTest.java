@@ -111,7 +111,7 @@ class ModelArchitectureTest {
             .and(not(named("OutgoingFiles")))
             // These classes are exempt, because they display a node of the key tree, which may be a directory.
             .and(not(named("CenterPane|DetailsView|CopyCommands|MemberComparisonViewModel")))
-            .and(not(named("DeleteDialog|PlanPane|PlanRows|ChangedDialog|EntryPane")))
+            .and(not(named("DeleteDialog|PlanPane|ChangedDialog|EntryPane")))
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(DirectoryNode.class);

@@ -12,6 +12,7 @@ import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;

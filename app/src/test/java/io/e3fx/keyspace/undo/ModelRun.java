@@ -2,7 +2,6 @@ package io.e3fx.keyspace.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.operations.PlanRows;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.SnapshotSession;
@@ -28,6 +27,7 @@ import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;

@@ -167,6 +167,8 @@ class CtlGrpcIT {
     }
 
     private static String pem(String name) {
-        return Path.of("src/test/resources/tls", name + ".pem").toAbsolutePath().toString();
+        return Path.of("client/src/test/resources/tls", name + ".pem")
+                .toAbsolutePath()
+                .toString();
     }
 }

@@ -295,7 +295,9 @@ final class Server implements AutoCloseable {
     }
 
     private static String certificate(String name) {
-        return Path.of("src/test/resources/tls", name + ".pem").toAbsolutePath().toString();
+        return Path.of("client/src/test/resources/tls", name + ".pem")
+                .toAbsolutePath()
+                .toString();
     }
 
     private static Process start(List<String> program, Path folder, List<String> flags) throws IOException {

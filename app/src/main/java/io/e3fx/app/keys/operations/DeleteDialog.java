@@ -20,6 +20,7 @@ import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.tree.DeleteCounter;
+import io.e3fx.keyspace.tree.PlanRows;
 import java.util.List;
 import java.util.OptionalLong;
 import javafx.scene.control.Label;

@@ -34,6 +34,7 @@ import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.FileImportPlanner;
+import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.keyspace.tree.SelectedNodes;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;

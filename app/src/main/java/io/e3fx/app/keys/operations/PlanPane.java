@@ -12,6 +12,7 @@ import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.tree.PlanRows;
 import java.util.List;
 import javafx.collections.FXCollections;
 import javafx.scene.control.CheckBox;

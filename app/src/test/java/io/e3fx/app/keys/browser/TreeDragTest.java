@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.e3fx.app.keys.editor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.LayoutCheck;
-import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
@@ -14,6 +14,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.v3.Keyspace;
 import io.e3fx.node.v3.V3Store;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +47,16 @@ class DetailsViewTest {
                 new FailureMessages(texts),
                 kit.clock(),
                 kit.clock());
-        DetailsView view =
-                new DetailsView(model, texts, ttl, Optional.empty(), keys.access(), List.of(), background.mailbox());
+        DetailsView view = new DetailsView(
+                model,
+                texts,
+                ttl,
+                Optional.empty(),
+                ConnectionSettings.of(keys.cluster().endpoints())
+                        .with(keys.api())
+                        .withEnvironment(kit.environment()),
+                List.of(),
+                background.mailbox());
         Scene scene = new Scene(view, 190, 700);
         scene.getStylesheets()
                 .add(DetailsViewTest.class

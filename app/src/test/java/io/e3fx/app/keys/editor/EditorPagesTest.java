@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.editor.EditorPages.Page;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
@@ -13,6 +12,7 @@ import io.e3fx.app.ui.diff.MergeViewModel;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;

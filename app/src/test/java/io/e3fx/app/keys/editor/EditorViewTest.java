@@ -2,7 +2,6 @@ package io.e3fx.app.keys.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
@@ -15,6 +14,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,6 @@ package io.e3fx.app.keys.editor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.editor.TtlViewModel.State;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.v2.ConflictText;
@@ -18,6 +17,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.keyspace.tree.TtlRun.Notice;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.util.ArrayList;

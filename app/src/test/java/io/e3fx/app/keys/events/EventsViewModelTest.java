@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.events.EventsViewModel.Past;
 import io.e3fx.app.keys.tree.KeyNodes;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
@@ -14,6 +13,7 @@ import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.time.Instant;

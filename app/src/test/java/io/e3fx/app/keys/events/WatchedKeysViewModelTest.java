@@ -3,13 +3,13 @@ package io.e3fx.app.keys.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.MarkedKeys;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.util.HashSet;

@@ -3,13 +3,15 @@ package io.e3fx.app.keys.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.history.Deletion.DeletedKey;
+import io.e3fx.app.session.history.EtcdRevisions;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,7 +89,7 @@ class DeletedValuesTest {
     }
 
     private Optional<List<KeyEntry>> read(List<DeletedKey> deleted) throws EtcdException, InterruptedException {
-        return DeletedValues.read(keys.pastRevisions(), deleted, _ -> {});
+        return DeletedValues.read(new EtcdRevisions((V3Client) keys.client(), V3Client::keys), deleted, _ -> {});
     }
 
     private static DeletedKey deleted(String key, long revision, int valueBytes) {

@@ -3,7 +3,6 @@ package io.e3fx.app.keys.importexport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
@@ -14,6 +13,7 @@ import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.importexport.ExportViewModel.State;
 import io.e3fx.app.keys.importexport.ExportViewModel.Written;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.history.UnsupportedKeys;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
@@ -25,6 +24,7 @@ import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.io.IOException;

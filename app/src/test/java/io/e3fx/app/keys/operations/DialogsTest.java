@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.Theme;
@@ -22,6 +22,7 @@ import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.tree.FileImportPlanner;
 import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ class DialogsTest {
         robot.interact(() -> new NewNodeDialog(
                         stage,
                         NewNodeDialog.Kind.KEY,
-                        new NewNodeDialog.Place(TreePath.ROOT, keys.access()),
+                        new NewNodeDialog.Place(TreePath.ROOT, access()),
                         keys,
                         context,
                         _ -> {})
@@ -91,7 +92,7 @@ class DialogsTest {
         robot.interact(() -> new NewNodeDialog(
                         stage,
                         NewNodeDialog.Kind.IN_ORDER,
-                        new NewNodeDialog.Place(TreePath.of("/queue"), keys.access()),
+                        new NewNodeDialog.Place(TreePath.of("/queue"), access()),
                         keys,
                         context,
                         key -> made.add(key.toString()))
@@ -176,7 +177,7 @@ class DialogsTest {
         robot.interact(() -> new TransferDialog(
                         stage,
                         new TransferDialog.Request(TaskLabel.Activity.FILES, files.names(), directory, true),
-                        keys.access(),
+                        access(),
                         _ -> true,
                         (transfer, progress) -> planner.plan(transfer, files.read(transfer, _ -> {})),
                         context,
@@ -205,5 +206,11 @@ class DialogsTest {
 
         @Override
         public void deleteAll(Plan plan) {}
+    }
+
+    private ConnectionSettings access() {
+        return ConnectionSettings.of(keys.cluster().endpoints())
+                .with(keys.api())
+                .withEnvironment(kit.environment());
     }
 }

@@ -2,11 +2,11 @@ package io.e3fx.app.keys.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.UserFiles;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;

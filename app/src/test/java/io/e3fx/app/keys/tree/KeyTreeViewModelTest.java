@@ -3,7 +3,6 @@ package io.e3fx.app.keys.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
@@ -16,6 +15,7 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Names;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package io.e3fx.app.keys.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.WatchUpdate;
@@ -20,6 +19,7 @@ import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.range.PageSize;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.testkit.Hold;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
@@ -184,8 +184,10 @@ class PagesAndCountsTest {
     void countOfPartlyReadableDirectoryIsLowerBound() {
         startCounting();
         keys.cluster().enableAuth();
-        ConnectionSettings ann =
-                keys.access().withCredentials(keys.cluster().addUser("ann", "/big/"), Accounts.UNKNOWN);
+        ConnectionSettings ann = ConnectionSettings.of(keys.cluster().endpoints())
+                .with(keys.api())
+                .withEnvironment(kit.environment())
+                .withCredentials(keys.cluster().addUser("ann", "/big/"), Accounts.UNKNOWN);
         try (ClusterClient client = Clients.open(ann, ann.options())) {
             model.readFrom(client.keys());
             pass(1);

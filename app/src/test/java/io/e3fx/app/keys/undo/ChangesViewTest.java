@@ -3,7 +3,6 @@ package io.e3fx.app.keys.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.copyas.RequestText.Program;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
@@ -18,6 +17,7 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;

@@ -92,7 +92,7 @@ class ConnectionTest {
                 .isEqualTo(new CtlRun(1, "", "open /no/such.pem: no such file or directory\n"));
         assertThat(ctl("", "--cert-file", "/no/such.pem", "ls"))
                 .isEqualTo(new CtlRun(1, "", "open /no/such.pem: no such file or directory\n"));
-        assertThat(ctl("", "--cert-file", "src/test/resources/tls/client-ec.pem", "ls")
+        assertThat(ctl("", "--cert-file", "client/src/test/resources/tls/client-ec.pem", "ls")
                         .err())
                 .contains("a certificate and its key are both required");
     }

@@ -14,7 +14,6 @@ import io.e3fx.client.connect.ClusterClients;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.messages.DeleteRangeRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,6 +33,9 @@ abstract class Servers implements AutoCloseable {
 
     /** A user who may read and write the prefix {@code /app/mine/}, through a role named {@code mine}. */
     static final Credentials ANNA = new Credentials("anna", "pass");
+
+    /** Allows for processes that start on a slow, busy machine. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final ClientOptions options;
     private final List<Endpoint> voters = new ArrayList<>();
@@ -108,7 +110,7 @@ abstract class Servers implements AutoCloseable {
         Scheduler clock = options.scheduler();
         long start = clock.nanoTime();
         EtcdException last = null;
-        while (clock.since(start).compareTo(ClusterFixture.TIMEOUT) < 0) {
+        while (clock.since(start).compareTo(TIMEOUT) < 0) {
             try {
                 if (condition.call()) {
                     return;

@@ -2,12 +2,9 @@ package io.e3fx.keyspace.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.Session;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.tree.DeleteCounter;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -27,18 +24,14 @@ class DeleteCountTest {
         cluster.put("/d/own/k", "");
         Credentials user = cluster.addUser("u", "/d/own/");
         cluster.enableAuth();
-        ConnectionSettings access = ConnectionSettings.of(cluster.endpoints())
-                .withEnvironment(kit.environment())
-                .with(ApiVersion.V3)
-                .withCredentials(user, Accounts.UNKNOWN);
-        try (Session session = new Session(access, _ -> {}, _ -> {}, _ -> {})) {
+        try (V3Client client = new V3Client(cluster.endpoints(), kit.options().withCredentials(user))) {
             assertThat(DeleteCounter.count(
-                            session.keys(), List.of(TreePath.of("/d").deleteAll(OptionalLong.empty()))))
+                            client.keys(), List.of(TreePath.of("/d").deleteAll(OptionalLong.empty()))))
                     .isInstanceOfSatisfying(
                             DeleteCount.PartlyUnreadable.class,
                             count -> assertThat(count.first()).hasToString("[/d/, /d/own/)"));
             assertThat(DeleteCounter.count(
-                            session.keys(), List.of(TreePath.of("/d/own").deleteAll(OptionalLong.empty()))))
+                            client.keys(), List.of(TreePath.of("/d/own").deleteAll(OptionalLong.empty()))))
                     .isEqualTo(new DeleteCount.Exact(1, 0, true));
         }
     }

@@ -3,9 +3,6 @@ package io.e3fx.keyspace.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.connection.Trait;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
@@ -21,11 +18,13 @@ import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally.Effect;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +50,7 @@ class ComparisonPlanTest {
     Path home;
 
     private KeyNaming naming() {
-        return new KeyNaming(here.access().has(Trait.TEXT_PATHS), here.access().separator());
+        return new KeyNaming(here.api() == ApiVersion.V2, TreePath.SLASH);
     }
 
     private TreePlanner planner() {
@@ -127,7 +126,7 @@ class ComparisonPlanTest {
         Differences differences = ofFile("x.env", "a=2\nb=2\nd=2\ne=2\n", "/app", Scope.BOTH);
         TaskReport report = run(differences.planFor(Set.of(Key.of("/app/a"), Key.of("/app/c"), Key.of("/app/d"))));
         assertThat(report.isAllDone()).isTrue();
-        assertThat(report.applied().doneText(Texts.load())).isEqualTo("Created 1 key, updated 1 key, deleted 1 key");
+        assertThat(report.applied().counts()).isEqualTo(Map.of(Effect.CREATE, 1, Effect.UPDATE, 1, Effect.DELETE, 1));
         assertThat(here.paths()).containsExactly("/app", "/app/a", "/app/b", "/app/d");
         assertThat(here.value("/app/a")).contains("2");
         assertThat(here.value("/app/b")).contains("1");
@@ -147,7 +146,7 @@ class ComparisonPlanTest {
         Differences differences = ofFile("a.csv", text, "/app", Scope.SOURCE_ONLY);
         TaskReport report = run(differences.plan().with(OnExisting.OVERWRITE));
 
-        assertThat(report.applied().doneText(Texts.load())).isEqualTo("Updated 2 keys");
+        assertThat(report.applied().counts()).isEqualTo(Map.of(Effect.UPDATE, 2));
         assertThat(here.node("/app/same").orElseThrow().modRevision())
                 .isEqualTo(before.getFirst().modRevision());
         KeyNode edited = here.node("/app/edited").orElseThrow();

@@ -2,7 +2,6 @@ package io.e3fx.keyspace.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
@@ -19,6 +18,7 @@ import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.TtlRun.Change;
 import io.e3fx.keyspace.tree.TtlRun.Notice;
 import io.e3fx.keyspace.v2.DirectoryWrites;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;

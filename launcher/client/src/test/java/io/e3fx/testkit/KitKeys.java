@@ -1,14 +1,11 @@
-package io.e3fx.app.session;
+package io.e3fx.testkit;
 
-import io.e3fx.app.session.connection.Clients;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.history.EtcdRevisions;
-import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.connect.ClusterClients;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.ReadBounds;
@@ -23,13 +20,8 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v2.DirectoryWrite;
-import io.e3fx.client.v3.V3Client;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.V3Request;
-import io.e3fx.testkit.TestCluster;
-import io.e3fx.testkit.TestKit;
-import io.e3fx.testkit.TestMember;
-import io.e3fx.testkit.Traffic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +43,7 @@ public final class KitKeys extends RecordedKeys {
     private final TestKit kit;
     private final TestCluster cluster;
 
-    private ConnectionSettings access;
+    private ApiVersion api;
     private ClusterClient client;
     private ClusterClient otherClient;
     private KeyAccess keys;
@@ -65,16 +57,11 @@ public final class KitKeys extends RecordedKeys {
 
     /** Switches to the keyspace of this API. Call it first in a test. */
     public void use(ApiVersion api) {
-        access = ConnectionSettings.of(cluster.endpoints()).with(api).withEnvironment(kit.environment());
-
-        client = Clients.open(access, access.options());
-        keys = client instanceof V3Client v3 ? keysOf(v3) : client.keys();
+        this.api = api;
+        client = ClusterClients.open(api, cluster.endpoints(), kit.options());
+        keys = client.keys();
         otherClient = cluster.otherClient(api);
         otherKeys = otherClient.keys();
-    }
-
-    private KeyAccess keysOf(V3Client reader) {
-        return reader.keys().startingAt(access.start(), () -> {});
     }
 
     public TestCluster cluster() {
@@ -89,13 +76,13 @@ public final class KitKeys extends RecordedKeys {
         return cluster.traffic();
     }
 
-    public ConnectionSettings access() {
-        return access;
+    public ApiVersion api() {
+        return api;
     }
 
-    /** Returns access to past revisions. Requires the v3 API. */
-    public PastRevisions pastRevisions() {
-        return new EtcdRevisions((V3Client) client, this::keysOf);
+    /** The client behind these keys. Its calls are not recorded. */
+    public ClusterClient client() {
+        return client;
     }
 
     public Event put(String key, String value) {
@@ -117,7 +104,7 @@ public final class KitKeys extends RecordedKeys {
 
     /** Writes the entries: in one revision in v3, and one by one in v2. */
     public void putAll(Map<String, String> entries) {
-        if (access.api() == ApiVersion.V2) {
+        if (api == ApiVersion.V2) {
             entries.forEach(this::put);
             return;
         }

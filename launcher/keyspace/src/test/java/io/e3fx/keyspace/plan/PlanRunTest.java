@@ -3,9 +3,6 @@ package io.e3fx.keyspace.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.keys.operations.PlanRows;
-import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
@@ -21,15 +18,21 @@ import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.plan.Plan.Kind;
 import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.KeyTally.Effect;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.v2.DirectoryWrites;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
@@ -55,7 +58,7 @@ class PlanRunTest {
         TaskReport report = move("/a", "/b", OnExisting.STOP);
         assertThat(report.isAllDone()).isTrue();
         assertThat(report.doneCount()).isEqualTo(8);
-        assertThat(report.applied().doneText(Texts.load())).isEqualTo("Moved 2 keys");
+        assertThat(keyCounts(report.applied())).isEqualTo(Map.of(Effect.MOVE, 2));
         assertThat(keys.paths()).containsExactly("/b", "/b/l", "/b/x", "/b/x/k");
         assertThat(keys.value("/b/x/k")).contains("1");
     }
@@ -153,8 +156,8 @@ class PlanRunTest {
         keys.put("/b/k", "old");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(Stream.of(OnExisting.SKIP, OnExisting.OVERWRITE, OnExisting.STOP)
-                        .map(choice -> plan.with(choice).tally().plannedText(Texts.load())))
-                .containsExactly("Create 1 key", "Create 1 key, update 1 key", "No changes");
+                        .map(choice -> keyCounts(plan.with(choice).tally())))
+                .containsExactly(Map.of(Effect.CREATE, 1), Map.of(Effect.CREATE, 1, Effect.UPDATE, 1), Map.of());
         TaskReport stopped = run(plan, OnExisting.STOP, _ -> false);
         assertThat(stopped.end()).isEqualTo(TaskReport.End.STOPPED);
         assertThat(keys.paths()).doesNotContain("/b/l");
@@ -174,10 +177,10 @@ class PlanRunTest {
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
-        assertThat(plan.with(OnExisting.OVERWRITE).tally().plannedText(Texts.load()))
-                .isEqualTo("Move 2 keys, overwriting 1 existing key");
-        assertThat(run(plan, OnExisting.OVERWRITE, _ -> false).applied().doneText(Texts.load()))
-                .isEqualTo("Moved 2 keys, overwriting 1 existing key");
+        assertThat(keyCounts(plan.with(OnExisting.OVERWRITE).tally()))
+                .isEqualTo(Map.of(Effect.MOVE, 2, Effect.REPLACE, 1));
+        assertThat(keyCounts(run(plan, OnExisting.OVERWRITE, _ -> false).applied()))
+                .isEqualTo(Map.of(Effect.MOVE, 2, Effect.REPLACE, 1));
     }
 
     @ParameterizedTest
@@ -206,7 +209,7 @@ class PlanRunTest {
                 plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b"))), OnExisting.STOP, done -> done >= 2);
         assertThat(report.end()).isEqualTo(TaskReport.End.CANCELLED);
         assertThat(report.doneCount()).isEqualTo(2);
-        assertThat(report.applied().doneText(Texts.load())).isEqualTo("Created 1 key");
+        assertThat(keyCounts(report.applied())).isEqualTo(Map.of(Effect.CREATE, 1));
         assertThat(keys.paths()).containsExactly("/a", "/a/k", "/a/l", "/b", "/b/k");
     }
 
@@ -364,5 +367,12 @@ class PlanRunTest {
         assertThat(PlanRows.of(plan))
                 .extracting(row -> row.target().label() + " " + row.item().targetState())
                 .containsExactly("/b FREE", "k FREE", "(/b) TAKEN");
+    }
+
+    /** Omits directories, which only v2 writes. */
+    private static Map<Effect, Integer> keyCounts(KeyTally tally) {
+        Map<Effect, Integer> counts = new HashMap<>(tally.counts());
+        counts.remove(Effect.DIRECTORY);
+        return counts;
     }
 }

@@ -1,4 +1,4 @@
-package io.e3fx.app.keys.operations;
+package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;

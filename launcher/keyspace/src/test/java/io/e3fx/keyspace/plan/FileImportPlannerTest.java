@@ -3,15 +3,15 @@ package io.e3fx.keyspace.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.keys.operations.PlanRows;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.FileImportPlanner;
+import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package io.e3fx.keyspace.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.stream.IntStream;

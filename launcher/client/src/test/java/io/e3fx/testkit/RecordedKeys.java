@@ -1,4 +1,4 @@
-package io.e3fx.app.session;
+package io.e3fx.testkit;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;

@@ -3,7 +3,6 @@ package io.e3fx.keyspace.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
@@ -26,6 +25,7 @@ import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.keyspace.undo.OwnWrites;
 import io.e3fx.keyspace.undo.UndoRun;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;

@@ -19,10 +19,22 @@ defaults:
     shell: bash
 
 jobs:
+  # Lints, runs the default, long and display tests, and fails if one is skipped.
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    container:
+      # The comparisons need Debian 12's etcd 3.4.23, and Ubuntu lacks other packages that .ci/run installs.
+      image: debian:12
+      # Some tests create mount and network namespaces, and others expect orphaned processes to be reaped.
+      options: --privileged --init
+    env:
+      LANG: C.UTF-8
+    timeout-minutes: 90
     steps:
+      - name: Install what a developer's machine has
+        run: |
+          apt-get update -q
+          apt-get install -y -q --no-install-recommends ca-certificates git maven procps
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
@@ -30,9 +42,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-          cache: maven
-      # Some tests send SIGINT to child processes, which would inherit an ignored signal from the runner.
-      - run: env --default-signal=INT mvn --batch-mode verify
+      - run: .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -221,13 +221,7 @@ class ClusterLoadIT {
         List<String> keys = names(12_000, i -> "/export/" + i % 3000 + "/" + i);
         put(keys);
         long revision = set("/other");
-        Children children = new Children(true) {
-            @Override
-            public void received(long total) {
-                super.received(total);
-                change(() -> set("/export/zz"));
-            }
-        };
+        Children children = changingAfterEachResponse(() -> set("/export/zz"));
         assertThat(client.keys()
                         .walk(Walk.atOneRevision(List.of(TreePath.of("/export"))), children)
                         .revision())
@@ -236,15 +230,10 @@ class ClusterLoadIT {
                 .isEqualTo(keys.stream().sorted().toList());
         assertThat(children.bytes).isLessThan(1_000_000);
         assertThat(requests).hasValueLessThanOrEqualTo(10);
-        Children compacting = new Children(true) {
-            @Override
-            public void received(long total) {
-                change(() -> {
-                    writer.maintenance().compact(set("/other"));
-                    return true;
-                });
-            }
-        };
+        Children compacting = changingAfterEachResponse(() -> {
+            writer.maintenance().compact(set("/other"));
+            return true;
+        });
         assertThatThrownBy(() -> client.keys().walk(Walk.atOneRevision(List.of(TreePath.of("/export"))), compacting))
                 .isInstanceOfSatisfying(
                         RejectedException.class,
@@ -270,12 +259,24 @@ class ClusterLoadIT {
         assertThat(children.nodes).hasSize(20);
     }
 
-    private static void change(Callable<?> change) {
-        try {
-            change.call();
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
+    /** Makes the change once per page, not per key, because each write waits for the disk. */
+    private Children changingAfterEachResponse(Callable<?> change) {
+        return new Children(true) {
+            private int seenRequests;
+
+            @Override
+            public void received(long total) {
+                super.received(total);
+                if (requests.get() > seenRequests) {
+                    seenRequests = requests.get();
+                    try {
+                        change.call();
+                    } catch (Exception e) {
+                        throw new AssertionError(e);
+                    }
+                }
+            }
+        };
     }
 
     @ParameterizedTest

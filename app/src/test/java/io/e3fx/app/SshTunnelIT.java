@@ -50,6 +50,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,6 +124,7 @@ class SshTunnelIT {
     }
 
     @Test
+    @Tag("long")
     void confirmsHostKeysOfJumpHostAndTarget() throws Exception {
         CheckResult result = check(access("inner", secure.url()));
 
@@ -145,6 +147,7 @@ class SshTunnelIT {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({
         "ClearAllForwardings yes",
         "ForkAfterAuthentication yes",
@@ -164,17 +167,20 @@ class SshTunnelIT {
     }
 
     @Test
+    @Tag("long")
     void reportsRejectedLogin() throws Exception {
         assertThat(tunnelFailure(access("stranger", secure.url())).kind()).isEqualTo(TunnelFailure.Kind.DENIED);
     }
 
     @Test
+    @Tag("long")
     void connectionCheckReportsHostnameMismatch() throws Exception {
         assertThat(check(access("plain", "https://localhost:" + secure.port())).failure())
                 .contains(new ConnectionFinding.HostnameMismatch("localhost", List.of("127.0.0.1")));
     }
 
     @ParameterizedTest
+    @Tag("long")
     @EnumSource(ApiVersion.class)
     void v2AndV3ClientsVerifyMemberHostname(ApiVersion api) throws Exception {
         ProcessTunnel tunnel = tunnels.to(new SshHost("plain"));
@@ -188,6 +194,7 @@ class SshTunnelIT {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @EnumSource(ApiVersion.class)
     void leavesNameResolutionToTunnel(ApiVersion api) throws Exception {
         ProcessTunnel tunnel = tunnels.to(new SshHost("plain"));
@@ -206,6 +213,7 @@ class SshTunnelIT {
      * tunnel.
      */
     @ParameterizedTest
+    @Tag("long")
     @EnumSource(ApiVersion.class)
     void cancelledPromptBlocksRequestsAndFurtherPrompts(ApiVersion api) throws Exception {
         cancels = true;
@@ -227,6 +235,7 @@ class SshTunnelIT {
     }
 
     @Test
+    @Tag("long")
     void sessionReconnectsThroughTunnelAndStopsSshOnClose() throws Exception {
         ConnectionSettings access = access("plain", secure.url()).with(ApiVersion.V3);
         BlockingQueue<ObservedCluster> polls = new LinkedBlockingQueue<>();
@@ -262,6 +271,7 @@ class SshTunnelIT {
     }
 
     @Test
+    @Tag("long")
     void sshExitsWhenTheAppIsKilled() throws Exception {
         Process app = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -290,6 +300,7 @@ class SshTunnelIT {
     }
 
     @Test
+    @Tag("long")
     void readsTlsFilesFromSshHostWithOneLogin(@TempDir Path server) throws Exception {
         Path key = Files.copy(tls.files().key().orElseThrow(), server.resolve("it's a $key"));
         try (Sshd host = new Sshd(server, 1)) {

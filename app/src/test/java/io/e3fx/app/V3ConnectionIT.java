@@ -40,6 +40,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,7 @@ class V3ConnectionIT {
     }
 
     @Test
+    @Tag("long")
     void keepsIdleWatchOpenAndDetectsSilentlyDroppedConnection() throws Exception {
         start("--grpc-keepalive-min-time=1ms");
         CuttableProxy proxy = closeLater(new CuttableProxy());
@@ -91,6 +93,7 @@ class V3ConnectionIT {
     }
 
     @Test
+    @Tag("long")
     void defragmentationMayTakeLongerThanIdleTimeout() throws Exception {
         start("--grpc-keepalive-min-time=1ms");
         CuttableProxy proxy = closeLater(new CuttableProxy());
@@ -109,6 +112,7 @@ class V3ConnectionIT {
     }
 
     @Test
+    @Tag("long")
     void connectsAndWatchesThroughGrpcProxy() throws Exception {
         start();
         String address = "127.0.0.1:" + FreePorts.next();
@@ -200,6 +204,7 @@ class V3ConnectionIT {
     }
 
     @Test
+    @Tag("long")
     void reportsEmptyCertificateIssuer() throws Exception {
         Certificates files = Certificates.in(folder.resolve("pki"));
         files.removeServerNames();

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +94,7 @@ class RestoredDirectoryIT {
     }
 
     @Test
+    @Tag("long")
     void restoredMembersStartAtDifferentTimesAndAcceptNewMember() throws Exception {
         for (int index = 0; index < 3; index++) {
             restoreMember("new", index);
@@ -125,6 +127,7 @@ class RestoredDirectoryIT {
     }
 
     @Test
+    @Tag("long")
     void membersFromDifferentSnapshotsNeverFormCluster() throws Exception {
         restoreMember("new", 0);
         restoreMember("new", 1);
@@ -151,6 +154,7 @@ class RestoredDirectoryIT {
     }
 
     @Test
+    @Tag("long")
     void rejectedFlagsLeaveDirectoryUsableByEtcd() throws Exception {
         restoreMember("new", 0);
         assertThatIOException().isThrownBy(() -> start(0, "--name=m1")).withMessageContaining("belongs to member m0");
@@ -162,6 +166,7 @@ class RestoredDirectoryIT {
     }
 
     @Test
+    @Tag("long")
     void rejectsDirectoriesOnWhichEtcdHasRun() throws Exception {
         Path restored = restore("new", "data");
         Process etcd = startEtcd(restored, StartedNode.freeUrl());
@@ -184,6 +189,7 @@ class RestoredDirectoryIT {
     }
 
     @Test
+    @Tag("long")
     void neitherEtcdNorRecoveryReadsSupersededFiles() throws Exception {
         String walDir = "--wal-dir=" + folder.resolve("log");
         Path data = restore("old", "data", walDir);
@@ -220,6 +226,7 @@ class RestoredDirectoryIT {
     }
 
     @Test
+    @Tag("long")
     void rejectsRestoreCopiedOverMemberData() throws Exception {
         Path data = restore("new", "data");
         StartedNode.alone(folder).close();
@@ -239,6 +246,7 @@ class RestoredDirectoryIT {
     }
 
     @Test
+    @Tag("long")
     void finishesInterruptedFirstStartButNeverStartsOver() throws Exception {
         Path member = restore("new", "data").resolve("member");
         Path log = member.resolve("wal").resolve(DataDirectory.SUPERSEDED);

@@ -23,11 +23,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a session that reaches real etcd through a mapped port. */
+@Tag("long")
 class MemberAddressesIT {
 
     private final BlockingQueue<ObservedCluster> views = new LinkedBlockingQueue<>();

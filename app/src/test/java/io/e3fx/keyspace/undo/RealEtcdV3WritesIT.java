@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the v3 write scenarios on real etcd. Also tests etcd's limits, its lease timer, and requests that are lost or
  * delayed on a real connection.
  */
+@Tag("long")
 class RealEtcdV3WritesIT extends V3WritesScenarios {
 
     private static OneMember member;

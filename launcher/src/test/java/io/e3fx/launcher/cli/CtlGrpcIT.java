@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,7 @@ class CtlGrpcIT {
     }
 
     @Test
+    @Tag("long")
     void otherCommandsTakeTheConnectionOptionsOfEtcdctl() throws Exception {
         environment.put("ETCDCTL_CACERT", pem("ca"));
         startEtcd("https", "--cert-file=" + pem("server"), "--key-file=" + pem("server-key"));
@@ -104,6 +106,7 @@ class CtlGrpcIT {
     }
 
     @Test
+    @Tag("long")
     void variablesMeantForAnotherClusterDoNotSwitchTlsOn() throws Exception {
         startEtcd("http");
         String endpoints = " --endpoints=127.0.0.1:" + ports.getFirst();
@@ -119,6 +122,7 @@ class CtlGrpcIT {
 
     /** Uses a separate process, so that names resolve from a hosts file and JVM warnings are visible. */
     @Test
+    @Tag("long")
     void writeSkipsEndpointWithUnknownHost() throws Exception {
         startEtcd("http");
         Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");

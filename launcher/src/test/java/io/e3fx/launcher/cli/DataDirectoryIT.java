@@ -20,11 +20,13 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that read a backup, on the data directory of a real etcd that was killed with writes only in its WAL. */
+@Tag("long")
 @Timeout(300)
 class DataDirectoryIT {
     private static final String RECOVERED = "Recovered 3 keys at revision 4";

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +98,7 @@ class ImportExportIT {
     }
 
     @Test
+    @Tag("long")
     void seedsANewClusterBeforeItIsReady() throws Exception {
         String seed = file("seed.env", "a=1");
         try (TemporaryCluster cluster = new TemporaryCluster()) {
@@ -108,6 +110,7 @@ class ImportExportIT {
     }
 
     @Test
+    @Tag("long")
     void upFailsIfEarlierSeedImportDidNotFinish() throws Exception {
         Path cluster = new ClusterHome(folder).folder("default");
         LocalCluster.open(cluster, seeded(file("seed.env", "a=1")), NodeRuntime.find(), _ -> {})

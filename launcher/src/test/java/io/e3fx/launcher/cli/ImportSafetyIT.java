@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,7 @@ class ImportSafetyIT {
 
     /** Values of just over half a page waste the most space. */
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(ints = {100, 2_100, 100_000})
     void importsAreRejectedBeforeOneRaisesNospace(int valueBytes) throws IOException {
         String part = file("part.env", keys(QUOTA_BYTES / 8 / (valueBytes + 64), valueBytes));

@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a local member that reaches its quota, which is 24 MiB here. */
+@Tag("long")
 @Timeout(300)
 class QuotaIT {
     private final HttpClient http =

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,7 @@ class RecoverIT {
     }
 
     @Test
+    @Tag("long")
     void marksAPartialResultAndRefusesWithoutAStartingPoint() throws Exception {
         Path moved = Files.move(wal, folder.resolve("elsewhere"));
         assertThat(recover(6, out.toString()).out()).contains("may be missing, because there is no WAL");
@@ -103,6 +105,7 @@ class RecoverIT {
     }
 
     @Test
+    @Tag("long")
     void listsSingleDeletesAsOneRowAndWarnsThatKubernetesMarksObjectsFirst() throws Exception {
         assertThat(recover(0, "--list").out()).doesNotContain("Kubernetes");
         source = folder.resolve("kubernetes");

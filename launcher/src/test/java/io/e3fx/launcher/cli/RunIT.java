@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -95,6 +96,7 @@ class RunIT {
     }
 
     @Test
+    @Tag("long")
     void startsFromSavedFileAndSuggestsV3WhenV2KeyIsMissing() throws Exception {
         Path file = folder.resolve("saved.e3fx");
         Process source = start("-m", "1", "--", "sh", "-c", SCRIPT);
@@ -120,6 +122,7 @@ class RunIT {
     }
 
     @Test
+    @Tag("long")
     void signalTerminatesCommandWithItsChildrenAndStopsCluster() throws Exception {
         Process run = start("-m", "1", "--", "sh", "-c", "tail -f /dev/null & " + SCRIPT);
         var _ = variables(run);
@@ -132,6 +135,7 @@ class RunIT {
     }
 
     @Test
+    @Tag("long")
     void cleansUpAfterSignalDuringStartup() throws Exception {
         Process run = start("-m", "1", "--", "sh", "-c", SCRIPT);
         ClusterFixture.await(
@@ -147,6 +151,7 @@ class RunIT {
     }
 
     @Test
+    @Tag("long")
     void failuresHaveDistinctExitStatuses() throws Exception {
         String missing = folder.resolve("missing").toString();
 

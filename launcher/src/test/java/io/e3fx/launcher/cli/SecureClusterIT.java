@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,7 @@ class SecureClusterIT {
     }
 
     @Test
+    @Tag("long")
     void nextStartCompletesAuthSetupEvenIfRootUserExists() throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters/default"), 1);
         try (LocalCluster cluster = open(folder, new Security(false, true))) {
@@ -107,6 +109,7 @@ class SecureClusterIT {
     }
 
     @Test
+    @Tag("long")
     void statusSaysWhetherMembersOutliveTheirOwner() throws Exception {
         try (LocalCluster cluster = open(ClusterFixture.prepare(home.resolve("clusters/default"), 1), Security.NONE)) {
             assertThat(CommandRun.of(home, "status").out()).contains("stops when it exits");

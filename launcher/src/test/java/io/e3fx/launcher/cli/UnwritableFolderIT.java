@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests directories that even root cannot write to, by mounting a private file system. Needs user namespaces. */
+@Tag("long")
 @Timeout(120)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "made by namespaces of Linux")
 class UnwritableFolderIT {

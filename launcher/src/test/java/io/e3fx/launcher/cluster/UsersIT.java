@@ -17,11 +17,13 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests users on three real members, with frequent snapshots and the most verbose logging. */
+@Tag("long")
 @Timeout(180)
 class UsersIT {
     private static final String ROOT = "root:the password of root";

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ class EtcdGuidesIT {
     }
 
     @Test
+    @Tag("long")
     void commandsOfTheGuidesMatchEtcdctl() throws Exception {
         Script script = Script.resource("guides.txt");
         try (Server twin = Server.etcd(folder.resolve("twin"), 1, Security.PLAIN)) {
@@ -89,6 +91,7 @@ class EtcdGuidesIT {
     }
 
     @Test
+    @Tag("long")
     void takesTurnsWithEtcdctlAndReleasesOnSigterm() throws Exception {
         Process first = start(false, "lock", "job");
         String firstKey = line(first);
@@ -111,6 +114,7 @@ class EtcdGuidesIT {
     }
 
     @Test
+    @Tag("long")
     void exitsWithTheStatusOfTheProgramAndLeavesNothingBehind() throws Exception {
         CommandRun run = CommandRun.of(environment(), "etcdctl", "lock", "job", "--", "sh", "-c", "exit 3");
 
@@ -119,6 +123,7 @@ class EtcdGuidesIT {
     }
 
     @Test
+    @Tag("long")
     void stopsTheProgramWhenTheLeaseIsRevoked() throws Exception {
         Process lock = start(true, "lock", "--ttl=600", "job", "--", "sh", "-c", "echo $ETCD_LOCK_KEY; exec sleep 600");
         String key = line(lock);
@@ -133,6 +138,7 @@ class EtcdGuidesIT {
     }
 
     @Test
+    @Tag("long")
     void givesUpTheLockWhenNoRenewalSucceeds() throws Exception {
         Process lock = start(true, "lock", "--ttl=5", "job");
         assertThat(line(lock)).startsWith("job/");
@@ -144,6 +150,7 @@ class EtcdGuidesIT {
     }
 
     @Test
+    @Tag("long")
     void campaignsAndObservesBesideEtcdctl() throws Exception {
         Process ourLeader = start(true, "elect", "vote", "ours");
         List<String> ours = List.of(line(ourLeader), line(ourLeader));
@@ -168,6 +175,7 @@ class EtcdGuidesIT {
     }
 
     @Test
+    @Tag("long")
     void watchesInteractivelyLikeEtcdctl() throws Exception {
         real("put foo bar");
         real("put zoo val");

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * that etcd has reported. {@code e3fx.recovery.seed} selects the first seed, and {@code e3fx.recovery.seeds} their number.
  * A seed fixes the requests and the damage, but not when etcd commits its database.
  */
+@Tag("long")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class RecoveryDifferentialIT {
     private static final Set<Outcome> EXACT = Set.of(Outcome.EXACT);

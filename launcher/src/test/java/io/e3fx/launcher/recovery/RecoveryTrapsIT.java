@@ -32,10 +32,12 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sequences that random requests rarely produce, in which a plain replay differs from real etcd. */
+@Tag("long")
 class RecoveryTrapsIT {
     private static final String ROOT = EtcdUnderTest.ROOT;
     private static final Set<Outcome> EXACT = Set.of(Outcome.EXACT);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Starts members with the names and URLs of a transcript recorded from etcd, and checks that their responses match it
  * byte for byte. Each name resolves to its own loopback address, so that all three members can use port 2380.
  */
+@Tag("long")
 @Timeout(300)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class TranscriptNamesIT {

@@ -1,0 +1,66 @@
+package io.e3fx.app.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.shell.workspace.Tools;
+import io.e3fx.app.ui.Shortcuts;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.os.OperatingSystem;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Compares the table of menu commands in docs/shortcuts.md with the commands. */
+class DocumentedShortcutsTest {
+    /** The order in which the page writes modifiers. */
+    private static final List<String> MODIFIERS = List.of("Ctrl", "Cmd", "Shift", "Alt", "Option");
+
+    private final Texts texts = Texts.load();
+
+    @Test
+    void listsEveryShortcutForEverySystem() throws IOException, IllegalAccessException {
+        Set<AppCommand> commands = new HashSet<>();
+        for (Field field : AppCommand.class.getFields()) {
+            if (field.get(null) instanceof AppCommand command) {
+                commands.add(command);
+            }
+        }
+        Stream.of(AppCommand.Place.values()).map(Tools::commands).forEach(commands::addAll);
+
+        assertThat(Files.readAllLines(Path.of("../docs/shortcuts.md")))
+                .filteredOn(line -> line.startsWith("| **"))
+                .containsExactlyInAnyOrderElementsOf(commands.stream()
+                        .flatMap(command -> command.shortcut().map(keys -> row(command, keys)).stream())
+                        .toList());
+    }
+
+    private String row(AppCommand command, String keys) {
+        return Stream.of(OperatingSystem.LINUX, OperatingSystem.WINDOWS, OperatingSystem.MAC)
+                .map(os -> format(keys, os))
+                .collect(Collectors.joining(" | ", "| **" + texts.get(command.textKey()) + "** | ", " |"));
+    }
+
+    private static String format(String keys, OperatingSystem os) {
+        boolean isMac = os == OperatingSystem.MAC;
+        return Stream.of(Shortcuts.of(keys, os).getName().split("\\+"))
+                .map(key -> switch (key) {
+                    case "Shortcut" -> isMac ? "Cmd" : "Ctrl";
+                    case "Alt" -> isMac ? "Option" : "Alt";
+                    case "Open Bracket" -> "[";
+                    case "Close Bracket" -> "]";
+                    default -> key;
+                })
+                .sorted(Comparator.comparingInt(
+                        key -> MODIFIERS.contains(key) ? MODIFIERS.indexOf(key) : MODIFIERS.size()))
+                .collect(Collectors.joining("+"));
+    }
+}

@@ -38,6 +38,7 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <atlantafx.version>2.1.0</atlantafx.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <controlsfx.version>11.2.4</controlsfx.version>
     <errorprone.version>2.53.0</errorprone.version>

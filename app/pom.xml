@@ -56,13 +56,16 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Input of the generator below. Not a dependency: its 13 MB stay off the class path. -->
-            <id>kubernetes-proto</id>
+            <!-- What the generators below need. These are not dependencies, so that they stay off the app's class path. -->
+            <id>generator-input</id>
             <phase>initialize</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
                 <artifactItem><groupId>io.kubernetes</groupId><artifactId>client-java-proto</artifactId><version>${kubernetes-proto.version}</version></artifactItem>
+                <artifactItem><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></artifactItem>
+                <artifactItem><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></artifactItem>
+                <artifactItem><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version></artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/generator-input</outputDirectory>
             </configuration>
@@ -108,6 +111,22 @@
                 <argument>${project.basedir}/src/build/java/KubernetesDescriptors.java</argument>
                 <argument>${project.build.directory}/generator-input/client-java-proto-${kubernetes-proto.version}.jar</argument>
                 <argument>${project.build.outputDirectory}/io/e3fx/app/format/kubernetes/descriptors.pb</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>manual</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument><argument>${project.build.directory}/generator-input/*</argument>
+                <argument>${project.basedir}/src/build/java/ManualPages.java</argument>
+                <argument>${project.basedir}/..</argument>
+                <argument>${project.build.directory}/lib/manual</argument>
               </arguments>
             </configuration>
           </execution>

@@ -69,6 +69,7 @@ class JsonFieldsIT {
             assertThat(CommandRun.of(home, "pause", "etcd3").status()).isZero();
             collectShapes();
             assertThat(CommandRun.of(home, "ls", "--json").out()).contains("\"members\":3,\"up\":2,");
+            assertThat(CommandRun.of(home, "ls").out()).containsPattern("default +no quorum +2 of 3");
             assertThat(CommandRun.of(home, "resume", "etcd3").status()).isZero();
         }
 

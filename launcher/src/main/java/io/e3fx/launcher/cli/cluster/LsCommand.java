@@ -9,6 +9,7 @@ import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cli.terminal.Table.Cell;
 import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.ClusterSummary;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.text.Sizes;
@@ -38,6 +39,7 @@ public final class LsCommand implements Callable<Integer> {
     /** One row of the listing. The status is empty if the cluster's file is corrupt. */
     private record Line(KnownCluster known, Optional<ClusterStatus> status, long bytes) {
 
+        /** The state in the JSON output, whose values must stay stable for scripts. */
         String state() {
             if (status.isEmpty()) {
                 return "damaged";
@@ -101,7 +103,7 @@ public final class LsCommand implements Callable<Integer> {
         for (Line line : lines) {
             table.row(List.of(
                     Cell.of(line.known().name()),
-                    Cell.of(label(line.state()), tone(line.state())),
+                    line.status().map(LsCommand::state).orElseGet(() -> Cell.of("corrupt", AnsiColours.Tone.BAD)),
                     Cell.of(line.upCount()
                             .map(up -> up + " of " + line.memberCount().orElseThrow())
                             .orElse("")),
@@ -118,24 +120,17 @@ public final class LsCommand implements Callable<Integer> {
                 .collect(Collectors.joining(", "));
     }
 
-    /**
-     * Converts a state name from the JSON output to the word shown in the table. The two can differ, because the JSON
-     * names must stay stable for scripts.
-     */
-    private static String label(String state) {
-        return switch (state) {
-            case "damaged" -> "corrupt";
-            case "ending" -> "stopping";
-            default -> state;
-        };
-    }
-
-    private static AnsiColours.Tone tone(String state) {
-        return switch (state) {
-            case "running", "detached" -> AnsiColours.Tone.GOOD;
-            case "damaged" -> AnsiColours.Tone.BAD;
-            case "ending" -> AnsiColours.Tone.WARNING;
-            default -> AnsiColours.Tone.FAINT;
+    private static Cell state(ClusterStatus status) {
+        boolean isDetached = status.ownership() == ClusterStatus.Ownership.DETACHED;
+        String suffix = isDetached ? ", detached" : "";
+        return switch (ClusterSummary.read(status).condition()) {
+            case STOPPED -> Cell.of("stopped", AnsiColours.Tone.FAINT);
+            case STOPPING -> Cell.of("stopping", AnsiColours.Tone.WARNING);
+            case PAUSED -> Cell.of("paused" + suffix, AnsiColours.Tone.BAD);
+            case NOT_READY -> Cell.of("not ready" + suffix, AnsiColours.Tone.WARNING);
+            case NO_QUORUM -> Cell.of("no quorum" + suffix, AnsiColours.Tone.BAD);
+            case DEGRADED -> Cell.of("degraded" + suffix, AnsiColours.Tone.WARNING);
+            case RUNNING -> Cell.of(isDetached ? "detached" : "running", AnsiColours.Tone.GOOD);
         };
     }
 

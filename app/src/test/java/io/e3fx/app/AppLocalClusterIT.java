@@ -2,6 +2,7 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
@@ -146,7 +147,8 @@ class AppLocalClusterIT {
         try (LocalCluster theirs = LocalCluster.open(data, NodeRuntime.find(), _ -> {})) {
             theirs.start();
             theirs.awaitReady(START);
-            driver.click("#start-local");
+            driver.await("Home has found it", () -> driver.shows("3 of 3 members running"));
+            driver.choose(AppCommand.START_LOCAL);
             driver.click("#attach-local");
             driver.await("live", START, () -> driver.shows("Live"));
         }

@@ -202,6 +202,6 @@ class LocalCardsIT {
         driver.click("#dialog-action");
         driver.await("the folder is deleted", () -> !Files.exists(folder));
         driver.await("its tab, too", () -> !driver.shows(name + " (local)"));
-        assertThat(driver.isUsable("#show-cluster-default")).isTrue();
+        assertThat(driver.isUsable("#show-local")).isTrue();
     }
 }

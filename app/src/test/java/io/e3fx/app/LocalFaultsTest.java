@@ -88,7 +88,7 @@ class LocalFaultsTest extends KitWindow {
         driver.click("#banners-more");
         driver.click("Start cluster");
         driver.expect("the local cluster is connected at another address", () -> driver.shows("Live"));
-        assertThat(tabs()).containsOnlyOnce("Local cluster");
+        assertThat(tabs()).containsOnlyOnce("default (local)");
         driver.reveal("/k");
         driver.expect("the draft is restored", () -> driver.isUsable("#save"));
         driver.click("#save");

@@ -8,6 +8,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.cluster.ClusterSummary;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -26,7 +28,10 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The card that starts the local cluster and lists the startup steps as they run. */
+/**
+ * The card of one local cluster, with its state and the steps of its startup. It shows the default cluster, except while
+ * another one is starting or has failed. Until the default cluster exists, it invites the user to start one.
+ */
 public final class LocalCard extends VBox implements AutoCloseable {
 
     /**
@@ -40,6 +45,10 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private final LocalViewModel model;
     private final Texts texts;
     private final Consumer<List<Endpoint>> open;
+    private final ObservableValue<Optional<LocalClusters.Known>> known;
+    private final Label title = Nodes.label("", "choice-title");
+    private final ClusterStateLabel state;
+    private final Label portsText = fact(Icon.LINK, "");
     private final VBox facts = Nodes.column("choice-facts");
     private final VBox steps = Nodes.column("steps");
     private final Banner banner = new Banner();
@@ -51,18 +60,31 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private final Button closeButton;
     private final Button show;
     private final Button stop;
+    private final Button settings;
+    private final Button delete;
     private final FlowPane buttons = new FlowPane();
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
      * Creates the card.
      *
+     * @param clusters all clusters on disk
      * @param open opens the cluster at the given endpoints
      */
-    public LocalCard(LocalViewModel model, Consumer<List<Endpoint>> open, Others others, Texts texts) {
+    public LocalCard(
+            LocalViewModel model,
+            ObservableValue<List<LocalClusters.Known>> clusters,
+            LocalClustersView.Actions actions,
+            Consumer<List<Endpoint>> open,
+            Others others,
+            Texts texts) {
         this.model = model;
         this.open = open;
         this.texts = texts;
+        known = clusters.map(all -> all.stream()
+                .filter(cluster -> cluster.name().equals(model.name()))
+                .findFirst());
+        state = new ClusterStateLabel(texts);
         getStyleClass().addAll("choice-card", "local-card");
         start = Nodes.button(
                 Icon.START, texts.get("local.start"), () -> model.start(open), Styles.ACCENT, "large-button");
@@ -74,10 +96,19 @@ public final class LocalCard extends VBox implements AutoCloseable {
         show = Nodes.button(
                 Icon.CLUSTER,
                 texts.get("local.open"),
-                () -> open.accept(model.endpointsProperty().get()),
+                () -> runningElsewhere()
+                        .ifPresentOrElse(
+                                actions::open,
+                                () -> open.accept(model.endpointsProperty().get())),
                 Styles.ACCENT,
                 "large-button");
-        stop = Nodes.button(Icon.STOP, texts.get("local.stop"), model::stop);
+        show.setId("show-local");
+        settings = smallButton("settings", actions::configure);
+        delete = smallButton("delete", actions::delete);
+        stop = Nodes.button(
+                Icon.STOP,
+                texts.get("local.stop"),
+                () -> runningElsewhere().ifPresentOrElse(actions::stop, model::stop));
         stop.setId("stop-local");
         cancel.setId("cancel-local");
         List.of(cancel, stop).forEach(Nodes::ignoreDoubleClicks);
@@ -90,10 +121,8 @@ public final class LocalCard extends VBox implements AutoCloseable {
             model.toggleKeepRunning();
         });
 
-        Label size = Nodes.label("", "choice-subtitle");
-        VBox words = new VBox(Nodes.label(title(), "choice-title"), size);
-
-        Label portsText = fact(Icon.LINK, "");
+        HBox head = Nodes.head(Icon.CLUSTER, Nodes.grow(new VBox(Nodes.truncating(title), state)));
+        head.getChildren().add(Nodes.row("choice-buttons", settings, delete));
         Label data = Nodes.truncating(fact(
                 Icon.SAVE,
                 texts.get("local.fact.data", abbreviate(model.folder(), Path.of(System.getProperty("user.home"))))));
@@ -110,27 +139,20 @@ public final class LocalCard extends VBox implements AutoCloseable {
         steps.setId("start-steps");
 
         VBox running = Nodes.column("choice-facts", leftRunning, keepRunning);
-        buttons.getChildren().addAll(start, newCluster, show, stop, cancel, closeButton);
+        buttons.getChildren().addAll(start, show, newCluster, stop, cancel, closeButton);
         buttons.getStyleClass().add("choice-buttons");
         buttons.setAlignment(Pos.CENTER_LEFT);
-        getChildren()
-                .addAll(
-                        Nodes.head(Icon.CLUSTER, words),
-                        facts,
-                        steps,
-                        banner,
-                        running,
-                        Nodes.grow(new VBox()),
-                        buttons);
-        subscriptions.onChange(this::show, model.phaseProperty(), model.progressProperty(), model.originProperty());
-        subscriptions.add(model.addressesProperty().subscribe(now -> {
-            portsText.setText(texts.get("local.fact.ports", ports(now)));
-            // Count all members. The address list may omit stopped members, whereas the endpoint list includes them.
-            int all = Math.max(now.size(), model.endpointsProperty().get().size());
-            size.setText(texts.get("local.subtitle", all));
-        }));
+        getChildren().addAll(head, facts, steps, banner, running, Nodes.grow(new VBox()), buttons);
+        subscriptions.onChange(
+                this::show,
+                model.phaseProperty(),
+                model.progressProperty(),
+                model.originProperty(),
+                model.addressesProperty(),
+                known);
         subscriptions.add(model.keptRunningProperty().subscribe(keepRunning::setSelected));
         subscriptions.add(model.failureProperty().subscribe(_ -> show()));
+        subscriptions.add(known.subscribe((_, _) -> dismissInUse()));
         if (!model.isDefault()) {
             subscriptions.add(model.phaseProperty().subscribe((_, _) -> leave(others.back())));
             subscriptions.add(model.failureProperty().subscribe((_, _) -> leave(others.back())));
@@ -149,6 +171,21 @@ public final class LocalCard extends VBox implements AutoCloseable {
         }
     }
 
+    /** Stops saying that another process runs the cluster, once that is no longer true. */
+    private void dismissInUse() {
+        boolean saysInUse = model.failureProperty()
+                .get()
+                .filter(failure -> !failure.running().isEmpty())
+                .isPresent();
+        if (saysInUse && runningElsewhere().isEmpty()) {
+            model.stop();
+        }
+    }
+
+    public String clusterName() {
+        return model.name();
+    }
+
     public boolean isFor(LocalViewModel cluster) {
         return model.equals(cluster);
     }
@@ -158,8 +195,20 @@ public final class LocalCard extends VBox implements AutoCloseable {
         subscriptions.close();
     }
 
-    private String title() {
-        return model.isDefault() ? texts.get("local.title") : model.name();
+    private Button smallButton(String name, Consumer<LocalClusters.Known> action) {
+        Button button = Nodes.button(
+                texts.get("localClusters." + name), () -> known.getValue().ifPresent(action), Styles.SMALL);
+        button.setId(name + "-local");
+        button.setAccessibleText(button.getText() + " " + model.name());
+        button.setMinWidth(USE_PREF_SIZE);
+        return button;
+    }
+
+    /** Returns the cluster if it is running, but not under the app's control. */
+    private Optional<LocalClusters.Known> runningElsewhere() {
+        return known.getValue()
+                .filter(cluster -> cluster.state() == LocalClusters.State.RUNNING
+                        && model.phaseProperty().get() == LocalViewModel.Phase.STOPPED);
     }
 
     static String abbreviate(Path folder, Path home) {
@@ -181,19 +230,27 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private void show() {
         LocalViewModel.Phase phase = model.phaseProperty().get();
         Optional<LocalViewModel.Failure> failure = model.failureProperty().get();
-        boolean showsSteps = phase == LocalViewModel.Phase.STARTING || failure.isPresent();
+        boolean isRunning =
+                phase == LocalViewModel.Phase.RUNNING || runningElsewhere().isPresent();
+        boolean isStopped = phase == LocalViewModel.Phase.STOPPED && !isRunning;
+        boolean isCorrupt = known.getValue()
+                .filter(cluster -> cluster.state() == LocalClusters.State.CORRUPT)
+                .isPresent();
+        boolean showsSteps = phase == LocalViewModel.Phase.STARTING || (isStopped && failure.isPresent());
         Optional<Node> focused = Optional.ofNullable(getScene())
                 .map(Scene::getFocusOwner)
                 .filter(node -> equals(node) || buttons.getChildren().contains(node));
         // Keep the Start button visible during startup. Otherwise Cancel would take its place under the pointer, and
         // could be clicked by accident.
-        Nodes.show(start, phase == LocalViewModel.Phase.STOPPED || phase == LocalViewModel.Phase.STARTING);
+        Nodes.show(start, (isStopped && !isCorrupt) || phase == LocalViewModel.Phase.STARTING);
         start.setDisable(phase == LocalViewModel.Phase.STARTING);
-        Nodes.show(newCluster, phase == LocalViewModel.Phase.STOPPED && failure.isEmpty());
+        Nodes.show(newCluster, phase == LocalViewModel.Phase.STOPPED ? failure.isEmpty() : isRunning);
         Nodes.show(cancel, phase == LocalViewModel.Phase.STARTING);
         Nodes.show(closeButton, phase == LocalViewModel.Phase.STOPPED && failure.isPresent());
-        Nodes.show(show, phase == LocalViewModel.Phase.RUNNING);
-        Nodes.show(stop, phase == LocalViewModel.Phase.RUNNING || phase == LocalViewModel.Phase.STOPPING);
+        Nodes.show(delete, isStopped && known.getValue().isPresent());
+        Nodes.show(settings, delete.isVisible() && !isCorrupt);
+        Nodes.show(show, isRunning);
+        Nodes.show(stop, isRunning || phase == LocalViewModel.Phase.STOPPING);
         Nodes.show(keepRunning, phase == LocalViewModel.Phase.RUNNING);
         Nodes.show(
                 leftRunning,
@@ -201,6 +258,10 @@ public final class LocalCard extends VBox implements AutoCloseable {
         stop.setDisable(phase == LocalViewModel.Phase.STOPPING);
         stop.setText(texts.get(phase == LocalViewModel.Phase.STOPPING ? "local.stopping" : "local.stop"));
         start.setText(texts.get(failure.isPresent() ? "local.again" : "local.start"));
+        showState(phase);
+        portsText.setText(texts.get(
+                isRunning ? "local.fact.ports.running" : "local.fact.ports",
+                ports(model.addressesProperty().get())));
         Nodes.show(facts, !showsSteps);
         Nodes.show(steps, showsSteps);
         steps.getChildren()
@@ -209,6 +270,25 @@ public final class LocalCard extends VBox implements AutoCloseable {
                         .toList());
         failure.ifPresentOrElse(this::showFailure, banner::hide);
         focused.ifPresent(this::keepFocus);
+    }
+
+    private void showState(LocalViewModel.Phase phase) {
+        Optional<LocalClusters.Known> cluster = known.getValue();
+        boolean isInvitation = model.isDefault() && cluster.isEmpty() && phase == LocalViewModel.Phase.STOPPED;
+        title.setText(isInvitation ? texts.get("local.title") : model.name());
+        boolean isInSetup = cluster.flatMap(LocalClusters.Known::summary)
+                .filter(summary -> summary.condition() == ClusterSummary.Condition.NOT_READY)
+                .isPresent();
+        if (phase == LocalViewModel.Phase.STOPPING) {
+            state.show(texts.get("local.stopping"));
+        } else if (phase == LocalViewModel.Phase.STARTING && !isInSetup) {
+            state.show(texts.get("status.starting"));
+        } else {
+            cluster.ifPresentOrElse(
+                    state::show,
+                    () -> state.show(texts.get(
+                            "local.subtitle", model.addressesProperty().get().size())));
+        }
     }
 
     /** If the focused button becomes unusable, focuses Start, Open or the card itself, but never Cancel or Stop. */
@@ -253,7 +333,9 @@ public final class LocalCard extends VBox implements AutoCloseable {
             case StartProgress.Subject.Leader _ -> texts.get("local.step.leader");
         };
         Label details = Nodes.truncating(Nodes.label(step.details(), "step-details"));
-        HBox row = new HBox(new IconView(icon), Nodes.label(title, "step-title"), Nodes.spacer(), details);
+        Label name = Nodes.label(title, "step-title");
+        name.setMinWidth(USE_PREF_SIZE);
+        HBox row = new HBox(new IconView(icon), name, Nodes.spacer(), details);
         row.setAlignment(Pos.CENTER_LEFT);
         row.getStyleClass()
                 .addAll(

@@ -4,6 +4,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.ClusterSummary;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
@@ -37,7 +38,7 @@ public final class LocalClusters implements AutoCloseable {
     /** The state of a cluster found on disk. */
     public enum State {
         STOPPED,
-        /** At least one member is running, regardless of who started it. */
+        /** Some member is running, or an owner is left with crashed members. Any process may have started them. */
         RUNNING,
         /** The cluster file is unreadable, so the cluster can only be deleted. */
         CORRUPT
@@ -46,11 +47,23 @@ public final class LocalClusters implements AutoCloseable {
     /**
      * A cluster found on disk. Immutable.
      *
+     * @param summary empty if the cluster file is corrupt
      * @param endpoints the client endpoints of all members, running or not; empty if the cluster file is corrupt
      */
-    public record Known(String name, Path folder, State state, List<Endpoint> endpoints, ClusterSettings settings) {
+    public record Known(
+            String name,
+            Path folder,
+            Optional<ClusterSummary> summary,
+            List<Endpoint> endpoints,
+            ClusterSettings settings) {
         public Known {
             endpoints = List.copyOf(endpoints);
+        }
+
+        public State state() {
+            return summary.map(
+                            now -> now.condition() == ClusterSummary.Condition.STOPPED ? State.STOPPED : State.RUNNING)
+                    .orElse(State.CORRUPT);
         }
     }
 
@@ -98,6 +111,7 @@ public final class LocalClusters implements AutoCloseable {
         opened.add(control);
         LocalViewModel model = new LocalViewModel(control, texts, background);
         models.put(name, model);
+        var _ = model.phaseProperty().subscribe((_, _) -> refresh());
         listeners.forEach(listener -> listener.accept(model));
         return model;
     }
@@ -252,11 +266,11 @@ public final class LocalClusters implements AutoCloseable {
             return new Known(
                     cluster.name(),
                     cluster.folder(),
-                    seen.isRunning() ? State.RUNNING : State.STOPPED,
+                    Optional.of(ClusterSummary.read(seen)),
                     seen.layout().endpoints(),
                     seen.layout().settings());
         } catch (ClusterException _) {
-            return new Known(cluster.name(), cluster.folder(), State.CORRUPT, List.of(), ClusterSettings.NONE);
+            return new Known(cluster.name(), cluster.folder(), Optional.empty(), List.of(), ClusterSettings.NONE);
         }
     }
 }

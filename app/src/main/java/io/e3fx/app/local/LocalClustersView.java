@@ -17,7 +17,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** Lists the clusters on this machine, each with its action buttons. Hidden while there are none. */
+/** Lists the clusters that the {@link LocalCard} does not show, each with its buttons. Hidden while there are none. */
 public final class LocalClustersView extends VBox {
 
     public interface Actions {
@@ -33,15 +33,13 @@ public final class LocalClustersView extends VBox {
         void delete(LocalClusters.Known cluster);
     }
 
-    private record RowContent(String name, LocalClusters.State state, int members) {
-        RowContent(LocalClusters.Known cluster) {
-            this(cluster.name(), cluster.state(), cluster.endpoints().size());
-        }
-    }
+    private record RowContent(String name, LocalClusters.State state) {}
+
+    private record Row(HBox node, ClusterStateLabel state) {}
 
     private final Actions actions;
     private final Texts texts;
-    private final Map<RowContent, HBox> rows = new HashMap<>();
+    private final Map<RowContent, Row> rows = new HashMap<>();
     private final Map<String, LocalClusters.Known> latest = new HashMap<>();
 
     public LocalClustersView(Actions actions, Texts texts) {
@@ -49,35 +47,41 @@ public final class LocalClustersView extends VBox {
         this.texts = texts;
         setId("local-clusters");
         getStyleClass().add("connections");
-        show(List.of());
+        Nodes.show(this, false);
     }
 
     /**
-     * Shows the clusters. Unchanged rows are reused, so that a refresh loses neither the focus nor a click in progress.
+     * Shows the clusters. Rows are reused while their buttons stay the same, so that a refresh loses neither the focus
+     * nor a click in progress.
+     *
+     * @param onCard the name of the cluster to omit
      */
-    public void show(List<LocalClusters.Known> clusters) {
-        List<Node> children = new ArrayList<>(List.of(Nodes.label(texts.get("localClusters.title"), "section-title")));
-        for (LocalClusters.Known cluster : clusters) {
+    public void show(List<LocalClusters.Known> clusters, String onCard) {
+        List<LocalClusters.Known> listed = clusters.stream()
+                .filter(cluster -> !cluster.name().equals(onCard))
+                .toList();
+        String title = texts.get(listed.size() < clusters.size() ? "localClusters.others" : "localClusters.title");
+        List<Node> children = new ArrayList<>(List.of(Nodes.label(title, "section-title")));
+        for (LocalClusters.Known cluster : listed) {
             latest.put(cluster.name(), cluster);
-            children.add(rows.computeIfAbsent(new RowContent(cluster), _ -> row(cluster)));
+            Row row = rows.computeIfAbsent(new RowContent(cluster.name(), cluster.state()), _ -> row(cluster));
+            row.state().show(cluster);
+            children.add(row.node());
         }
-        rows.values().retainAll(children);
+        rows.values().removeIf(row -> !children.contains(row.node()));
         getChildren().setAll(children);
-        Nodes.show(this, !clusters.isEmpty());
+        Nodes.show(this, !listed.isEmpty());
     }
 
-    private HBox row(LocalClusters.Known cluster) {
+    private Row row(LocalClusters.Known cluster) {
         Label name = Nodes.label(cluster.name(), "connection-name");
-        Label state = Nodes.paragraph(
-                texts.get(
-                        "localClusters." + cluster.state(), cluster.endpoints().size()),
-                "remark");
+        ClusterStateLabel state = new ClusterStateLabel(texts);
         VBox words = Nodes.grow(new VBox(name, state));
         words.setMinWidth(0);
         Tooltip.install(words, new Tooltip(cluster.folder().toString()));
         HBox row = Nodes.row("local-row", new IconView(Icon.CLUSTER), words);
         row.getChildren().addAll(buttons(cluster));
-        return row;
+        return new Row(row, state);
     }
 
     private List<Node> buttons(LocalClusters.Known cluster) {
@@ -101,6 +105,8 @@ public final class LocalClustersView extends VBox {
         button.setId(name + "-cluster-" + cluster.name());
         button.setAccessibleText(button.getText() + " " + cluster.name());
         button.setMinWidth(USE_PREF_SIZE);
+        // After the first click, another row may be under the pointer.
+        Nodes.ignoreDoubleClicks(button);
         return button;
     }
 }

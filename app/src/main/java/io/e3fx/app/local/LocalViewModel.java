@@ -258,6 +258,10 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         if (phase.get() == Phase.STOPPING) {
             return;
         }
+        if (phase.get() == Phase.RUNNING) {
+            // Otherwise, the members' problems would be shown as a failed start.
+            failure.set(Optional.empty());
+        }
         Runnable end = phase.get() == Phase.STARTING ? control::close : control::stopAll;
         phase.set(Phase.STOPPING);
         background.change(

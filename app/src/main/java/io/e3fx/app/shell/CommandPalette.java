@@ -6,6 +6,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -34,6 +35,7 @@ final class CommandPalette extends VBox {
     private static final int PAGE = 8;
 
     private final List<Menu> menus;
+    private final Supplier<List<PaletteAction>> windowActions;
     private final Supplier<Optional<Workspace>> page;
 
     private final TextField query = new TextField();
@@ -43,8 +45,13 @@ final class CommandPalette extends VBox {
     private Optional<Workspace> searched = Optional.empty();
     private Runnable returnFocus = () -> {};
 
-    CommandPalette(List<Menu> menus, Supplier<Optional<Workspace>> page, Texts texts) {
+    CommandPalette(
+            List<Menu> menus,
+            Supplier<List<PaletteAction>> windowActions,
+            Supplier<Optional<Workspace>> page,
+            Texts texts) {
         this.menus = menus;
+        this.windowActions = windowActions;
         this.page = page;
 
         this.texts = texts;
@@ -92,8 +99,9 @@ final class CommandPalette extends VBox {
             Node before = getScene().getFocusOwner();
             returnFocus = before == null ? () -> {} : before::requestFocus;
         }
-        List<PaletteAction> actions =
-                searched.map(shown -> shown.commands().paletteActions()).orElse(List.of());
+        List<PaletteAction> actions = new ArrayList<>();
+        searched.ifPresent(shown -> actions.addAll(shown.commands().paletteActions()));
+        actions.addAll(windowActions.get());
         commands = PaletteEntry.of(menus, actions).stream().filter(isListed).toList();
         query.setPromptText(texts.get(name));
         query.setAccessibleText(texts.get(name));

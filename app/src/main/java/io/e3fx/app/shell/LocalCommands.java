@@ -8,6 +8,7 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.MemoryField;
 import io.e3fx.app.local.NewClusterDialog;
 import io.e3fx.app.page.PageHost;
+import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Background;
@@ -70,6 +71,21 @@ final class LocalCommands implements LocalClustersView.Actions {
     /** Opens the cluster in its own tab, regardless of who started it. */
     void show(LocalViewModel cluster, List<Endpoint> endpoints) {
         place.show(title(cluster), cluster.connection(endpoints), cluster);
+    }
+
+    /** Returns an action for each cluster, which opens it as its button on the welcome page does. */
+    List<PaletteAction> paletteActions() {
+        return clusters.knownProperty().get().stream()
+                .filter(known -> known.state() != LocalClusters.State.CORRUPT)
+                .map(known -> new PaletteAction(
+                        texts.get("localClusters.title"),
+                        texts.get(
+                                known.state() == LocalClusters.State.RUNNING
+                                        ? "palette.showLocal"
+                                        : "palette.startLocal",
+                                known.name()),
+                        () -> open(known)))
+                .toList();
     }
 
     /** Asks for a name and a size, and starts a new cluster. */
@@ -139,6 +155,6 @@ final class LocalCommands implements LocalClustersView.Actions {
     }
 
     String title(LocalViewModel cluster) {
-        return cluster.isDefault() ? texts.get("local.tab") : texts.get("local.tab.named", cluster.name());
+        return texts.get("local.tab", cluster.name());
     }
 }

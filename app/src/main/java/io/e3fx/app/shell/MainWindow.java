@@ -116,7 +116,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 commands,
                 shown.map(page -> page.map(Workspace::commands).orElse(null)));
         palette = new CommandPalette(
-                menu.bar().getMenus(), () -> workspace().filter(page -> !page.isWaiting()), context.texts());
+                menu.bar().getMenus(),
+                local::paletteActions,
+                () -> workspace().filter(page -> !page.isWaiting()),
+                context.texts());
         register();
         BorderPane root =
                 new BorderPane(tabs.pane(), new VBox(top(menu), diagnostics.banner()), null, statusLine.bar(), null);

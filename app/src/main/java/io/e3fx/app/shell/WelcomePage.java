@@ -67,6 +67,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private final Button connect;
     private final Banner problem = new Banner();
     private final ConnectionsView connections;
+    private final LocalClustersView others;
     private final VBox recent = Nodes.column("recent");
     private final VBox firstSteps = Nodes.column("first-steps");
     private final HBox known = new HBox();
@@ -107,15 +108,15 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         Label promise = Nodes.label(texts.get("welcome.promise"), "promise");
         promise.setWrapText(true);
         connections = new ConnectionsView(connecting, texts);
-        LocalClustersView onThisMachine = new LocalClustersView(local, texts);
-        subscriptions.add(clusters.knownProperty().subscribe(onThisMachine::show));
+        others = new LocalClustersView(local, texts);
+        subscriptions.add(clusters.knownProperty().subscribe(_ -> showOthers()));
         Button snapshot =
                 Nodes.button(Icon.DIRECTORY_OPEN, texts.get(AppCommand.OPEN_SNAPSHOT.textKey()), openSnapshot);
         snapshot.setId("open-snapshot");
         known.getChildren()
                 .setAll(
-                        Nodes.column("known-clusters", connections, recent),
-                        Nodes.column("known-clusters", onThisMachine, snapshot));
+                        Nodes.column("known-clusters", others, snapshot),
+                        Nodes.column("known-clusters", connections, recent));
         known.getStyleClass().add("choice-cards");
         known.setMinHeight(USE_PREF_SIZE);
         subscriptions.add(clusters.defaultCluster()
@@ -136,8 +137,8 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     }
 
     /**
-     * Moves the list of known clusters, if there are any, to the top of the page. The list stays in place while the
-     * default cluster is starting, so that the Cancel button does not move.
+     * Moves the lists of known clusters to the top of the page if the user has connections, or local clusters but no
+     * default one. They stay in place while the default cluster is starting, so that the Cancel button does not move.
      */
     private void arrange() {
         // The example commands have no TLS or login options, so hide them if the default cluster needs either.
@@ -146,8 +147,10 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
                 clusters.knownProperty().get().stream()
                         .filter(cluster -> cluster.name().equals(ClusterName.DEFAULT))
                         .allMatch(cluster -> cluster.settings().security().equals(Security.NONE)));
-        boolean hasAny =
-                hasConnections || hasRecent || !clusters.knownProperty().get().isEmpty();
+        List<String> names = clusters.knownProperty().get().stream()
+                .map(LocalClusters.Known::name)
+                .toList();
+        boolean hasAny = hasConnections || hasRecent || !(names.isEmpty() || names.contains(ClusterName.DEFAULT));
         boolean isStarting = clusters.defaultCluster().phaseProperty().get() == LocalViewModel.Phase.STARTING;
         if (hasAny == hero.isVisible() && !isStarting) {
             Nodes.show(hero, !hasAny);
@@ -167,6 +170,11 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         localCard.close();
         localCard = localCard(cluster);
         cards.getChildren().set(0, localCard);
+        showOthers();
+    }
+
+    private void showOthers() {
+        others.show(clusters.knownProperty().get(), localCard.clusterName());
     }
 
     /** Whether the local cluster card currently shows this cluster. */
@@ -177,6 +185,8 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private LocalCard localCard(LocalViewModel cluster) {
         return new LocalCard(
                 cluster,
+                clusters.knownProperty(),
+                local,
                 endpoints -> local.show(cluster, endpoints),
                 new LocalCard.Others(local::create, () -> showStart(clusters.defaultCluster())),
                 context.texts());

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -47,7 +48,13 @@ class LocalCardTest {
     void start(Stage stage) {
         model = new LocalViewModel(
                 control, new ClusterTexts(Texts.load()), new Background(executor, FxExtension.mailbox(kit.clock())));
-        card = new LocalCard(model, opened::add, new LocalCard.Others(() -> {}, () -> {}), Texts.load());
+        card = new LocalCard(
+                model,
+                new SimpleObjectProperty<>(List.of()),
+                new LocalClustersViewTest(),
+                opened::add,
+                new LocalCard.Others(() -> {}, () -> {}),
+                Texts.load());
         Scene scene = new Scene(card, 420, 360);
         new Theme(Settings.Appearance.LIGHT).applyTo(scene);
         stage.setScene(scene);
@@ -171,6 +178,20 @@ class LocalCardTest {
         control.listener.accept(new ClusterEvent.ChangeUnfinished("etcd4", "the cluster rejected the change"));
 
         expect(() -> shows(robot, "etcd4: the cluster rejected the change"));
+    }
+
+    @Test
+    void stoppingDegradedClusterIsNotReportedAsFailedStart(FxRobot robot) {
+        robot.clickOn("#start-local");
+        expect(() -> keep(robot).isVisible());
+        control.listener.accept(new ClusterEvent.ChangeUnfinished("etcd4", "the cluster rejected the change"));
+        expect(() -> shows(robot, "Some members are unavailable"));
+        assertThat(card.lookup("#start-steps").isVisible()).isFalse();
+
+        robot.clickOn("#stop-local");
+
+        expect(() -> model.phaseProperty().get() == LocalViewModel.Phase.STOPPED);
+        assertThat(model.failureProperty().get()).isEmpty();
     }
 
     private static CheckBox keep(FxRobot robot) {

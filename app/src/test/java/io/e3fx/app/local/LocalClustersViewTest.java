@@ -3,15 +3,18 @@ package io.e3fx.app.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.local.LocalClusters.Known;
-import io.e3fx.app.local.LocalClusters.State;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.launcher.cluster.ClusterSummary;
+import io.e3fx.launcher.cluster.ClusterSummary.Condition;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
+import io.e3fx.launcher.cluster.spec.Quorum;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
@@ -29,7 +32,7 @@ class LocalClustersViewTest implements LocalClustersView.Actions {
     @Start
     void start(Stage stage) {
         view = new LocalClustersView(this, Texts.load());
-        view.show(List.of(known("a", State.RUNNING, "1g"), known("b", State.STOPPED, "1g")));
+        view.show(List.of(known("a", Condition.RUNNING, "1g"), known("b", Condition.STOPPED, "1g")), "default");
         stage.setScene(new Scene(view, 420, 360));
         stage.show();
     }
@@ -38,9 +41,9 @@ class LocalClustersViewTest implements LocalClustersView.Actions {
     void refreshKeepsButtonFocusedAndUpdatesItsCluster(FxRobot robot) {
         Node start = robot.lookup("#start-cluster-b").query();
         robot.interact(start::requestFocus);
-        Known refreshed = known("b", State.STOPPED, "3g");
+        Known refreshed = known("b", Condition.STOPPED, "3g");
 
-        robot.interact(() -> view.show(List.of(known("a", State.STOPPED, "1g"), refreshed)));
+        robot.interact(() -> view.show(List.of(known("a", Condition.STOPPED, "1g"), refreshed), "default"));
 
         assertThat(view.getScene().getFocusOwner()).isSameAs(start);
         assertThat(robot.lookup("#stop-cluster-a").tryQuery()).isEmpty();
@@ -48,11 +51,11 @@ class LocalClustersViewTest implements LocalClustersView.Actions {
         assertThat(opened).containsExactly(refreshed);
     }
 
-    private static Known known(String name, State state, String memory) {
+    private static Known known(String name, Condition condition, String memory) {
         return new Known(
                 name,
                 Path.of(name),
-                state,
+                Optional.of(new ClusterSummary(condition, new Quorum(3, 3), 0, OptionalLong.empty(), false)),
                 List.of(),
                 ClusterSettings.NONE.withMemory(Optional.of(MemberMemory.parse(memory))));
     }

@@ -1,0 +1,65 @@
+package io.e3fx.app.local;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.launcher.cluster.ClusterSummary;
+import javafx.scene.control.Label;
+
+/** Shows the state of a local cluster in words, and in colour if it needs attention. */
+final class ClusterStateLabel extends Label {
+    private static final String CALM = "remark";
+
+    private final Texts texts;
+
+    ClusterStateLabel(Texts texts) {
+        this.texts = texts;
+        getStyleClass().add("cluster-state");
+        setWrapText(true);
+        setMinHeight(USE_PREF_SIZE);
+    }
+
+    void show(LocalClusters.Known cluster) {
+        cluster.summary()
+                .ifPresentOrElse(
+                        summary -> show(describe(summary), tone(summary.condition())),
+                        () -> show(texts.get("localClusters.CORRUPT"), Styles.DANGER));
+    }
+
+    void show(String text) {
+        show(text, CALM);
+    }
+
+    private void show(String text, String tone) {
+        setText(text);
+        getStyleClass().removeAll(CALM, Styles.WARNING, Styles.DANGER);
+        getStyleClass().add(tone);
+    }
+
+    private String describe(ClusterSummary summary) {
+        ClusterSummary.Condition condition = summary.condition();
+        String text = texts.get(
+                "localClusters." + condition,
+                summary.quorum().running(),
+                summary.quorum().members());
+        if (condition == ClusterSummary.Condition.STOPPED || condition == ClusterSummary.Condition.STOPPING) {
+            return text;
+        }
+        if (summary.paused() > 0 && condition != ClusterSummary.Condition.PAUSED) {
+            text = texts.get("localClusters.somePaused", text, summary.paused());
+        }
+        long ownPid = ProcessHandle.current().pid();
+        long ownerPid = summary.ownerPid().orElse(ownPid);
+        if (ownerPid != ownPid) {
+            return texts.get("localClusters.otherOwner", text, Long.toString(ownerPid));
+        }
+        return summary.isDetached() ? texts.get("localClusters.detached", text) : text;
+    }
+
+    private static String tone(ClusterSummary.Condition condition) {
+        return switch (condition) {
+            case STOPPED, STOPPING, RUNNING -> CALM;
+            case NOT_READY, DEGRADED -> Styles.WARNING;
+            case PAUSED, NO_QUORUM -> Styles.DANGER;
+        };
+    }
+}

@@ -1,0 +1,127 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.local.LocalClusterControl;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.files.ProcessTable;
+import io.e3fx.launcher.cluster.process.ProcessIdentity;
+import io.e3fx.launcher.cluster.process.Signals;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** Tests what Home says about local clusters. It reads only files and processes, so idle processes act as members. */
+class HomeClustersTest extends KitWindow {
+    private final List<Process> members = new ArrayList<>();
+
+    @AfterEach
+    void killMembers() {
+        members.forEach(Process::destroyForcibly);
+    }
+
+    @Test
+    void showsEachClusterOnceByName() throws Exception {
+        assertThat(names()).containsExactly("Start a local cluster");
+
+        create("demo");
+        assertThat(names()).containsExactlyInAnyOrder("Start a local cluster", "demo");
+
+        create("default");
+        assertThat(names()).containsExactly("default", "demo");
+        assertThat(states()).containsExactly("Stopped, 3 members", "Stopped, 3 members");
+        assertThat(List.of("#start-local", "#settings-local", "#delete-local", "#new-local"))
+                .allMatch(driver::isUsable);
+
+        driver.press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.P);
+        driver.type("demo");
+        driver.expect("the palette's entry", () -> driver.shows("Start demo"));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP to pause a process")
+    void stateFollowsTheMemberProcesses() throws Exception {
+        ClusterFiles files = create("default");
+        files.markDetached();
+        Files.writeString(files.setupFile(), "token");
+        runMembers(files);
+        assertThat(states()).containsExactly("Not ready: the seed or auth is not in place yet, detached");
+
+        Files.delete(files.setupFile());
+        assertThat(states()).containsExactly("3 of 3 members running, detached");
+        assertThat(List.of("#show-local", "#stop-local", "#new-local")).allMatch(driver::isUsable);
+        assertThat(List.of("#start-local", "#delete-local")).noneMatch(driver::isUsable);
+
+        members.get(0).destroyForcibly().waitFor();
+        assertThat(states()).containsExactly("2 of 3 members running, detached");
+
+        Signals.pause(members.get(1).pid());
+        assertThat(states()).containsExactly("No quorum: 1 of 3 members running, 1 paused, detached");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+
+        members.get(2).destroyForcibly().waitFor();
+        assertThat(states()).containsExactly("Paused: 0 of 3 members running, detached");
+
+        members.get(1).destroyForcibly().waitFor();
+        assertThat(states()).containsExactly("Stopped, 3 members");
+        assertThat(driver.isUsable("#start-local")).isTrue();
+    }
+
+    @Test
+    void corruptDefaultClusterCanOnlyBeDeleted() throws Exception {
+        Path folder = Files.createDirectories(new ClusterHome(home).folder("default"));
+        Files.writeString(folder.resolve("cluster.json"), "{");
+        assertThat(states()).containsExactly("Cannot read the cluster file");
+        assertThat(List.of("#start-local", "#settings-local")).noneMatch(driver::isUsable);
+
+        driver.click("#delete-local");
+        driver.click("#dialog-action");
+
+        assertThat(names()).containsExactly("Start a local cluster");
+    }
+
+    private ClusterFiles create(String name) throws Exception {
+        Path folder = new ClusterHome(home).folder(name);
+        LocalClusterControl.create(folder, ClusterSpec.ANY);
+        return new ClusterFiles(folder);
+    }
+
+    private void runMembers(ClusterFiles files) throws Exception {
+        ProcessTable table = ProcessTable.EMPTY;
+        for (String name : List.of("etcd1", "etcd2", "etcd3")) {
+            Process member = new ProcessBuilder("cat").start();
+            members.add(member);
+            table = table.with(name, new ProcessTable.Run(ProcessIdentity.of(member.toHandle()), Optional.empty()));
+        }
+        files.saveProcessTable(table);
+    }
+
+    private List<String> names() {
+        return textsAfterRefresh(".local-card .choice-title", ".local-row .connection-name");
+    }
+
+    private List<String> states() {
+        return textsAfterRefresh(".cluster-state");
+    }
+
+    private List<String> textsAfterRefresh(String... selectors) {
+        driver.advance(Duration.ofSeconds(2));
+        return FxExtension.onFx(() -> Stream.of(selectors)
+                .flatMap(selector -> driver.robot().lookup(selector).queryAllAs(Label.class).stream())
+                .map(Label::getText)
+                .toList());
+    }
+}

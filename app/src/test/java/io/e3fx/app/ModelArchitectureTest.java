@@ -146,6 +146,8 @@ class ModelArchitectureTest {
             .resideInAPackage("io.e3fx.keyspace..")
             .and()
             .resideOutsideOfPackage("..v2..")
+            // PlanRows is exempt, because it converts between plans and the rows of a tree, which may be directories.
+            .and(not(named("PlanRows")))
             .should(ArchCondition.from(DescribedPredicate.<JavaClass>describe(
                     "test the type of a node",
                     type -> type.getInstanceofChecks().stream()

@@ -1,32 +1,45 @@
 package io.e3fx.app;
 
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.testkit.DefaultPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
 
 /**
- * Runs the {@code sh} blocks of README.md and docs/guide.md in bash, verbatim and in order. An untagged block directly
+ * Runs the {@code sh} blocks of README.md and the tutorial in bash, verbatim and in order. An untagged block directly
  * after an {@code sh} block is its expected output, in which {@code …} matches text that varies between runs.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "a network namespace has the default ports free")
+@ExtendWith({FxExtension.class, DefaultPorts.class})
 class DocumentedCommandsIT {
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```\\n(?:\\n```\\n(.*?)\\n```\\n)?");
     private static final Duration DEADLINE = Duration.ofSeconds(120);
 
     /** Maps each program that runs until Ctrl+C to a shell command that checks whether the program is ready. */
@@ -44,19 +57,102 @@ class DocumentedCommandsIT {
                 .as("unprivileged network namespaces are available (Debian: iproute2)")
                 .isTrue();
         prepareBuild();
-        try (Terminal terminal = new Terminal(folder)) {
+        try (Terminal terminal = Terminal.isolated(folder)) {
             assumeThat(terminal.type("which curl etcdctl && /sbin/ldconfig -p | grep gtk-3")
                             .status())
                     .as("the dependencies are installed (Debian: curl, etcd-client, libgtk-3-0)")
                     .isZero();
-            String pages = Files.readString(Path.of("../README.md")) + Files.readString(Path.of("../docs/guide.md"));
-            BLOCK.matcher(pages).results().forEach(block -> play(terminal, block));
+            ManualPage.BLOCK
+                    .matcher(Files.readString(Path.of("../README.md")))
+                    .results()
+                    .forEach(block -> play(terminal, block.group()));
 
             assertThat(terminal.type("kill -INT '%./e3fx up' && wait '%./e3fx up'")
                             .status())
                     .as("how the members exit on Ctrl+C")
                     .isZero();
-            terminal.type("rm packaging/target/run/1/lib/*");
+        }
+    }
+
+    /** The app runs in this process, so that the test can use its window. Every bold label of the page is checked. */
+    @Test
+    @Timeout(300)
+    void tutorialWorksAsWritten(FxRobot robot) throws IOException, InterruptedException {
+        prepareBuild();
+        ProcessDriver driver = new ProcessDriver(robot, FxExtension.onFx(() -> {
+            Stage stage = new Stage();
+            stage.setX(0);
+            stage.setY(0);
+            Wiring wiring = new Wiring(stage, Optional.of(folder.resolve("home")), Settings.defaults());
+            wiring.window().show();
+            return wiring;
+        }));
+        try (Terminal terminal = Terminal.open(folder)) {
+            assumeThat(terminal.type("which curl").status())
+                    .as("curl is installed")
+                    .isZero();
+            follow(new ManualPage(Path.of("../docs/tutorial.md"), driver), driver, terminal);
+        } finally {
+            driver.close();
+        }
+    }
+
+    private static void follow(ManualPage page, ProcessDriver driver, Terminal terminal) {
+        assertThat(page.block()).isEqualTo("```sh\n./e3fx\n```\n");
+        page.click("Start");
+        page.see("default (local)", "Live", "3 of 3 up", "Leader");
+
+        page.choose("File > New key…");
+        page.enter("Path", "/app/greeting");
+        page.enter("Value", "Hello");
+        page.click("Create key");
+
+        page.click("Edit");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type(page.input("Hello, etcd"));
+        page.click("Save");
+        page.see("Recent history");
+        driver.await("both versions", () -> driver.showsPartly("Version 1,") && driver.showsPartly("Version 2,"));
+
+        // The cluster has other ports if the default ones are busy.
+        String url =
+                cluster(driver).members().getFirst().clientUrl().orElseThrow().toString();
+        play(terminal, page.block().replace("http://127.0.0.1:2379", url));
+        play(terminal, page.block());
+
+        String leader = leader(driver).orElseThrow();
+        page.runInPalette("kill etcd3", leader, "Kill");
+        driver.await(
+                "a new leader", () -> leader(driver).filter(not(leader::equals)).isPresent());
+        page.see("2 of 3 up", "Leader");
+
+        page.choose("Edit > Undo key change");
+        driver.await("the old value", () -> driver.value().equals("Hello"));
+        play(terminal, page.block());
+
+        page.runInPalette("start etcd3", leader, "Start");
+        page.see("3 of 3 up");
+        page.choose("Cluster > Timeline");
+        driver.await("the election", () -> driver.showsPartly("elected leader"));
+        page.choose("Cluster > Stop local cluster");
+        driver.await("the stop", () -> driver.showsPartly("local cluster is stopped"));
+        page.requireEnd();
+    }
+
+    private static ObservedCluster cluster(Driver driver) {
+        return FxExtension.onFx(
+                () -> driver.workspace().members().clusterProperty().get());
+    }
+
+    private static Optional<String> leader(Driver driver) {
+        return cluster(driver).leader().map(ObservedMember::name);
+    }
+
+    /** JUnit would warn of each link that leaves the temporary folder. */
+    @AfterEach
+    void deleteLinks() throws IOException {
+        for (String link : List.of("node", "app", "javafx")) {
+            Files.deleteIfExists(folder.resolve("packaging/target/run/1/lib").resolve(link));
         }
     }
 
@@ -74,7 +170,8 @@ class DocumentedCommandsIT {
         Files.createSymbolicLink(lib.resolve("javafx"), Path.of("target/javafx").toRealPath());
     }
 
-    private static void play(Terminal terminal, MatchResult block) {
+    private static void play(Terminal terminal, String text) {
+        MatchResult block = ManualPage.BLOCK.matcher(text).results().findFirst().orElseThrow();
         StringJoiner output = new StringJoiner("\n");
         for (String line : block.group(1).replace("\\\n", "").split("\n")) {
             if (LONG_RUNNING.containsKey(line)) {

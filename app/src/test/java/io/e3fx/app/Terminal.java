@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A bash session with its own folder and network namespace, in which apps run headless. Confined to one thread. */
+/** A bash session with its own folder, in which apps run headless. Confined to one thread. */
 final class Terminal implements AutoCloseable {
     private static final String END = "--- ended with ";
     private static final String NETWORK = "PATH=$PATH:/usr/sbin:/sbin ip link set lo up";
@@ -21,9 +21,9 @@ final class Terminal implements AutoCloseable {
     /** The result of a command. */
     record Result(int status, String output, String errors) {}
 
-    Terminal(Path folder) throws IOException {
+    private Terminal(Path folder, String... shell) throws IOException {
         errors = folder.resolve("errors");
-        ProcessBuilder builder = new ProcessBuilder("unshare", "-Urn", "bash", "--norc")
+        ProcessBuilder builder = new ProcessBuilder(shell)
                 .directory(folder.toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
         String java = System.getProperty("java.home");
@@ -43,7 +43,18 @@ final class Terminal implements AutoCloseable {
         bash = builder.start();
         keyboard = bash.outputWriter();
         screen = bash.inputReader();
-        type("set -m; " + NETWORK);
+    }
+
+    /** Opens a session that shares this process's network. */
+    static Terminal open(Path folder) throws IOException {
+        return new Terminal(folder, "bash", "--norc");
+    }
+
+    /** Opens a session with its own network namespace, in which the default ports are free. */
+    static Terminal isolated(Path folder) throws IOException {
+        Terminal terminal = new Terminal(folder, "unshare", "-Urn", "bash", "--norc");
+        terminal.type("set -m; " + NETWORK);
+        return terminal;
     }
 
     /** Whether this system lets users create network namespaces. */

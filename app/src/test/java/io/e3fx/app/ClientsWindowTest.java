@@ -7,15 +7,18 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.Key;
 import io.e3fx.client.admin.ClientReport;
 import io.e3fx.client.admin.ClientReport.Method;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javafx.scene.control.TableView;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,27 @@ class ClientsWindowTest extends KitWindow {
                 .extracting(Method::lastError)
                 .isNotEmpty()
                 .doesNotContain("HTTP 404");
+    }
+
+    @Test
+    void hidesItsOwnTrafficButNotThatOfEtcdctl() throws Exception {
+        for (ClientOptions options : List.of(kit.options(), kit.options().asEtcdctl())) {
+            // The kit sends a user agent only as an explicit header.
+            try (V2Client client =
+                    new V2Client(cluster.endpoints(), options.withHeaders(Map.of("User-Agent", options.userAgent())))) {
+                var _ = client.get("/");
+            }
+        }
+        cluster.enableAuth();
+
+        openClients(TestCluster.ROOT);
+
+        assertThat(clients())
+                .extracting(client -> client.id().userAgent())
+                .contains("e3fx-etcdctl")
+                .doesNotContain("e3fx");
+        driver.click("#clients-own");
+        assertThat(clients()).extracting(client -> client.id().userAgent()).contains("e3fx-etcdctl", "e3fx");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.e3fx.app.ui.PageHeader;
 import io.e3fx.app.ui.Poll;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.admin.ClientReport;
 import io.e3fx.client.admin.ClientReport.Method;
 import io.e3fx.client.admin.ClientReport.Sample;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.geometry.Orientation;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.TextField;
@@ -37,10 +39,14 @@ import javafx.scene.layout.BorderPane;
 
 /** Shows the clients of a cluster, and the requests, watches and leases of the selected one. */
 final class ClientsView extends BorderPane {
+    /** The user agent of the app and the commands. Our etcdctl has another one. */
+    private static final String OWN_AGENT = ClientOptions.defaults().userAgent();
+
     private final Page page;
     private final Controls ui;
     private final Table<ClientReport> table;
     private final TextField filter;
+    private final CheckBox showsOwn;
     private final Label note;
     private final Map<String, Table<?>> details = new LinkedHashMap<>();
 
@@ -48,6 +54,7 @@ final class ClientsView extends BorderPane {
         this.page = page;
         ui = page.controls("clients");
         filter = ui.filter("filter");
+        showsOwn = ui.checkBox("own", false);
         note = ui.label("note", "remark", "page-note");
         table = ui.<ClientReport>table("table", "title")
                 .identifiedBy(ClientReport::id)
@@ -75,12 +82,18 @@ final class ClientsView extends BorderPane {
         SplitPane split = new SplitPane(table, detailPane());
         split.setOrientation(Orientation.VERTICAL);
         split.setDividerPositions(0.4);
-        setTop(new PageHeader(ui.text("title"), Nodes.label(ui.text("summary"), "remark"), filter));
+        setTop(new PageHeader(ui.text("title"), Nodes.label(ui.text("summary"), "remark"), showsOwn, filter));
         setCenter(split);
         setBottom(note);
         setMinHeight(0);
         page.scope().watch(Nodes.onScreen(this), poll.activeProperty()::set);
-        page.scope().onChange(() -> show(poll), poll.valueProperty(), poll.failureProperty(), filter.textProperty());
+        page.scope()
+                .onChange(
+                        () -> show(poll),
+                        poll.valueProperty(),
+                        poll.failureProperty(),
+                        filter.textProperty(),
+                        showsOwn.selectedProperty());
     }
 
     private void addDetails(Consumer<Long> openLease) {
@@ -146,13 +159,18 @@ final class ClientsView extends BorderPane {
                 .map(page::describe)
                 .or(() -> found.map(this::gaps))
                 .orElse("");
-        table.setRows(all.stream().filter(this::matchesFilter).toList());
+        List<ClientReport> wanted = all.stream()
+                .filter(client ->
+                        showsOwn.isSelected() || !client.id().userAgent().equals(OWN_AGENT))
+                .toList();
+        table.setRows(wanted.stream().filter(this::matchesFilter).toList());
         if (table.selected().isEmpty()) {
             table.getSelectionModel().selectFirst();
         }
         note.setText(all.isEmpty() ? "" : problem);
         String empty = problem.isEmpty() ? page.text("tree.loading") : problem;
-        table.empty().display(Icon.USERS, "", all.isEmpty() ? empty : ui.text("noMatch"));
+        table.empty()
+                .display(Icon.USERS, "", all.isEmpty() ? empty : ui.text(wanted.isEmpty() ? "onlyOwn" : "noMatch"));
     }
 
     private String gaps(ObservedClients found) {

@@ -132,9 +132,7 @@ class AppLocalClusterIT {
         send(new ClusterCommand.Pause("etcd3"));
         driver.await("the pause", () -> driver.shows("Paused"));
         driver.await("no quorum", START, () -> driver.showsPartly("No quorum"));
-        driver.await(
-                "the member is still isolated",
-                () -> driver.shows("Isolated") && driver.count(".member-link.partitioned") == 2);
+        driver.await("the member is still isolated", () -> driver.shows("Isolated") && driver.showsPartly("Isolation"));
         driver.click("#heal-etcd1");
         driver.await("healed", START, () -> !driver.shows("Isolated") && driver.shows("Live"));
         send(new ClusterCommand.Resume("etcd3"));

@@ -179,7 +179,6 @@ class ArchitectureTest {
                         "local.NewCluster",
                         "local.logs.LogBuffer",
                         "cluster.health.KeyComparison",
-                        "cluster.members.MemberLink",
                         "cluster.members.MemberCommand"))
                 .should()
                 .dependOnClassesThat()

@@ -150,8 +150,7 @@ class LocalFaultsTest extends KitWindow {
 
         driver.open("overview");
         driver.expect(
-                "the member is still isolated",
-                () -> driver.shows("Isolated") && driver.count(".member-link.partitioned") == 2);
+                "the member is still isolated", () -> driver.shows("Isolated") && driver.showsPartly("Isolation"));
         driver.click("#heal-" + first);
         driver.open("keys");
         driver.advance(Duration.ofSeconds(30));
@@ -173,6 +172,18 @@ class LocalFaultsTest extends KitWindow {
     }
 
     @Test
+    void adviceForASlowDiskSuitsALocalCluster() {
+        driver.switchTo(ApiVersion.V3);
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(15));
+
+        cluster.member("m1").reportFsyncs(5, Duration.ofSeconds(2));
+        driver.advance(Duration.ofSeconds(30));
+
+        driver.expect("the advice", () -> driver.showsPartly("set E3FX_HOME") && !driver.showsPartly("--wal-dir"));
+    }
+
+    @Test
     void injectsClientFaultsFromTheMemberMenu() {
         driver.open("overview");
         askForClientFault();
@@ -185,7 +196,6 @@ class LocalFaultsTest extends KitWindow {
         driver.click("#dialog-action");
         driver.advance(Duration.ofSeconds(3));
         driver.expect("the badge", () -> driver.showsPartly("Lost responses"));
-        assertThat(driver.count(".member-link.delayed")).isZero();
         driver.click("#heal-m2");
         driver.advance(Duration.ofSeconds(3));
 

@@ -24,20 +24,40 @@ class OverviewWindowTest extends KitWindow {
         TestMember learner = cluster.addLearner();
         connect();
         driver.open("overview");
-        driver.expect("four rows", () -> column(0).size() == 4);
-        assertThat(column(1)).containsExactly("Leader", "Follower", "Follower", "Learner");
-        assertThat(column(4)).endsWith(learner.endpoint().uri().toString());
-        assertThat(column(5)).doesNotHaveDuplicates().allMatch(url -> url.startsWith("http"));
-        assertThat(column(7)).containsOnly("0");
+        driver.expect("four rows", () -> column("Name").size() == 4);
+        assertThat(column("Role")).containsExactly("Leader", "Follower", "Follower", "Learner");
+        assertThat(column("Client URLs")).endsWith(learner.endpoint().uri().toString());
+        assertThat(column("Lag")).containsOnly("0");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
+        driver.click("#members-details");
+        driver.expect("the peer URL", () -> driver.count("#members-peerUrls") == 1 && driver.shows("Member m1"));
         driver.tabTo("#members-table");
         driver.press(KeyCode.DOWN);
         learner.kill();
         driver.advance(Duration.ofSeconds(3));
         driver.expect("the selection is kept", () -> driver.shows("Member m2"));
-        assertThat(column(1).getLast()).startsWith("Learner \u00b7 ");
-        assertThat(column(6)).endsWith("\u2013");
+        assertThat(column("Role").getLast()).startsWith("Learner \u00b7 ");
+        assertThat(column("Database")).endsWith("\u2013");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V3, Revision", "V2, etcd index"})
+    void showsEachMembersIndexesUntilItStopsResponding(ApiVersion api, String revision) {
+        cluster = kit.cluster(3);
+        openPage(api);
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(2));
+        List<String> titles = List.of("Term", "Raft index", revision);
+        titles.forEach(title -> assertThat(column(title)).hasSize(3).allMatch(text -> text.matches("\\d+")));
+        assertThat(driver.count(".member-strip .member-chip")).isZero();
+
+        cluster.member("m3").kill();
+        driver.advance(Duration.ofSeconds(3));
+
+        titles.forEach(title -> assertThat(column(title)).endsWith("\u2013").containsOnlyOnce("\u2013"));
+        driver.open("keys");
+        driver.expect("the members in the strip", () -> driver.count(".member-strip .member-chip") == 3);
     }
 
     @Test
@@ -135,11 +155,15 @@ class OverviewWindowTest extends KitWindow {
                 .toList();
     }
 
-    private List<String> column(int index) {
+    private List<String> column(String title) {
         return FxExtension.onFx(() -> {
             TableView<Object> table = driver.robot().lookup("#members-table").query();
+            var column = table.getColumns().stream()
+                    .filter(each -> each.getText().equals(title))
+                    .findFirst()
+                    .orElseThrow();
             return table.getItems().stream()
-                    .map(row -> String.valueOf(table.getColumns().get(index).getCellData(row)))
+                    .map(row -> String.valueOf(column.getCellData(row)))
                     .toList();
         });
     }

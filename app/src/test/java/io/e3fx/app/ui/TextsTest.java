@@ -35,6 +35,17 @@ class TextsTest {
         assertThat(variant.get("status.live")).isEqualTo(Texts.load().get("status.live"));
     }
 
+    @Test
+    void localAdviceNamesNoFlagOfEtcdAndNoNetwork() throws IOException {
+        Texts local = Texts.load().variant("local");
+
+        assertThat(read("launcher/health/findings.properties").stringPropertyNames())
+                .filteredOn(name -> name.contains(".remedy"))
+                .allSatisfy(name -> assertThat(local.get(name).replaceAll("e3fx up --\\S+", ""))
+                        .as(name)
+                        .doesNotContain("--", "network", "connection settings", "add it again"));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

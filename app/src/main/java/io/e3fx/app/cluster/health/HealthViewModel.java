@@ -136,14 +136,13 @@ public final class HealthViewModel {
                 .flatMap(finding -> badgeOf(finding).map(text -> new Badge(text, tone(finding))).stream())
                 .max(Comparator.comparing(Badge::tone));
         boolean isStale = status.state() == ConnectionStatus.State.STALE;
-        Texts advice = causes.isEmpty() ? texts : texts.variant("local");
         findings.set(found.stream()
-                .map(finding -> FindingText.of(finding, now, advice::get))
+                .map(finding -> FindingText.of(finding, now, texts::get))
                 .toList());
         banners.set(found.stream()
                 .filter(finding -> finding.severity() == Finding.Severity.CRITICAL)
                 .filter(finding -> !(isStale && finding instanceof Finding.NoQuorum))
-                .map(finding -> FindingText.of(finding, now, advice::get))
+                .map(finding -> FindingText.of(finding, now, texts::get))
                 .toList());
     }
 

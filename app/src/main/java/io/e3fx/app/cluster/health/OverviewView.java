@@ -4,7 +4,6 @@ import io.e3fx.app.cluster.maintenance.MaintenanceView;
 import io.e3fx.app.cluster.members.MembersView;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
@@ -12,8 +11,9 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows the members at the top, and the health findings and maintenance panels below. The findings area has a fixed
- * size. If it grew, a new finding could move a Kill button to where the user is about to click.
+ * Shows the verdict and the members at the top, and the health findings and maintenance panels below. The verdict is one
+ * line, and the findings area has a fixed size. If they grew, a new finding could move a Kill button to where the user is
+ * about to click.
  */
 final class OverviewView extends BorderPane {
 
@@ -27,16 +27,12 @@ final class OverviewView extends BorderPane {
             Texts texts) {
         VerdictView verdict = new VerdictView(texts);
         VBox column = Nodes.column(
-                "health-column",
-                Nodes.label(texts.get("health.title"), "section-title"),
-                verdict.summary(),
-                findings,
-                verdict.checks());
+                "health-column", Nodes.label(texts.get("health.title"), "section-title"), findings, verdict.checks());
         ScrollPane scroll = new ScrollPane(column);
         scroll.setFitToWidth(true);
         scroll.getStyleClass().addAll("edge-to-edge", "health");
         setMinSize(0, 0);
-        setTop(members);
+        setTop(new VBox(verdict.summary(), members));
         BorderPane body = new BorderPane();
         body.setMinSize(0, 0);
         setCenter(body);
@@ -56,18 +52,11 @@ final class OverviewView extends BorderPane {
                 });
         health.verdictProperty().subscribe(verdict::show);
         health.findingsProperty().subscribe(findings::show);
+        health.findingsProperty().subscribe(verdict::showReason);
     }
 
     private static Node panels(MembersView members, Node maintenance) {
-        VBox column = Nodes.column("overview-panels");
-        Node details = members.createDetails();
-        members.topology()
-                .visibleProperty()
-                .subscribe(isLocal -> column.getChildren()
-                        .setAll(
-                                isLocal
-                                        ? List.of(members.topology(), maintenance, details)
-                                        : List.of(details, maintenance)));
+        VBox column = Nodes.column("overview-panels", members.createDetails(), members.troubles(), maintenance);
         ScrollPane scroll = new ScrollPane(column);
         scroll.setFitToWidth(true);
         scroll.getStyleClass().addAll("edge-to-edge", "member-scroll");

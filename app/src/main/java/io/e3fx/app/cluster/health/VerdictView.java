@@ -4,20 +4,24 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.health.Finding;
+import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.HealthCheck;
 import io.e3fx.launcher.health.Verdict;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** Shows a verdict in two parts, between which the overview lists the findings. Confined to the FX thread. */
+/** Shows a verdict in two parts: a line with its level, and the checks. Confined to the FX thread. */
 final class VerdictView {
 
     private final Texts texts;
-    private final Label level = Nodes.label("", "health-verdict");
-    private final VBox summary = Nodes.column("health-summary", level);
+    private final Label level = Nodes.unshrinkable(Nodes.label("", "health-verdict"));
+    private final Label reason = Nodes.truncating(Nodes.label(""));
+    private final HBox summary = Nodes.row("health-summary", level, reason);
     private final VBox checks = Nodes.column("steps");
     private List<Verdict.Result> shown = List.of();
 
@@ -54,6 +58,15 @@ final class VerdictView {
                             .map(check -> row(check, verdict.result(check)))
                             .toList());
         }
+    }
+
+    /** Names the most severe finding beside the level, unless it is only information. */
+    void showReason(List<FindingText> findings) {
+        reason.setText(findings.stream()
+                .filter(finding -> finding.severity() != Finding.Severity.INFO)
+                .findFirst()
+                .map(FindingText::title)
+                .orElse(""));
     }
 
     private static Icon icon(Verdict.Level level) {

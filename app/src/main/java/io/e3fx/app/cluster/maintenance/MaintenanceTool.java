@@ -71,7 +71,7 @@ public final class MaintenanceTool {
                 maintenance,
                 members.clusterProperty()::get,
                 context.background(),
-                context.texts(),
+                members.advice(context.texts()),
                 context.failureMessages());
         view = new MaintenanceView(model, this::confirm, ui);
         var isReadOnly = page.availability().denied(Need.MAINTAIN);

@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.members;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Durations;
 import java.time.Duration;
@@ -32,7 +33,7 @@ final class FaultBadge extends HBox {
         getChildren().addAll(text, Nodes.spacer(), heal);
     }
 
-    void show(List<InjectedFault> faults, Instant now) {
+    void show(List<InjectedFault> faults, List<ObservedMember> members, Instant now) {
         Nodes.show(this, !faults.isEmpty());
         if (!faults.isEmpty()) {
             member = faults.getFirst().member();
@@ -41,10 +42,19 @@ final class FaultBadge extends HBox {
             text.setText(faults.stream()
                     .map(fault -> texts.get(
                             fault.client().isPresent() ? "clientFault.countdown" : "fault.countdown",
-                            name(fault, texts),
+                            describe(fault, members),
                             Durations.text(Duration.between(now, fault.endsAt()))))
                     .collect(Collectors.joining("\n")));
         }
+    }
+
+    /** Returns the fault's name, with the peers if it affects only some links. */
+    private String describe(InjectedFault fault, List<ObservedMember> members) {
+        String peers = members.stream()
+                .filter(peer -> fault.peerIds().contains(peer.id()))
+                .map(ObservedMember::name)
+                .collect(Collectors.joining(", "));
+        return peers.isEmpty() ? name(fault, texts) : texts.get("fault.peers", name(fault, texts), peers);
     }
 
     static String name(InjectedFault fault, Texts texts) {

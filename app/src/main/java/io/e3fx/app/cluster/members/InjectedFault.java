@@ -65,9 +65,4 @@ public record InjectedFault(
     public boolean isolates() {
         return kind == Kind.PARTITION && peerIds.isEmpty() && !isOneWay;
     }
-
-    /** Whether this fault affects the link to the given peer. */
-    public boolean affects(String peerId) {
-        return client.isEmpty() && (peerIds.isEmpty() || peerIds.contains(peerId));
-    }
 }

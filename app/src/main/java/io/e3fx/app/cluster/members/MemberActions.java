@@ -11,6 +11,11 @@ import java.util.Optional;
 /** Operations on the members of a local cluster. Confined to the FX thread; never blocks. */
 public interface MemberActions {
 
+    /** Whether the cluster is local. This is known before any member has responded. */
+    default boolean isLocal() {
+        return true;
+    }
+
     /** The state of the member's process; empty unless the member is local. */
     Optional<ProcessState> process(String member);
 
@@ -62,6 +67,11 @@ public interface MemberActions {
     /** Returns no-op actions, for a remote cluster. */
     static MemberActions none() {
         return new MemberActions() {
+            @Override
+            public boolean isLocal() {
+                return false;
+            }
+
             @Override
             public Optional<ProcessState> process(String member) {
                 return Optional.empty();

@@ -35,7 +35,7 @@ final class MemberCommandRunner {
     void run(MemberCommand command, String member) {
         switch (command) {
             // Use StartAfter, because Start would wait until the member is ready. Waiting is unnecessary: the member's
-            // card shows the progress.
+            // row shows the progress.
             case START -> send(new ClusterCommand.StartAfter(member, Duration.ZERO));
             case LEAD -> model.actions().process(member).ifPresent(_ -> send(new ClusterCommand.Lead(member)));
             case STOP -> send(new ClusterCommand.Stop(member));
@@ -45,7 +45,7 @@ final class MemberCommandRunner {
             case ISOLATE -> send(new ClusterCommand.Isolate(member, FAULT_DURATION));
             case SLOW -> send(new ClusterCommand.Slow(member, DELAY, FAULT_DURATION));
             case CLIENT_FAULT -> new ClientFaultDialog(page, this::send).show(member);
-            case HEAL -> heal(member);
+            case HEAL -> send(new ClusterCommand.Heal(Optional.of(member)));
             case LOG -> showLog.accept(member);
             case WIPE ->
                 page.form(Icon.REFRESH, "wipeMember", member)
@@ -65,10 +65,6 @@ final class MemberCommandRunner {
         int next = size() + 1;
         page.form(Icon.ADD, "addMember", next, majority(next))
                 .confirm(() -> send(new ClusterCommand.Add(Optional.empty())));
-    }
-
-    void heal(String member) {
-        send(new ClusterCommand.Heal(Optional.of(member)));
     }
 
     void stopAll() {

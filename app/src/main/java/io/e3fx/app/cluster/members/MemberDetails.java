@@ -26,15 +26,13 @@ final class MemberDetails extends VBox {
         shown = selected.map(row -> row.orElse(null));
         ui = page.controls("members");
         host = page.host();
-        GridPane stats = Nodes.grid(7);
+        GridPane stats = Nodes.grid(5);
         stats.addRow(
                 0,
                 stat("bytes", row -> MemberRow.size(row.member().dbSizeBytes())),
                 stat("inUse", row -> MemberRow.size(row.member().dbSizeInUseBytes())),
                 stat("quota", MemberRow::quota),
-                stat("term", row -> MemberRow.number(row.member().raftTerm())),
-                stat("raftIndex", row -> MemberRow.number(row.member().raftIndex())),
-                stat("etcdIndex", row -> MemberRow.number(row.member().etcdIndex())),
+                stat("version", MemberRow::version),
                 stat("latency", MemberRow::latency));
         GridPane addresses = Nodes.grid(2);
         addresses.addRow(

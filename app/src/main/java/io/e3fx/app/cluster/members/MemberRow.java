@@ -11,9 +11,14 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** One row of the member table. It shows only values that the member has reported, never estimates. */
+/**
+ * One row of the member table. It shows only values that the member has reported, never estimates.
+ *
+ * @param isHalted whether the process is known not to run, which the last poll may not have noticed yet
+ */
 record MemberRow(
         ObservedMember member,
+        boolean isHalted,
         MemberAppearance appearance,
         OptionalLong lag,
         Optional<MemberFacts> facts,
@@ -73,8 +78,9 @@ record MemberRow(
                 .orElse(NOTHING);
     }
 
-    static String number(OptionalLong number) {
-        return number.isPresent() ? Texts.number(number.getAsLong()) : NOTHING;
+    /** Formats a number that is valid only while the member runs. */
+    String current(OptionalLong number) {
+        return number.isPresent() && !isHalted ? Texts.number(number.getAsLong()) : NOTHING;
     }
 
     static String size(OptionalLong bytes) {

@@ -19,7 +19,7 @@ import javafx.scene.layout.HBox;
 
 /**
  * The one-line strip above every page. It shows each member with its role, followed by the leader, the quorum, the Raft
- * term and the indexes.
+ * term and the indexes. It omits the members while the table of members is shown.
  */
 public final class MemberStrip extends HBox implements AutoCloseable {
 
@@ -63,6 +63,7 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         getChildren().addAll(chips, Nodes.spacer(), leader, quorum, term, raftIndex, etcdIndex);
         subscriptions.add(model.cardsProperty().subscribe(this::tick));
         subscriptions.add(model.clusterProperty().subscribe(this::tick));
+        subscriptions.add(model.tableShownProperty().subscribe(isShown -> Nodes.show(chips, !isShown)));
         subscriptions.add(widthProperty().subscribe(_ -> tick()));
     }
 
@@ -74,9 +75,15 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         showFacts(model.clusterProperty().get(), spare / Math.max(1, cards.size()));
     }
 
-    /** Focuses the first member. */
+    /** Focuses the first member, or the table that replaces the members on the overview. */
     public void focus() {
-        chips.getChildren().stream().findFirst().ifPresent(Node::requestFocus);
+        if (chips.isVisible()) {
+            chips.getChildren().stream().findFirst().ifPresent(Node::requestFocus);
+        } else {
+            getScene().getRoot().lookupAll("#" + MembersView.TABLE_ID).stream()
+                    .filter(table -> Nodes.onScreen(table).getValue())
+                    .forEach(Node::requestFocus);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.members;
 
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
@@ -14,14 +15,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 
 /** The members as of the last poll, and the actions on them. Confined to the FX thread. */
 public final class MembersViewModel {
 
     /**
-     * The data for one member's card.
+     * A member, with what is known about its local process.
      *
      * @param process the process state; empty unless the member is local
      * @param failure why the process crashed or failed to start, with the path of its log
@@ -47,6 +50,13 @@ public final class MembersViewModel {
             return process.filter(state::isInstance).isPresent();
         }
 
+        /** Whether the local process has exited or is paused. */
+        boolean isHalted() {
+            return isProcess(ProcessState.Stopped.class)
+                    || isProcess(ProcessState.Failed.class)
+                    || isProcess(ProcessState.Paused.class);
+        }
+
         /** Whether the local process has started but is not responding yet. */
         public boolean isStarting() {
             return !member.observedState().isUp() && isProcess(ProcessState.Starting.class);
@@ -54,6 +64,7 @@ public final class MembersViewModel {
     }
 
     private final MemberActions actions;
+    private final BooleanProperty tableShown = new SimpleBooleanProperty();
     private final ReadOnlyObjectWrapper<ObservedCluster> cluster = new ReadOnlyObjectWrapper<>(ObservedCluster.NOTHING);
     private final ReadOnlyObjectWrapper<List<Card>> cards = new ReadOnlyObjectWrapper<>(List.of());
 
@@ -80,6 +91,16 @@ public final class MembersViewModel {
     /** The injected faults of local members, as of the last poll. */
     public ReadOnlyObjectProperty<List<InjectedFault>> faultsProperty() {
         return faults.getReadOnlyProperty();
+    }
+
+    /** Whether the current page has the table of members, so that the strip need not list them. */
+    BooleanProperty tableShownProperty() {
+        return tableShown;
+    }
+
+    /** Returns the texts whose advice the user of this cluster can follow. */
+    public Texts advice(Texts texts) {
+        return actions.isLocal() ? texts.variant("local") : texts;
     }
 
     /** Whether e3fx manages the process of any member, and so can start and stop it. */

@@ -94,7 +94,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         background = context.background();
         guard = new KubernetesGuard(session.sampler(), () -> mailbox.post(this::showGuard));
 
-        health = new HealthViewModel(session, context.texts(), context.clock());
+        health = new HealthViewModel(session, members.advice(context.texts()), context.clock());
         Runnable checkHealth =
                 () -> health.accept(members.clusterProperty().get(), members.knownCauses(), status.get());
         subscriptions.add(members.cardsProperty().subscribe(checkHealth));

@@ -40,6 +40,7 @@ class MemberRowTest {
         Texts texts = Texts.load();
         return new MemberRow(
                         member,
+                        false,
                         MemberAppearance.of(member, texts),
                         none,
                         Optional.of(new MemberFacts(quota, Optional.empty(), MetricsWindow.EMPTY)),

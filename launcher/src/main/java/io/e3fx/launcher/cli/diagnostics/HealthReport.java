@@ -37,8 +37,13 @@ import java.util.ResourceBundle;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Builds the report that {@code doctor --endpoints} prints: the findings, each member's metrics and each check. */
-record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Optional<Validity> clientCertificate) {
+/**
+ * Builds the report that {@code doctor --endpoints} prints: the findings, each member's metrics and each check.
+ *
+ * @param isLocal whether e3fx runs the members, in which case the advice names only what its user can do
+ */
+record HealthReport(
+        ClientOptions options, Optional<Endpoint> metricsUrl, Optional<Validity> clientCertificate, boolean isLocal) {
 
     private static final ResourceBundle FINDINGS = ResourceBundle.getBundle(FindingText.BUNDLE, Locale.ROOT);
 
@@ -85,7 +90,7 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Option
     }
 
     /** Scripts take a row named {@code health} to mean that all is well, so any other verdict has another name. */
-    private static MachineFinding summary(Verdict verdict, List<MachineFinding> rows) {
+    private MachineFinding summary(Verdict verdict, List<MachineFinding> rows) {
         if (rows.stream().anyMatch(row -> row.verdict() == FAIL)) {
             return new MachineFinding("summary", FAIL, text("health.level." + Level.UNHEALTHY), Optional.empty());
         }
@@ -96,13 +101,13 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Option
         return new MachineFinding("summary", WARN, text("health.level." + level), Optional.empty());
     }
 
-    private static MachineFinding row(String step, EtcdException failure) {
+    private MachineFinding row(String step, EtcdException failure) {
         return step.equals("connection") && failure.is(Reason.NO_QUORUM)
                 ? MachineFinding.fail("noQuorum", text("health.noQuorum"), text("noQuorum.remedy"))
                 : MachineFinding.fail(step, FailureText.of(failure), text(step + ".remedy"));
     }
 
-    private static MachineFinding earlier(MachineFinding row) {
+    private MachineFinding earlier(MachineFinding row) {
         return new MachineFinding(row.check(), row.verdict(), text("earlier", row.message()), row.remedy());
     }
 
@@ -118,7 +123,7 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Option
     }
 
     private MachineFinding row(Finding finding) {
-        FindingText text = FindingText.of(finding, options.scheduler().instant(), HealthReport::text);
+        FindingText text = FindingText.of(finding, options.scheduler().instant(), this::text);
         MachineFinding.Verdict verdict = switch (finding.severity()) {
             case CRITICAL -> FAIL;
             case WARNING, UNCHECKED -> WARN;
@@ -136,16 +141,17 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, Option
         return new MachineFinding("metrics", verdict, member.name() + ": " + readings(metrics), Optional.empty());
     }
 
-    private static String readings(MetricsWindow metrics) {
+    private String readings(MetricsWindow metrics) {
         return Stream.of(Signal.values())
                         .flatMap(signal -> metrics.value(signal).stream().mapToObj(value -> text(signal.name(), value)))
                         .collect(Collectors.joining(", "))
                 + (metrics.value(Signal.FSYNC).isEmpty() ? "; no writes seen, so the disk was not measured" : "");
     }
 
-    private static String text(String name, Object... arguments) {
-        return new MessageFormat(
-                        (DOCTOR_TEXTS.containsKey(name) ? DOCTOR_TEXTS : FINDINGS).getString(name), Locale.ROOT)
+    private String text(String name, Object... arguments) {
+        String local = name + ".local";
+        String key = isLocal && (DOCTOR_TEXTS.containsKey(local) || FINDINGS.containsKey(local)) ? local : name;
+        return new MessageFormat((DOCTOR_TEXTS.containsKey(key) ? DOCTOR_TEXTS : FINDINGS).getString(key), Locale.ROOT)
                 .format(arguments);
     }
 }

@@ -55,6 +55,21 @@ class HealthReportTest {
                 .doesNotContain("OK No problems found");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void advisesWalDirOnlyIfTheClusterIsNotLocal(boolean isLocal) throws Exception {
+        kit.clock().schedule(Duration.ofSeconds(2), () -> cluster.member("m1").reportFsyncs(5, Duration.ofSeconds(2)));
+        HealthReport report = new HealthReport(options, metricsUrl, Optional.empty(), isLocal);
+
+        var rows = kit.clock().submit(() -> report.examine(endpoints, window, false));
+        kit.clock().advance(Duration.ofMinutes(1));
+
+        assertThat(rows.get())
+                .filteredOn(row -> row.check().equals("slow.FSYNC"))
+                .singleElement()
+                .satisfies(row -> assertThat(row.remedy().orElseThrow()).contains(isLocal ? "E3FX_HOME" : "--wal-dir"));
+    }
+
     @Test
     void reportsConsistentEvenIfCompactedDuringCheck() throws Exception {
         cluster.put("/a", "1");
@@ -212,7 +227,7 @@ class HealthReportTest {
     }
 
     private List<String> examine() throws Exception {
-        HealthReport report = new HealthReport(options, metricsUrl, Optional.empty());
+        HealthReport report = new HealthReport(options, metricsUrl, Optional.empty(), false);
         Future<List<MachineFinding>> rows =
                 kit.clock().submit(() -> report.examine(endpoints, window, checksConsistency));
         kit.clock().advance(Duration.ofMinutes(1));

@@ -7,7 +7,6 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.launcher.cluster.process.ProcessState;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,17 +21,17 @@ import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 @ExtendWith(FxExtension.class)
-class MemberCardViewTest {
+class MemberButtonsTest {
 
-    private MemberCardView card;
+    private MemberButtons buttons;
     private Stage stage;
 
     @Start
     void start(Stage shared) {
         Texts texts = Texts.load();
-        card = new MemberCardView("etcd1", (_, _) -> {}, _ -> {}, texts, InstantSource.system());
+        buttons = new MemberButtons("etcd1", (_, _) -> {}, _ -> {}, texts);
         stage = new Stage();
-        stage.setScene(new Scene(card, 400, 200));
+        stage.setScene(new Scene(buttons, 400, 200));
         stage.show();
     }
 
@@ -45,7 +44,7 @@ class MemberCardViewTest {
     void stopAndKillButtonsDoNotTakePositionOrFocusOfStartButton(FxRobot robot) {
         robot.interact(() -> {
             show(new ProcessState.Stopped());
-            card.lookup("#start-etcd1").requestFocus();
+            buttons.lookup("#start-etcd1").requestFocus();
             Bounds start = bounds("#start-etcd1");
 
             show(new ProcessState.Starting(1));
@@ -57,19 +56,19 @@ class MemberCardViewTest {
     }
 
     private void show(ProcessState process) {
-        card.show(
+        buttons.show(
                 new MembersViewModel.Card(
                         FakeMaintenance.member(1, ObservedState.DOWN),
                         Optional.of(process),
                         Optional.empty(),
                         Map.of()),
-                List.of());
-        card.applyCss();
-        card.layout();
+                false);
+        buttons.applyCss();
+        buttons.layout();
     }
 
     private Bounds bounds(String id) {
-        Node button = card.lookup(id);
+        Node button = buttons.lookup(id);
         return button.localToScene(button.getLayoutBounds());
     }
 }

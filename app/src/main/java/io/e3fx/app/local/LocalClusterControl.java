@@ -3,6 +3,7 @@ package io.e3fx.app.local;
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.LocalLogin;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
@@ -12,7 +13,6 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
@@ -148,7 +148,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
                     ? Optional.of(ConnectionSettings.Tls.read(access.tlsFiles(), ""))
                     : Optional.empty();
             loginAdvice = used -> root.isPresent() && root.equals(used.credentials())
-                    ? Optional.of(texts.message(new ClusterException(StoredPassword.advice(access, used.api()))))
+                    ? Optional.of(texts.message(new ClusterException(LocalLogin.advice(access, used))))
                     : Optional.empty();
             connections = endpoints -> new ConnectionSettings(endpoints, root, tls, AddressMap.NONE);
             new ClusterSetup(folder).requireFinished();

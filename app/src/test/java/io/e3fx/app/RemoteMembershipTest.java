@@ -81,6 +81,7 @@ class RemoteMembershipTest extends KitWindow {
         driver.enter("#membership-urls", URL);
         confirm();
         assertThat(driver.count("#dialog-action")).isZero();
+        driver.click("#members-details");
         expect(URL);
     }
 

@@ -10,7 +10,7 @@
   <properties>
     <layout>${project.build.directory}/e3fx/lib</layout>
     <!-- The modules that the jars require, plus service providers: elliptic curves, locale data and the zip file system. -->
-    <image.modules>java.base,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.xml,jdk.crypto.ec,jdk.localedata,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs,javafx.controls</image.modules>
+    <image.modules>java.base,java.desktop,java.logging,java.management,java.naming,java.security.jgss,java.xml,jdk.crypto.ec,jdk.localedata,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs,javafx.controls</image.modules>
     <image.systemModules/>
     <image.training>--long</image.training>
     <!-- Names the user's AOT caches, which must not be used with the jars of another build. -->

@@ -260,7 +260,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackage("..ssh..")
                 .and()
                 .haveNameNotMatching(
-                        ".*\\.(Scheduler|Wiring|LocalClusterControl|TimedPattern|JdkChannel|JettyChannel|Relay|TunnelProxy)(\\$.*)?")
+                        ".*\\.(Scheduler|Wiring|LocalClusterControl|TimedPattern)(\\$.*)?")
                 .should()
                 .accessTargetWhere(
                         DescribedPredicate.describe(

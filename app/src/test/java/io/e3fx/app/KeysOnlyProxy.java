@@ -6,8 +6,10 @@ import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.HttpChannel;
 import java.io.IOException;
 import java.net.Socket;
-import java.net.http.HttpResponse.BodySubscriber;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Flow;
 
 /** Simulates a proxy that blocks v2 watches and member list requests with status 405. */
 record KeysOnlyProxy(Environment.Network network) implements Environment.Network {
@@ -16,7 +18,7 @@ record KeysOnlyProxy(Environment.Network network) implements Environment.Network
         HttpChannel channel = network.http();
         return new HttpChannel() {
             @Override
-            public Head send(HttpChannel.Message sent, Duration timeout, BodySubscriber<?> body)
+            public Head send(HttpChannel.Message sent, Duration timeout, Flow.Subscriber<List<ByteBuffer>> body)
                     throws IOException, InterruptedException {
                 String target = sent.target().matches(".*(wait=true|/members).*") ? "/missing" : sent.target();
                 Head head = channel.send(

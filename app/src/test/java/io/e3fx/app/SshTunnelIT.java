@@ -196,12 +196,10 @@ class SshTunnelIT {
     @ParameterizedTest
     @Tag("long")
     @EnumSource(ApiVersion.class)
-    void leavesNameResolutionToTunnel(ApiVersion api) throws Exception {
+    void writesToHostNameThroughTunnel(ApiVersion api) throws Exception {
         ProcessTunnel tunnel = tunnels.to(new SshHost("plain"));
-        Tunnel resolving = (member, timeout) ->
-                tunnel.connect(Endpoint.parse(member.toString().replace("etcd.invalid", "localhost")), timeout);
         try (var _ = tunnel.hold();
-                ClusterClient client = client(api, "http://etcd.invalid:" + plain.port(), resolving)) {
+                ClusterClient client = client(api, "http://localhost:" + plain.port(), tunnel)) {
             assertThat(tunnel.open()).isEmpty();
             var _ = Writes.applied(client, create("/through/a"));
             assertThat(client.exists(TreePath.of("/through").range()).value()).isTrue();

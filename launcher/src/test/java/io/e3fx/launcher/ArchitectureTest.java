@@ -105,12 +105,11 @@ class ArchitectureTest {
             .resideInAPackage("picocli..");
 
     @ArchTest
-    static final ArchRule onlyClientUsesHttp = noClasses()
-            .that()
-            .resideOutsideOfPackage("io.e3fx.client..")
+    static final ArchRule nothingUsesTheJdkHttpClient = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("java.net.http..");
+            .resideInAPackage("java.net.http..")
+            .because("the image does not contain its module");
 
     @ArchTest
     static final ArchRule ctlNeedsOnlyTheClientAndAConsole = noClasses()

@@ -128,28 +128,40 @@ public final class ProcessTunnel implements Tunnel {
 
     @Override
     public Socket connect(Endpoint member, Duration timeout) throws IOException {
-        String host = member.host().replaceAll("[\\[\\]]", "");
-        boolean isSsh = route instanceof Route.Ssh;
-        InetSocketAddress address = isSsh
-                ? InetSocketAddress.createUnresolved(host, member.port())
-                : new InetSocketAddress(host, member.port());
-        if (!isSsh && !Route.Command.canForward(address)) {
-            throw new ConnectException("not forwarded by " + route.name());
-        }
-        Socket socket = new Socket(proxy(timeout));
+        Socket socket = new Socket(proxy(member, timeout));
         try {
-            socket.connect(address, Math.toIntExact(timeout.toMillis()));
+            socket.connect(address(member), Math.toIntExact(timeout.toMillis()));
             return socket;
         } catch (IOException e) {
             socket.close();
             // If the target is unreachable, ssh closes the connection instead of sending a SOCKS error.
-            throw isSsh && e instanceof SocketException
-                    ? new ConnectException("not reachable from the SSH host " + route.name())
+            throw route instanceof Route.Ssh && e instanceof SocketException
+                    ? new ConnectException(unreachableText())
                     : e;
         }
     }
 
-    private synchronized Proxy proxy(Duration timeout) throws IOException {
+    @Override
+    public String unreachableText() {
+        return "not reachable from the SSH host " + route.name();
+    }
+
+    @Override
+    public Proxy proxy(Endpoint member, Duration timeout) throws IOException {
+        if (route instanceof Route.Command && !Route.Command.canForward(address(member))) {
+            throw new ConnectException("not forwarded by " + route.name());
+        }
+        return awaitProxy(timeout);
+    }
+
+    private InetSocketAddress address(Endpoint member) {
+        String host = member.host().replaceAll("[\\[\\]]", "");
+        return route instanceof Route.Ssh
+                ? InetSocketAddress.createUnresolved(host, member.port())
+                : new InetSocketAddress(host, member.port());
+    }
+
+    private synchronized Proxy awaitProxy(Duration timeout) throws IOException {
         try {
             // Wait for the tunnel to connect, unless it has already failed. Reconnecting may take long, and requests
             // should fail fast.

@@ -5,7 +5,7 @@ import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
 import java.net.ProtocolException;
-import java.net.http.HttpConnectTimeoutException;
+import java.net.SocketTimeoutException;
 import java.util.OptionalInt;
 import javax.net.ssl.SSLException;
 
@@ -48,7 +48,7 @@ public record Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt 
             case NoResponseException _ -> Kind.TIMED_OUT;
             case NotSentException e ->
                 switch (e.getCause()) {
-                    case HttpConnectTimeoutException _ -> Kind.TIMED_OUT;
+                    case SocketTimeoutException _ -> Kind.TIMED_OUT;
                     case SSLException _ -> Kind.NOT_TRUSTED;
                     case ProtocolException _ -> Kind.BROKEN;
                     case ServerFaultException fault -> kind(fault);

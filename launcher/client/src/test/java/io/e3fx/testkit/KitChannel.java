@@ -10,7 +10,6 @@ import io.e3fx.node.api.http.grpc.InMemoryCall;
 import io.e3fx.node.api.http.server.InMemoryServer;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Flow;
 
 /** The connections of one client to the kit's members. */
 final class KitChannel implements HttpChannel, GrpcChannel {
@@ -37,7 +37,8 @@ final class KitChannel implements HttpChannel, GrpcChannel {
     }
 
     @Override
-    public HttpChannel.Head send(HttpChannel.Message request, Duration timeout, BodySubscriber<?> responseBody)
+    public HttpChannel.Head send(
+            HttpChannel.Message request, Duration timeout, Flow.Subscriber<List<ByteBuffer>> responseBody)
             throws IOException, InterruptedException {
         TestMember member = connect(request.endpoint());
         String body = request.body().orElse("");
@@ -68,7 +69,7 @@ final class KitChannel implements HttpChannel, GrpcChannel {
         return kit.listeningAt(endpoint).filter(_ -> !isClosed).orElseThrow(Roundtrip::refused);
     }
 
-    private Roundtrip begin(SentRequest request, BodySubscriber<?> responseBody) {
+    private Roundtrip begin(SentRequest request, Flow.Subscriber<List<ByteBuffer>> responseBody) {
         Roundtrip roundtrip = new Roundtrip(kit.clock(), request.member(), responseBody);
         roundtrip.register(open);
         request.member().accept(roundtrip);

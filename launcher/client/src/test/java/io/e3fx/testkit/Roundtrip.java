@@ -2,13 +2,13 @@ package io.e3fx.testkit;
 
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.HttpChannel;
+import io.e3fx.client.transport.HttpHeaders;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.node.api.http.server.InMemoryServer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketException;
-import java.net.http.HttpHeaders;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -109,7 +109,7 @@ final class Roundtrip implements InMemoryServer.HttpSink, Flow.Subscription {
 
     @Override
     public void head(int status, Map<String, List<String>> headers) {
-        toClient(() -> head.complete(new HttpChannel.Head(status, HttpHeaders.of(headers, (_, _) -> true))));
+        toClient(() -> head.complete(new HttpChannel.Head(status, new HttpHeaders(headers))));
     }
 
     @Override

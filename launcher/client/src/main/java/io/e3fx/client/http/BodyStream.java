@@ -6,15 +6,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
-import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingDeque;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
@@ -22,10 +19,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A streaming response body with a read timeout, which the JDK's stream lacks. Only one thread may read it. To unblock
+ * A streaming response body with a read timeout. Only one thread may read it. To unblock
  * that thread, interrupt it or close the stream. Buffers at most one chunk and applies backpressure to the connection.
  */
-public final class BodyStream extends InputStream implements BodySubscriber<BodyStream> {
+public final class BodyStream extends InputStream implements Flow.Subscriber<List<ByteBuffer>> {
 
     private sealed interface Part {
         record Data(List<ByteBuffer> buffers) implements Part {}
@@ -60,11 +57,6 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
 
     public boolean isClosed() {
         return closed;
-    }
-
-    @Override
-    public CompletionStage<BodyStream> getBody() {
-        return CompletableFuture.completedStage(this);
     }
 
     @Override

@@ -1,11 +1,9 @@
 package io.e3fx.client.http;
 
 import io.e3fx.client.transport.Endpoint;
-import java.util.Collections;
+import io.e3fx.client.transport.HttpHeaders;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * A member's response to a {@link RawRequest}, with any status. Immutable.
@@ -16,9 +14,7 @@ import java.util.TreeMap;
 public record RawReply(Endpoint endpoint, int status, Map<String, List<String>> headers, String body) {
 
     public RawReply {
-        Map<String, List<String>> lower = new TreeMap<>();
-        headers.forEach((name, values) -> lower.put(name.toLowerCase(Locale.ROOT), values));
-        headers = Collections.unmodifiableMap(lower);
+        headers = new HttpHeaders(headers).map();
     }
 
     public boolean isSuccess() {

@@ -5,9 +5,9 @@ import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Reply;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.HttpHeaders;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
-import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.Optional;
@@ -66,6 +66,11 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
         return new String(body.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).strip();
     }
 
+    /** Reads the body as text, whatever the status. */
+    public RawReply raw() throws IOException {
+        return new RawReply(endpoint, status, headers.map(), text());
+    }
+
     /** Parses the body as an etcd API error; absent if it is not JSON. */
     public Optional<EtcdError> error() throws IOException {
         return error((plain, _) -> plain);
@@ -110,7 +115,9 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
 
     private OptionalLong number(String header) {
         try {
-            return headers.firstValueAsLong(header);
+            return headers.firstValue(header).stream()
+                    .mapToLong(Long::parseLong)
+                    .findFirst();
         } catch (NumberFormatException e) {
             return OptionalLong.empty();
         }

@@ -8,17 +8,12 @@ import io.e3fx.client.WriteRule;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Exchange;
-import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.HttpChannel;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.RequestBudget;
 import io.e3fx.client.transport.Scheduler;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.Inet6Address;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -43,8 +38,10 @@ public final class Transport implements AutoCloseable {
         this.options = options;
         this.authorization = authorization;
         this.limits = options.limits();
-        this.channel =
-                options.environment().network().map(Environment.Network::http).orElseGet(() -> new JdkChannel(options));
+        this.channel = options.environment()
+                .network()
+                .map(Environment.Network::http)
+                .orElseGet(() -> new Http1Channel(options));
     }
 
     Scheduler scheduler() {
@@ -129,31 +126,6 @@ public final class Transport implements AutoCloseable {
         } catch (IOException | InterruptedException e) {
             body.close();
             throw e;
-        }
-    }
-
-    /**
-     * Replaces a host name that contains an underscore with its IP address, because Java's HTTP clients reject such
-     * names.
-     */
-    public static Endpoint reachable(Endpoint endpoint, ClientOptions options) throws NotSentException {
-        if (endpoint.uri().getHost() != null) {
-            return endpoint;
-        }
-        if (options.tunnel().isPresent()) {
-            String reason = "a host name with an underscore cannot be used through a tunnel; use its IP address";
-            throw new NotSentException(reason, new ConnectException(reason));
-        }
-        try {
-            InetAddress address = InetAddress.getByName(endpoint.host());
-            String literal = address.getHostAddress();
-            return Endpoint.parse(endpoint.uri().getScheme()
-                    + "://"
-                    + (address instanceof Inet6Address ? "[" + literal + "]" : literal)
-                    + ":"
-                    + endpoint.port());
-        } catch (UnknownHostException e) {
-            throw new NotSentException(FailureText.UNKNOWN_HOST, e);
         }
     }
 

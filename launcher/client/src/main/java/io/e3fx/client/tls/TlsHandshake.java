@@ -1,8 +1,8 @@
 package io.e3fx.client.tls;
 
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.Dialer;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.transport.Tunnel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -23,7 +23,7 @@ import javax.net.ssl.SSLSocket;
  *
  * @param timeout the connect and read timeout
  */
-public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel, Duration timeout) {
+public record TlsHandshake(Optional<SSLContext> context, Optional<Dialer> dialer, Duration timeout) {
 
     /**
      * How long to wait for the server to reject the client certificate before a request is sent. If the request were
@@ -45,7 +45,7 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
     public static TlsHandshake of(ClientOptions options, Duration timeout) {
         return new TlsHandshake(
                 options.tls(),
-                options.environment().network().map(Tunnel.class::cast).or(options::tunnel),
+                options.environment().network().map(Dialer.class::cast).or(options::tunnel),
                 timeout);
     }
 
@@ -93,8 +93,8 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Tunnel> tunnel
 
     /** Opens a TCP connection, through the tunnel if there is one. */
     public Socket connect(Endpoint endpoint) throws IOException {
-        if (tunnel.isPresent()) {
-            return tunnel.get().connect(endpoint, timeout);
+        if (dialer.isPresent()) {
+            return dialer.get().connect(endpoint, timeout);
         }
         Socket socket = new Socket();
         try {

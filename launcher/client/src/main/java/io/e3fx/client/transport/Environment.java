@@ -22,7 +22,7 @@ public record Environment(Scheduler scheduler, Optional<Network> network, Option
     }
 
     /** A replacement for the real network that reaches members without sockets. Thread-safe. */
-    public interface Network extends Tunnel {
+    public interface Network extends Dialer {
         HttpChannel http();
 
         GrpcChannel grpc();

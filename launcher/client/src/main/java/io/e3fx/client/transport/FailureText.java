@@ -4,7 +4,6 @@ import java.io.EOFException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.Objects;
@@ -33,6 +32,10 @@ public final class FailureText {
 
     public static final String GRPC_ONLY = "the port serves only gRPC";
 
+    public static final String CONNECT_TIMEOUT = "connection timed out";
+
+    public static final String CONNECTION_CLOSED = "the connection was closed before the response was complete";
+
     private FailureText() {}
 
     /** Returns a short, human-readable description of a failure. */
@@ -51,17 +54,13 @@ public final class FailureText {
             return NO_HTTP2;
         }
         return switch (failure) {
-            case HttpConnectTimeoutException _ -> "connection timed out";
-            case SocketTimeoutException e when text(e).equals("Connect Timeout") -> "connection timed out";
+            case SocketTimeoutException e when text(e).equals("Connect Timeout") -> CONNECT_TIMEOUT;
             case SSLHandshakeException e -> "TLS handshake failed: " + tlsProblem(e);
             case ConnectException e ->
                 e.getMessage() == null || e.getMessage().startsWith("Connection refused")
                         ? "connection refused"
                         : text(e);
-            default ->
-                isConnectionClosed(failure)
-                        ? "the connection was closed before the response was complete"
-                        : text(failure);
+            default -> isConnectionClosed(failure) ? CONNECTION_CLOSED : text(failure);
         };
     }
 
@@ -90,17 +89,13 @@ public final class FailureText {
     }
 
     /** Whether the connection was closed before the response was complete. */
-    public static boolean isConnectionClosed(Throwable failure) {
+    private static boolean isConnectionClosed(Throwable failure) {
         String message = text(failure);
         return failure instanceof EOFException
                 || failure instanceof ClosedChannelException
                 || failure.getCause() instanceof EOFException
-                || message.contains("received no bytes")
-                || message.contains("EOF reached")
                 || message.contains("Connection reset")
-                || message.contains("Broken pipe")
-                || message.contains("chunked transfer encoding")
-                || message.contains("fixed content-length");
+                || message.contains("Broken pipe");
     }
 
     private static String text(Throwable failure) {

@@ -1,11 +1,12 @@
 package io.e3fx.client.transport;
 
 import java.io.IOException;
-import java.net.http.HttpHeaders;
-import java.net.http.HttpResponse.BodySubscriber;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Flow;
 
 /** Carries the HTTP/1.1 requests of one client. Thread-safe. */
 public interface HttpChannel extends AutoCloseable {
@@ -19,10 +20,11 @@ public interface HttpChannel extends AutoCloseable {
     /**
      * Sends a request and waits for the head of the response.
      *
+     * @param responseBody asks for one item at a time
      * @throws NotSentException if the member definitely did not receive the request
      * @throws IOException if the member may have received the request
      */
-    Head send(Message request, Duration timeout, BodySubscriber<?> responseBody)
+    Head send(Message request, Duration timeout, Flow.Subscriber<List<ByteBuffer>> responseBody)
             throws IOException, InterruptedException;
 
     /** Aborts the requests in flight. */

@@ -111,15 +111,7 @@ public final class V2Client implements ClusterClient {
      * definitely not sent.
      */
     public RawReply send(RawRequest request) throws EtcdException, InterruptedException {
-        return failover.execute(
-                        request.request(),
-                        _ -> true,
-                        response -> new RawReply(
-                                response.endpoint(),
-                                response.status(),
-                                response.headers().map(),
-                                response.text()))
-                .value();
+        return failover.execute(request.request(), _ -> true, Response::raw).value();
     }
 
     /** Reads a key, or a directory with its visible children. */

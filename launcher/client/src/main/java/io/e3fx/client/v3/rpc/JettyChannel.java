@@ -1,32 +1,16 @@
 package io.e3fx.client.v3.rpc;
 
-import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.http.Relay;
-import io.e3fx.client.http.Transport;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.http.JettyClient;
 import io.e3fx.client.transport.GrpcChannel;
-import io.e3fx.client.transport.NoResponseException;
-import io.e3fx.client.transport.NotSentException;
-import io.e3fx.client.transport.Tunnel;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
-import java.net.SocketTimeoutException;
-import java.net.URI;
 import java.net.URLDecoder;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
-import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLHandshakeException;
 import org.eclipse.jetty.client.AsyncRequestContent;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.InputStreamResponseListener;
@@ -35,13 +19,7 @@ import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http2.client.HTTP2Client;
-import org.eclipse.jetty.io.ClientConnector;
 import org.eclipse.jetty.util.Callback;
-import org.eclipse.jetty.util.HostPort;
-import org.eclipse.jetty.util.SocketAddressResolver;
-import org.eclipse.jetty.util.component.LifeCycle;
-import org.eclipse.jetty.util.ssl.SslContextFactory;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** gRPC over Jetty's HTTP/2 client, with persistent connections. */
 final class JettyChannel implements GrpcChannel {
@@ -49,66 +27,21 @@ final class JettyChannel implements GrpcChannel {
     private static final String CONTENT_TYPE = "application/grpc";
     private static final String STATUS = "grpc-status";
     private static final int OK = 200;
-    private static final int MAX_THREADS = 32;
-
-    static {
-        // Set this property so that Jetty does not start JMX to compute it. Starting JMX would add 100 ms to every ctl
-        // command.
-        System.setProperty("org.eclipse.jetty.util.referencesPerCacheLine", "16");
-    }
 
     private final ClientOptions options;
-    private final HttpClient http;
+    private final JettyClient client;
 
     JettyChannel(ClientOptions options) {
         this.options = options;
-        ClientLimits limits = options.limits();
-        SslContextFactory.Client tls = new SslContextFactory.Client();
-        options.tls().ifPresent(tls::setSslContext);
-        ClientConnector connector = new ClientConnector();
-        connector.setSslContextFactory(tls);
-        // Start TLS lazily on the first https request, because loading TLS and the trust store is slow.
-        connector.unmanage(tls);
-        connector.setConnectTimeout(limits.connectTimeout());
-        HTTP2Client http2 = new HTTP2Client(connector);
-        StreamWindows.configure(http2);
-        QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 2);
-        threads.setName("grpc");
-        threads.setDaemon(true);
-        http = new HttpClient(new KeepAliveTransport(http2, limits.idleTimeout()));
-        http.setIdleTimeout(limits.idleTimeout().toMillis());
-        http.setExecutor(threads);
-        http.setFollowRedirects(false);
-        options.tunnel().ifPresent(tunnel -> http.setSocketAddressResolver(through(tunnel, limits.connectTimeout())));
-        try {
-            http.start();
-        } catch (Exception e) {
-            throw new IllegalStateException("cannot start the client", e);
-        }
-    }
-
-    /**
-     * Returns a resolver that routes connections through the tunnel. Jetty calls it for each new connection, so each
-     * connection gets its own relay.
-     */
-    private static SocketAddressResolver through(Tunnel tunnel, Duration timeout) {
-        return (host, port, _, promise) -> Thread.ofVirtual()
-                .name("tunnel-connect")
-                .start(() -> {
-                    try {
-                        Endpoint member = Endpoint.parse(HostPort.normalizeHost(host) + ":" + port);
-                        promise.succeeded(List.of(Relay.once(tunnel, member, timeout)));
-                    } catch (ConnectException e) {
-                        promise.failed(e);
-                    }
-                });
+        this.client = new JettyClient("grpc", options, () -> {
+            HTTP2Client http2 = new HTTP2Client();
+            StreamWindows.configure(http2);
+            return new HttpClient(new KeepAliveTransport(http2, options.limits().idleTimeout()));
+        });
     }
 
     @Override
     public Call open(Start start, Duration timeout) throws IOException, InterruptedException {
-        if (start.endpoint().isSecure()) {
-            LifeCycle.start(http.getSslContextFactory());
-        }
         AsyncRequestContent content = new AsyncRequestContent(CONTENT_TYPE);
         for (int i = 0; i < start.messages().size(); i++) {
             // Send END_STREAM with the last message. A separate END_STREAM frame could arrive after etcd has responded.
@@ -117,9 +50,8 @@ final class JettyChannel implements GrpcChannel {
                     start.idleTimeout().isPositive() && i == start.messages().size() - 1;
             content.write(isLast, start.messages().get(i), Callback.NOOP);
         }
-        Request request = http.newRequest(URI.create(Transport.reachable(start.endpoint(), options) + start.path()))
+        Request request = client.newRequest(start.endpoint(), start.path())
                 .method(HttpMethod.POST)
-                .agent(options.userAgent())
                 .idleTimeout(start.idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .headers(fields -> {
                     fields.put("te", "trailers");
@@ -135,42 +67,19 @@ final class JettyChannel implements GrpcChannel {
     private static Call send(Request request, AsyncRequestContent content, Duration timeout)
             throws IOException, InterruptedException {
         InputStreamResponseListener listener = new InputStreamResponseListener();
-        request.send(listener);
-        try {
-            Response response = listener.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            String type = Optional.ofNullable(response.getHeaders().get("content-type"))
-                    .orElse("");
-            if (response.getStatus() != OK || !type.startsWith(CONTENT_TYPE)) {
-                var _ = request.abort(new IOException("not a gRPC response"));
-                throw new IOException("HTTP " + response.getStatus() + ", not gRPC");
-            }
-            return new JettyCall(request, content, response, listener.getInputStream());
-        } catch (InterruptedException e) {
-            var _ = request.abort(e);
-            throw e;
-        } catch (TimeoutException e) {
-            var _ = request.abort(e);
-            throw new NoResponseException(timeout, e);
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            if (cause instanceof ConnectException
-                    || cause instanceof SocketTimeoutException
-                    || cause instanceof UnresolvedAddressException
-                    || cause instanceof UnknownHostException
-                    || cause instanceof SSLHandshakeException) {
-                throw new NotSentException(FailureText.of(cause), cause);
-            }
-            throw new IOException(FailureText.of(cause), cause);
+        Response response = JettyClient.send(request, listener, timeout);
+        String type =
+                Optional.ofNullable(response.getHeaders().get("content-type")).orElse("");
+        if (response.getStatus() != OK || !type.startsWith(CONTENT_TYPE)) {
+            var _ = request.abort(new IOException("not a gRPC response"));
+            throw new IOException("HTTP " + response.getStatus() + ", not gRPC");
         }
+        return new JettyCall(request, content, response, listener.getInputStream());
     }
 
     @Override
     public void close() {
-        try {
-            http.stop();
-        } catch (Exception e) {
-            throw new IllegalStateException("cannot stop the client", e);
-        }
+        client.close();
     }
 
     private record JettyCall(Request request, AsyncRequestContent requests, Response response, InputStream responses)

@@ -1,0 +1,228 @@
+package io.e3fx.client.http;
+
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.transport.NoResponseException;
+import io.e3fx.client.transport.NotSentException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.client.ProxyAuthenticationProtocolHandler;
+import org.eclipse.jetty.client.Request;
+import org.eclipse.jetty.client.Response;
+import org.eclipse.jetty.client.WWWAuthenticationProtocolHandler;
+import org.eclipse.jetty.http.HttpCookieStore;
+import org.eclipse.jetty.util.SocketAddressResolver;
+import org.eclipse.jetty.util.component.LifeCycle;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Jetty's client, as gRPC and HTTP/1.1 both use it. It sends each request at most once and returns the response
+ * unchanged: it follows no redirect, meets no authentication challenge, decodes no content and stores no cookie. It
+ * starts with the first request. Thread-safe.
+ */
+public final class JettyClient implements AutoCloseable {
+
+    private static final int MAX_THREADS = 32;
+
+    static {
+        // Set this property so that Jetty does not start JMX to compute it. Starting JMX would add 100 ms to every ctl
+        // command.
+        System.setProperty("org.eclipse.jetty.util.referencesPerCacheLine", "16");
+    }
+
+    private final String name;
+    private final ClientOptions options;
+    private final Supplier<HttpClient> factory;
+    private @Nullable Started started;
+    private boolean isClosed;
+
+    private record Started(HttpClient http, Optional<SocksRoute> route) {}
+
+    /**
+     * Creates the client.
+     *
+     * @param name the name of its threads
+     * @param factory returns a client with the protocol's transport and settings
+     */
+    public JettyClient(String name, ClientOptions options, Supplier<HttpClient> factory) {
+        this.name = name;
+        this.options = options;
+        this.factory = factory;
+    }
+
+    /** Creates a request. Waits for the tunnel, if there is one. */
+    public Request newRequest(Endpoint endpoint, String target) throws NotSentException, InterruptedException {
+        URI uri = URI.create(reachable(endpoint) + target);
+        Started client = started();
+        if (client.route().isPresent()) {
+            client.route().get().prepare(endpoint);
+        }
+        if (endpoint.isSecure()) {
+            LifeCycle.start(client.http().getSslContextFactory());
+        }
+        return client.http().newRequest(uri).agent(options.userAgent());
+    }
+
+    /**
+     * Sends a request and waits for the head of the response. Aborts the request on a timeout or an interrupt.
+     *
+     * @throws NotSentException if the member definitely did not receive the request
+     * @throws IOException if the member may have received the request
+     */
+    public static Response send(Request request, Response.CompleteListener listener, Duration timeout)
+            throws IOException, InterruptedException {
+        // Jetty begins a request once it has an open connection, and before it writes the first byte.
+        AtomicBoolean hasBegun = new AtomicBoolean();
+        CompletableFuture<Response> head = new CompletableFuture<>();
+        request.onRequestBegin(_ -> hasBegun.set(true))
+                .onResponseHeaders(head::complete)
+                .onComplete(result -> {
+                    if (result.isFailed()) {
+                        head.completeExceptionally(result.getFailure());
+                    }
+                })
+                .send(listener);
+        try {
+            return head.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            var _ = request.abort(e);
+            throw e;
+        } catch (TimeoutException e) {
+            // Abort first, so that the request cannot begin after the check.
+            var _ = request.abort(e);
+            NoResponseException silent = new NoResponseException(timeout, e);
+            throw hasBegun.get() ? silent : new NotSentException(FailureText.of(silent), silent);
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            // In TLS 1.3, a server rejects the client certificate only after the client's side of the handshake.
+            if (!hasBegun.get() || cause instanceof SSLHandshakeException) {
+                throw notSent(cause);
+            }
+            throw new IOException(FailureText.of(cause), cause);
+        }
+    }
+
+    /** Reports a connection that could not be opened, with a cause by which {@code Attempt} can classify it. */
+    private static NotSentException notSent(Throwable failure) {
+        Throwable cause = failure;
+        if (failure instanceof TimeoutException) {
+            cause = new SocketTimeoutException(FailureText.CONNECT_TIMEOUT);
+        } else if (!(failure instanceof SSLException) && FailureText.of(failure).equals(FailureText.NO_HTTP2)) {
+            cause = new ProtocolException(FailureText.NO_HTTP2).initCause(failure);
+        }
+        return new NotSentException(FailureText.of(cause), cause);
+    }
+
+    /** Replaces a host name that contains an underscore with its IP address, because Jetty rejects such a URI. */
+    private Endpoint reachable(Endpoint endpoint) throws NotSentException {
+        if (endpoint.uri().getHost() != null) {
+            return endpoint;
+        }
+        if (options.tunnel().isPresent()) {
+            String reason = "a host name with an underscore cannot be used through a tunnel; use its IP address";
+            throw new NotSentException(reason, new ConnectException(reason));
+        }
+        try {
+            InetAddress address = InetAddress.getByName(endpoint.host());
+            String literal = address.getHostAddress();
+            return Endpoint.parse(endpoint.uri().getScheme()
+                    + "://"
+                    + (address instanceof Inet6Address ? "[" + literal + "]" : literal)
+                    + ":"
+                    + endpoint.port());
+        } catch (UnknownHostException e) {
+            throw new NotSentException(FailureText.UNKNOWN_HOST, e);
+        }
+    }
+
+    private synchronized Started started() throws NotSentException, InterruptedException {
+        if (isClosed) {
+            throw new NotSentException("the client is closed", new ConnectException("the client is closed"));
+        }
+        if (started == null) {
+            started = start(factory.get());
+        }
+        return started;
+    }
+
+    private Started start(HttpClient http) throws InterruptedException {
+        SslContextFactory.Client tls = new SslContextFactory.Client();
+        options.tls().ifPresent(tls::setSslContext);
+        http.setSslContextFactory(tls);
+        // Start TLS lazily on the first https request, because loading TLS and the trust store is slow.
+        http.getClientConnector().unmanage(tls);
+        QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 2);
+        threads.setName(name);
+        threads.setDaemon(true);
+        http.setExecutor(threads);
+        http.setScheduler(new ScheduledExecutorScheduler(name + "-timer", true));
+        http.setConnectTimeout(options.limits().connectTimeout().toMillis());
+        http.setIdleTimeout(options.limits().idleTimeout().toMillis());
+        http.setFollowRedirects(false);
+        http.setHttpCookieStore(new HttpCookieStore.Empty());
+        Optional<SocksRoute> route = options.tunnel().map(tunnel -> new SocksRoute(tunnel, options.limits()));
+        route.ifPresent(socks -> socks.install(
+                http,
+                new SocketAddressResolver.Async(threads, http.getScheduler(), http.getAddressResolutionTimeout())));
+        try {
+            http.start();
+        } catch (InterruptedException e) {
+            stop(http);
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException("cannot start the client", e);
+        }
+        // Jetty installs these when it starts.
+        List.of(WWWAuthenticationProtocolHandler.NAME, ProxyAuthenticationProtocolHandler.NAME)
+                .forEach(http.getProtocolHandlers()::remove);
+        http.getContentDecoderFactories().clear();
+        return new Started(http, route);
+    }
+
+    /** Aborts the requests in flight. */
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (started != null) {
+            stop(started.http());
+        }
+    }
+
+    /** Stops a client. A cancelled task closes its client too, and Jetty cannot stop on an interrupted thread. */
+    private static void stop(HttpClient http) {
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            http.stop();
+        } catch (InterruptedException _) {
+            isInterrupted = true;
+        } catch (Exception e) {
+            throw new IllegalStateException("cannot stop the client", e);
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.e3fx.client.http;
+
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.transport.NotSentException;
+import io.e3fx.client.transport.Tunnel;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
+import org.eclipse.jetty.alpn.client.ALPNClientConnectionFactory;
+import org.eclipse.jetty.client.Connection;
+import org.eclipse.jetty.client.Destination;
+import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.client.Origin;
+import org.eclipse.jetty.client.Socks5Proxy;
+import org.eclipse.jetty.io.ClientConnectionFactory;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.util.Promise;
+import org.eclipse.jetty.util.SocketAddressResolver;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Routes a Jetty client through a {@link Tunnel}. Jetty expects a proxy at a fixed address, but ssh listens on another
+ * port after each reconnect. So this proxy has a placeholder, which it resolves for each connection. Thread-safe.
+ */
+final class SocksRoute extends Socks5Proxy {
+
+    private final Tunnel tunnel;
+    private final ClientLimits limits;
+
+    /** Never reset to null, so that no connection can bypass the proxy. */
+    private volatile @Nullable InetSocketAddress socks;
+
+    SocksRoute(Tunnel tunnel, ClientLimits limits) {
+        super("tunnel.invalid", 1080);
+        this.tunnel = tunnel;
+        this.limits = limits;
+    }
+
+    /** Installs this route in a client that has not been started yet. */
+    void install(HttpClient http, SocketAddressResolver direct) {
+        http.getProxyConfiguration().addProxy(this);
+        http.setSocketAddressResolver((host, port, context, promise) -> {
+            InetSocketAddress address = socks;
+            if (address == null) {
+                direct.resolve(host, port, context, promise);
+            } else {
+                promise.succeeded(List.of(address));
+            }
+        });
+    }
+
+    /** Waits for the tunnel. Call this before each request. */
+    void prepare(Endpoint member) throws NotSentException, InterruptedException {
+        try {
+            if (tunnel.proxy(member, limits.connectTimeout()).address() instanceof InetSocketAddress address) {
+                socks = address;
+            }
+        } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw new NotSentException(FailureText.of(e), e);
+        }
+    }
+
+    @Override
+    public boolean matches(Origin origin) {
+        return socks != null;
+    }
+
+    /** Adds what Jetty's SOCKS handshake lacks: the connect timeout, a message for the user, and ALPN afterwards. */
+    @Override
+    public ClientConnectionFactory newClientConnectionFactory(ClientConnectionFactory protocol) {
+        return (endPoint, context) -> {
+            Handshake handshake = new Handshake(endPoint, context, protocol);
+            context.put(Connection.PROMISE_CONTEXT_KEY, handshake);
+            endPoint.setIdleTimeout(limits.connectTimeout().toMillis());
+            return super.newClientConnectionFactory(handshake).newConnection(endPoint, context);
+        };
+    }
+
+    /** The opening of one connection. Jetty calls it as a factory once the proxy has reached the member. */
+    private final class Handshake implements Promise<Connection>, ClientConnectionFactory {
+        private final EndPoint socket;
+        private final Promise<Connection> opened;
+        private final ClientConnectionFactory protocol;
+        private volatile boolean hasReachedMember;
+
+        @SuppressWarnings("unchecked")
+        Handshake(EndPoint socket, Map<String, Object> context, ClientConnectionFactory protocol) {
+            this.socket = socket;
+            this.opened = (Promise<Connection>) Objects.requireNonNull(context.get(Connection.PROMISE_CONTEXT_KEY));
+            this.protocol = protocol;
+        }
+
+        @Override
+        public org.eclipse.jetty.io.Connection newConnection(EndPoint endPoint, Map<String, Object> context)
+                throws IOException {
+            hasReachedMember = true;
+            socket.setIdleTimeout(limits.idleTimeout().toMillis());
+            Destination destination = (Destination) Objects.requireNonNull(context.get(Destination.CONTEXT_KEY));
+            if (!destination.isSecure()) {
+                return protocol.newConnection(endPoint, context);
+            }
+            List<String> offered = destination.getOrigin().getProtocol().getProtocols();
+            return new ALPNClientConnectionFactory(destination.getHttpClient().getExecutor(), protocol, offered)
+                    .newConnection(endPoint, context);
+        }
+
+        @Override
+        public void succeeded(Connection connection) {
+            opened.succeeded(connection);
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            // If the member is unreachable, ssh closes the connection instead of sending a SOCKS error.
+            boolean isUnreachable = !hasReachedMember && !(failure instanceof TimeoutException);
+            opened.failed(isUnreachable ? new ConnectException(tunnel.unreachableText()).initCause(failure) : failure);
+        }
+    }
+}

@@ -5,7 +5,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -13,12 +12,13 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import io.e3fx.testkit.MainClasses;
 import io.e3fx.testkit.PackageTable;
 
 /** Enforces the dependency rules between this module's packages. */
 @AnalyzeClasses(
         packages = {"io.e3fx.launcher", "io.e3fx.client"},
-        importOptions = ImportOption.DoNotIncludeTests.class)
+        importOptions = MainClasses.class)
 class ArchitectureTest {
 
     @ArchTest

@@ -259,8 +259,7 @@ class ArchitectureTest {
                 .that()
                 .resideOutsideOfPackage("..ssh..")
                 .and()
-                .haveNameNotMatching(
-                        ".*\\.(Scheduler|Wiring|LocalClusterControl|TimedPattern)(\\$.*)?")
+                .haveNameNotMatching(".*\\.(Scheduler|Wiring|LocalClusterControl|TimedPattern)(\\$.*)?")
                 .should()
                 .accessTargetWhere(
                         DescribedPredicate.describe(

@@ -140,6 +140,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         subscriptions.add(settingsStore.connectionsProperty().subscribe(welcome::showConnections));
         subscriptions.add(tabs.selectedProperty().subscribe(this::tabChanged));
         subscriptions.add(shown.subscribe(_ -> showStatus()));
+        // The palette offers the local clusters on every tab, and the user may have changed them in a terminal.
+        subscriptions.add(stage.focusedProperty().subscribe((_, _) -> clusters.refresh()));
         subscriptions.add(
                 shown.flatMap(page -> page.map(workspace -> workspace.cluster().statusProperty())
                                 .orElse(null))

@@ -142,13 +142,16 @@ final class Http1Channel implements HttpChannel {
             return JettyClient.send(request, listener, timeout);
         } catch (IOException e) {
             Throwable cause = e.getCause();
-            if (cause == null
-                    || !request.getScheme().equals("https")
-                    || !FailureText.CONNECTION_CLOSED.equals(e.getMessage())) {
+            if (cause == null || !FailureText.CONNECTION_CLOSED.equals(e.getMessage())) {
                 throw e;
             }
-            String hinted = e.getMessage() + "; the server may require a valid client certificate";
-            throw e instanceof NotSentException ? new NotSentException(hinted, cause) : new IOException(hinted, cause);
+            String message = e.getMessage()
+                    + (request.getScheme().equals("https")
+                            ? "; the server may require a valid client certificate"
+                            : "");
+            throw e instanceof NotSentException
+                    ? new NotSentException(message, cause)
+                    : new ConnectionClosedException(message, cause);
         }
     }
 

@@ -84,7 +84,7 @@ public final class Transport implements AutoCloseable {
         options.listener().sending(request.method().name(), url, request.body().map(Request.Body::text));
         long startedAt = scheduler().nanoTime();
         try {
-            Response response = exchange(endpoint, request);
+            Response response = exchangeOrRepeatRead(endpoint, request);
             notifyListener(request, url, startedAt, OptionalInt.of(response.status()), null);
             return response;
         } catch (IOException e) {
@@ -107,6 +107,18 @@ public final class Transport implements AutoCloseable {
                         scheduler().since(startNanos),
                         status,
                         Optional.ofNullable(problem)));
+    }
+
+    /** A load balancer or NAT may forget an idle connection, which shows only when the next request is sent on it. */
+    private Response exchangeOrRepeatRead(Endpoint endpoint, Request request) throws IOException, InterruptedException {
+        try {
+            return exchange(endpoint, request);
+        } catch (ConnectionClosedException e) {
+            if (!request.isRead()) {
+                throw e;
+            }
+            return exchange(endpoint, request);
+        }
     }
 
     private Response exchange(Endpoint endpoint, Request request) throws IOException, InterruptedException {

@@ -53,6 +53,10 @@ public final class FailureText {
         if (text(failure).contains("invalid_frame_length") || text(failure).contains("no_application_protocol")) {
             return NO_HTTP2;
         }
+        // Jetty's message continues with a dump of the connection.
+        if (text(failure).startsWith("HTTP protocol violation")) {
+            return "the response is not HTTP";
+        }
         return switch (failure) {
             case SocketTimeoutException e when text(e).equals("Connect Timeout") -> CONNECT_TIMEOUT;
             case SSLHandshakeException e -> "TLS handshake failed: " + tlsProblem(e);

@@ -66,6 +66,31 @@ class Http1ChannelTest {
     }
 
     @Test
+    void readOnPooledConnectionThatDropsIsRepeated() throws Exception {
+        Future<String> first = write();
+        Future<String> read;
+        try (Socket socket = server.accept()) {
+            respond(socket, OK);
+            first.get();
+            read = send(Request.get("/version"));
+            assertThat(readRequest(socket)).startsWith("GET /version ");
+        }
+        try (Socket socket = server.accept()) {
+            assertThat(respond(socket, OK)).startsWith("GET /version ");
+            assertThat(read.get()).isEqualTo("200 ok");
+        }
+    }
+
+    @Test
+    void explainsResponseOfAnotherProtocol() throws Exception {
+        Future<String> write = write();
+        try (Socket socket = server.accept()) {
+            respond(socket, "SSH-2.0-OpenSSH_9.2\r\n");
+            assertThat(failure(write)).hasMessage("the response is not HTTP");
+        }
+    }
+
+    @Test
     void closedClientIsNotSent() {
         transport.close();
 

@@ -324,7 +324,7 @@ final class CsvFile {
             if (cells.size() > FileLimits.MAX_COLUMNS) {
                 return new InvalidFileException(Fault.TOO_WIDE, line, FileLimits.MAX_COLUMNS);
             }
-            boolean isBufferFull = String.valueOf(failure.getCause()).contains("maximum buffer size");
+            boolean isBufferFull = (failure.getMessage() + failure.getCause()).contains("maximum buffer size");
             return isBufferFull || rowLength > FileLimits.MAX_ENTRY_BYTES
                     ? FileLimits.entryTooLarge(line)
                     : new InvalidFileException(Fault.UNCLOSED, line);

@@ -103,6 +103,9 @@ class CompletionTest {
                 .containsExactlyInAnyOrder(
                         "--auth",
                         "--tls",
+                        "--server-tls",
+                        "--listen",
+                        "--insecure",
                         "--base-port",
                         "--cluster",
                         "--detach",

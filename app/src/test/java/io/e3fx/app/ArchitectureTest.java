@@ -23,6 +23,7 @@ import io.e3fx.client.connect.ClusterClients;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.testkit.MainClasses;
 import io.e3fx.testkit.PackageTable;
 import java.util.stream.Stream;
 import javafx.application.Platform;
@@ -270,9 +271,7 @@ class ArchitectureTest {
                                                 "java.*\\.(Thread\\.(sleep|of|startVirtual)|System\\.(nanoTime|currentTime)|Instant\\.now"
                                                         + "|InstantSource\\.system|Executors\\.newVirtual|Gatherers\\.mapConcurrent).*")));
         rule.check(app);
-        rule.check(new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackagesOf(EtcdException.class));
+        rule.check(new ClassFileImporter().withImportOption(new MainClasses()).importPackagesOf(EtcdException.class));
     }
 
     @ArchTest

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -39,6 +40,7 @@ import org.testfx.api.FxRobot;
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "a network namespace has the default ports free")
 @ExtendWith({FxExtension.class, DefaultPorts.class})
+@Tag("long")
 class DocumentedCommandsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(120);
 

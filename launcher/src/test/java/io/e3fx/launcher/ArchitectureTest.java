@@ -70,7 +70,7 @@ class ArchitectureTest {
             tls: . transport
             transport:
             tree: . kv
-            v2: . auth cluster http kv transport tree
+            v2: . admin auth cluster http kv transport tree
             v3: . auth cluster http kv lease maintenance transport tree v3.kv v3.range v3.rpc v3.tree
             v3.kv: . http kv lease transport tree v3.range v3.rpc
             v3.range: . kv transport v3.rpc

@@ -94,6 +94,15 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits, Optional<Mem
         return poll(AdminClient::faults);
     }
 
+    /** Like {@link #faults()}, but over the connections of {@code client}. */
+    public Optional<MemberFaults> faults(V2Client client) throws InterruptedException {
+        try (AdminClient admin = client.admin(member.endpoint(), token())) {
+            return Optional.of(admin.faults());
+        } catch (IOException | EtcdException _) {
+            return Optional.empty();
+        }
+    }
+
     /** Drops all traffic between the member and its peers for the given duration. */
     void isolate(Duration duration) throws ClusterException, InterruptedException {
         var _ = call("cannot be isolated", admin -> admin.inject(new Effect.Drop(), duration));

@@ -26,12 +26,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows one cluster with a seed and auth, from an interrupted first start to a changed root password. */
 @Timeout(300)
+@Tag("long")
 class ClusterSetupIT {
 
     @TempDir

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP to pause a process")
+@Tag("long")
 class JsonFieldsIT {
 
     @TempDir(factory = AwkwardFolder.class)

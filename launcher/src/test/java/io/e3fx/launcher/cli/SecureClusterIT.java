@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests clusters with TLS and auth through the commands, real etcdctl and curl. */
 @Timeout(300)
+@Tag("long")
 class SecureClusterIT {
     private static final String ETCDCTL = "etcdctl --dial-timeout 30s --command-timeout 30s ";
 
@@ -83,7 +84,6 @@ class SecureClusterIT {
     }
 
     @Test
-    @Tag("long")
     void nextStartCompletesAuthSetupEvenIfRootUserExists() throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters/default"), 1);
         try (LocalCluster cluster = open(folder, new Security(false, true))) {
@@ -109,7 +109,6 @@ class SecureClusterIT {
     }
 
     @Test
-    @Tag("long")
     void statusSaysWhetherMembersOutliveTheirOwner() throws Exception {
         try (LocalCluster cluster = open(ClusterFixture.prepare(home.resolve("clusters/default"), 1), Security.NONE)) {
             assertThat(CommandRun.of(home, "status").out()).contains("stops when it exits");

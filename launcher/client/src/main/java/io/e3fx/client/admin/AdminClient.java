@@ -50,6 +50,11 @@ public final class AdminClient implements AutoCloseable {
         this(member, new Transport(options));
     }
 
+    /** Creates a client that uses the connections of another one. */
+    public AdminClient(Endpoint member, String token, Transport shared) {
+        this(member, shared.withAuthorization("Bearer " + token));
+    }
+
     private AdminClient(Endpoint member, Transport transport) {
         this.transport = transport;
         this.failover = new Failover(List.of(member), transport, (_, response) -> response.error());

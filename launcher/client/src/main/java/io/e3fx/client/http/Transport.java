@@ -27,6 +27,7 @@ public final class Transport implements AutoCloseable {
     private final Optional<String> authorization;
     private final ClientLimits limits;
     private final HttpChannel channel;
+    private final boolean ownsChannel;
 
     /** Creates a transport that authenticates with the credentials in the options, if any. */
     public Transport(ClientOptions options) {
@@ -35,13 +36,27 @@ public final class Transport implements AutoCloseable {
 
     /** Creates a transport that sends the given {@code Authorization} header value, if any. */
     public Transport(ClientOptions options, Optional<String> authorization) {
+        this(
+                options,
+                authorization,
+                options.environment()
+                        .network()
+                        .map(Environment.Network::http)
+                        .orElseGet(() -> new Http1Channel(options)),
+                true);
+    }
+
+    private Transport(ClientOptions options, Optional<String> authorization, HttpChannel channel, boolean ownsChannel) {
         this.options = options;
         this.authorization = authorization;
         this.limits = options.limits();
-        this.channel = options.environment()
-                .network()
-                .map(Environment.Network::http)
-                .orElseGet(() -> new Http1Channel(options));
+        this.channel = channel;
+        this.ownsChannel = ownsChannel;
+    }
+
+    /** Returns a view that sends another {@code Authorization} value. It shares the connections, and is closed with them. */
+    public Transport withAuthorization(String value) {
+        return new Transport(options, Optional.of(value), channel, false);
     }
 
     Scheduler scheduler() {
@@ -144,6 +159,8 @@ public final class Transport implements AutoCloseable {
     /** Aborts the requests in flight. */
     @Override
     public void close() {
-        channel.close();
+        if (ownsChannel) {
+            channel.close();
+        }
     }
 }

@@ -10,6 +10,7 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.admin.AdminClient;
 import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.Member;
@@ -84,6 +85,11 @@ public final class V2Client implements ClusterClient {
         this.transport = transport;
         this.failover = failover;
         this.ownsTransport = ownsTransport;
+    }
+
+    /** Returns an admin client for one e3fx member, which saves the time to start another HTTP client. */
+    public AdminClient admin(Endpoint member, String token) {
+        return new AdminClient(member, token, transport);
     }
 
     /** Returns a view whose requests wait for the connection's budget with this priority. */

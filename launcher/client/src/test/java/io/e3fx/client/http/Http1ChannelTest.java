@@ -116,7 +116,9 @@ class Http1ChannelTest {
             assertThat(readRequest(socket)).endsWith("value=1");
         }
 
-        assertThat(failure(second)).isExactlyInstanceOf(IOException.class).hasMessage(FailureText.CONNECTION_CLOSED);
+        assertThat(failure(second))
+                .isExactlyInstanceOf(ConnectionClosedException.class)
+                .hasMessage(FailureText.CONNECTION_CLOSED);
         assertNextRequestIsNew();
     }
 
@@ -212,7 +214,7 @@ class Http1ChannelTest {
             transport.close();
 
             assertThat(Thread.interrupted()).isTrue();
-            assertThat(failure(write)).isExactlyInstanceOf(IOException.class);
+            assertThat(failure(write)).isExactlyInstanceOf(ConnectionClosedException.class);
         }
     }
 

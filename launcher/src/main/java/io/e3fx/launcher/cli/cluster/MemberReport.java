@@ -73,7 +73,7 @@ record MemberReport(
         if (!(observed.state() instanceof ProcessState.Up)) {
             return new MemberReport(observed, false, false, Optional.empty(), Optional.empty());
         }
-        Optional<MemberFaults> faults = admin(observed).faults();
+        Optional<MemberFaults> faults = admin(observed).faults(client);
         Endpoint address = observed.member().endpoint();
         MemberPoller poller = new MemberPoller(client, Scheduler.SYSTEM);
         Optional<Response> response = poller.poll(address);

@@ -2,6 +2,7 @@ package io.e3fx.testkit;
 
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.cluster.ClusterClient;
@@ -58,7 +59,8 @@ public final class KitKeys extends RecordedKeys {
     /** Switches to the keyspace of this API. Call it first in a test. */
     public void use(ApiVersion api) {
         this.api = api;
-        client = ClusterClients.open(api, cluster.endpoints(), kit.options());
+        client = ClusterClients.open(
+                api, cluster.endpoints(), kit.options().withCluster(new ClusterIdentity("/", kit.clock())));
         keys = client.keys();
         otherClient = cluster.otherClient(api);
         otherKeys = otherClient.keys();

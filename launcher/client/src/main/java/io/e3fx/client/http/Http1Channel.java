@@ -149,8 +149,9 @@ final class Http1Channel implements HttpChannel {
                     + (request.getScheme().equals("https")
                             ? "; the server may require a valid client certificate"
                             : "");
+            // The server did accept the connection, so an unsent request does not count as a failure to connect.
             throw e instanceof NotSentException
-                    ? new NotSentException(message, cause)
+                    ? new NotSentException(message, new ProtocolException(message).initCause(cause))
                     : new ConnectionClosedException(message, cause);
         }
     }

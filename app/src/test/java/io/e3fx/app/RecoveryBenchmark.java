@@ -91,6 +91,9 @@ class RecoveryBenchmark {
                         .value()
                         .getDbSize();
             } while (bytes * (full + SEGMENTS) / full < DATABASE_BYTES);
+            // This commits etcd's batch. Otherwise the killed member's database may end before the segments that are
+            // kept.
+            client.maintenance().defragment(client.endpoints().getFirst());
         }
         Files.createDirectories(database(earlier).getParent());
         Files.copy(database(killed), database(earlier));

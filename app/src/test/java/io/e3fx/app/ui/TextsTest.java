@@ -41,7 +41,7 @@ class TextsTest {
 
         assertThat(read("launcher/health/findings.properties").stringPropertyNames())
                 .filteredOn(name -> name.contains(".remedy"))
-                .allSatisfy(name -> assertThat(local.get(name).replaceAll("e3fx up NAME --\\S+|as --endpoints", ""))
+                .allSatisfy(name -> assertThat(local.get(name).replaceAll("e3fx up NAME --\\S+", ""))
                         .as(name)
                         .doesNotContain("--", "network", "connection settings", "add it again"));
     }

@@ -164,6 +164,11 @@ class ClusterOpeningTest {
             try (ServerSocket _ = listen(port)) {
                 cluster.start();
 
+                // Wait first: etcd1 is started through setsid, and fails only when that has exited.
+                assertThatThrownBy(() -> cluster.awaitReady(ClusterFixture.TIMEOUT))
+                        .isInstanceOf(ClusterException.class)
+                        .message()
+                        .hasLineCount(3);
                 assertThat(cluster.status("etcd1")).isInstanceOf(ProcessState.Failed.class);
                 assertThat(cluster.status("etcd2"))
                         .isInstanceOfSatisfying(
@@ -172,10 +177,6 @@ class ClusterOpeningTest {
                                         .isEqualTo("etcd2 could not be started: peer port " + port
                                                 + " is also assigned to cluster 'twin', which is using it, and a member cannot change"
                                                 + " its peer port: stop that cluster with 'e3fx down twin'"));
-                assertThatThrownBy(() -> cluster.awaitReady(ClusterFixture.TIMEOUT))
-                        .isInstanceOf(ClusterException.class)
-                        .message()
-                        .hasLineCount(3);
             }
         }
     }

@@ -27,6 +27,19 @@ final class FittedDialogPane extends DialogPane {
         sceneProperty().flatMap(Scene::yProperty).subscribe((_, _) -> requestLayout());
     }
 
+    /** JavaFX opens the window at this height, before the first layout pass can fit it to the screen. */
+    @Override
+    protected double computePrefHeight(double width) {
+        double height = super.computePrefHeight(width);
+        if (getScene() != null && getScene().getWindow() instanceof Stage stage) {
+            boolean isPlaced = stage.getMinHeight() > 0 || stage.getOwner() == null;
+            return Math.min(
+                    height,
+                    Screens.boundsOf(isPlaced ? stage : stage.getOwner()).getHeight());
+        }
+        return height;
+    }
+
     @Override
     protected void layoutChildren() {
         super.layoutChildren();

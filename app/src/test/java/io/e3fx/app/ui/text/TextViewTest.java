@@ -17,6 +17,7 @@ import javafx.scene.input.InputMethodHighlight;
 import javafx.scene.input.InputMethodTextRun;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
+import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -57,9 +58,7 @@ class TextViewTest {
 
     private static String text(Node flow) {
         return ((TextFlow) flow)
-                .getChildren().stream()
-                        .map(part -> ((javafx.scene.text.Text) part).getText())
-                        .collect(Collectors.joining());
+                .getChildren().stream().map(part -> ((Text) part).getText()).collect(Collectors.joining());
     }
 
     @Test
@@ -156,9 +155,11 @@ class TextViewTest {
         robot.interact(() -> {
             Bounds mark = view.lookup(".found-current").getBoundsInParent();
             Node row = view.lookup("TextFlow");
-            double charWidth =
-                    ((TextFlow) row).getChildren().getFirst().getLayoutBounds().getWidth() / 10;
-            assertThat(mark.getMinX()).isCloseTo(row.getLayoutX() + 5 * charWidth, within(3.0));
+            // Measure the text before the match, because this scene has the system's proportional font.
+            Text before = new Text("aaaa ");
+            before.setFont(((Text) ((TextFlow) row).getChildren().getFirst()).getFont());
+            assertThat(mark.getMinX())
+                    .isCloseTo(row.getLayoutX() + before.getLayoutBounds().getWidth(), within(3.0));
         });
     }
 

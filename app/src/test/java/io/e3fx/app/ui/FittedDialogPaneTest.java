@@ -1,0 +1,43 @@
+package io.e3fx.app.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import javafx.scene.Scene;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.Dialog;
+import javafx.scene.layout.Region;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+@ExtendWith(FxExtension.class)
+class FittedDialogPaneTest {
+
+    private Stage owner;
+
+    @Start
+    void start(Stage stage) {
+        owner = stage;
+        stage.setScene(new Scene(new Region(), 500, 300));
+        stage.show();
+    }
+
+    @Test
+    void tallDialogIsNeverTallerThanTheScreen(FxRobot robot) {
+        double screenHeight = FxExtension.onFx(() -> Screens.boundsOf(owner).getHeight());
+        Region content = new Region();
+        content.setPrefSize(300, 3 * screenHeight);
+        Dialog<ButtonType> dialog = FxExtension.onFx(() -> Dialogs.create(owner, "Tall", content));
+        List<Double> heights = new ArrayList<>();
+        dialog.heightProperty().addListener((_, _, height) -> heights.add(height.doubleValue()));
+
+        robot.interact(dialog::show);
+        robot.interact(() -> dialog.setResult(ButtonType.CLOSE));
+
+        assertThat(heights).contains(screenHeight).allMatch(height -> height <= screenHeight);
+    }
+}

@@ -85,8 +85,9 @@ check_display() {
 }
 
 # Java encodes file names in the locale's charset. The C locale, common in cron and containers, supports only ASCII.
-case $(locale charmap 2>/dev/null) in
-    ANSI_X3.4-1968 | US-ASCII) export LC_ALL=C.UTF-8 ;;
+# Java also falls back to it if any variable names a locale that is not installed, which "locale" reports in a sentence.
+case $(locale charmap 2>&1) in
+    ANSI_X3.4-1968 | US-ASCII | *' '*) export LC_ALL=C.UTF-8 ;;
 esac
 
 # Java opens every jar when it looks for a service, so a command omits the large ones that only the app uses.

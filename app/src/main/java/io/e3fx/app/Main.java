@@ -5,9 +5,12 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.UserCaches;
+import io.e3fx.os.NativeText;
 import io.e3fx.os.ProcessArguments;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import javafx.application.Application;
 
 /**
@@ -20,6 +23,19 @@ public final class Main {
 
     /** Opens the window and returns when it is closed. */
     public static void main(String[] arguments) {
+        try {
+            launch(ProcessArguments.of(Main.class, arguments));
+        } catch (InvalidPathException e) {
+            System.err.println("e3fx: " + NativeText.describe(e));
+            System.exit(1);
+        }
+    }
+
+    private static void launch(String[] files) {
+        for (String file : files) {
+            // Reject a name here, because JavaFX would report the exception as a crash.
+            var _ = Path.of(file);
+        }
         AppLog log = Wiring.newLog(Browser.home(), Scheduler.SYSTEM);
         Thread.setDefaultUncaughtExceptionHandler(log);
         Scheduler.SYSTEM.start("preload", () -> {
@@ -27,7 +43,7 @@ public final class Main {
             log.started();
         });
         UserCaches.fillInBackground();
-        Application.launch(Browser.class, ProcessArguments.of(Main.class, arguments));
+        Application.launch(Browser.class, files);
     }
 
     /** Loads the texts, the locale's formats and the JSON parser while JavaFX loads its native libraries. */

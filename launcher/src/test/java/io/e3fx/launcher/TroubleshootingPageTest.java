@@ -19,8 +19,13 @@ import org.junit.jupiter.api.Test;
 class TroubleshootingPageTest {
 
     private static final Path ROOT = Path.of("..");
-    private static final List<String> SOURCES =
-            List.of("app/src/main/resources", "launcher/src/main", "node/src/main/java", "e3fx", "packaging/start.sh");
+    private static final List<String> SOURCES = List.of(
+            "app/src/main/resources",
+            "launcher/src/main",
+            "node/src/main/java",
+            "node/base/src/main/java",
+            "e3fx",
+            "packaging/start.sh");
     private static final Pattern QUOTED = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
 
     @Test

@@ -8,6 +8,7 @@ import io.e3fx.node.config.NodeConfig.LogOutput;
 import io.e3fx.node.config.Usage;
 import io.e3fx.node.raft.settings.TerminationListener;
 import io.e3fx.node.tls.CipherSuites;
+import io.e3fx.os.NativeText;
 import io.e3fx.os.ProcessArguments;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,8 +35,9 @@ public final class Main {
 
     public static void main(String[] decoded) {
         String[] args = ProcessArguments.of(Main.class, decoded);
+        NativeText.checkText(List.of(args)).map(IOException::new).ifPresent(Main::fail);
         try {
-            switch (Invocation.of(List.of(args), System.getenv())) {
+            switch (Invocation.of(List.of(args), ProcessArguments.environment())) {
                 case Invocation.Help _ -> System.out.print(Usage.help());
                 case Invocation.Version _ ->
                     System.out.print(Usage.version(ServedMember.ETCD_VERSION, productVersion()));

@@ -33,6 +33,7 @@ import io.e3fx.launcher.cli.transfer.RecoverCommand;
 import io.e3fx.launcher.cluster.UserCaches;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.NotRunningException;
+import io.e3fx.os.NativeText;
 import io.e3fx.os.ProcessArguments;
 import io.e3fx.text.SimilarWord;
 import java.io.IOException;
@@ -40,6 +41,7 @@ import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -52,6 +54,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The entry point of all {@code e3fx} commands except {@code app} and {@code node}, which are separate programs. */
@@ -75,7 +78,7 @@ public final class Main {
         }
 
         UserCaches.fillInBackground();
-        System.exit(run(Console.ofProcess(), System.getenv(), ProcessArguments.of(Main.class, args)));
+        System.exit(run(Console.ofProcess(), ProcessArguments.environment(), ProcessArguments.of(Main.class, args)));
     }
 
     /** Runs one command; returns its exit status. */
@@ -87,13 +90,16 @@ public final class Main {
         if (isCtl && (api.equals("3") || (name.equals(ETCDCTL) && !api.equals("2")))) {
             return CtlV3.run(name, console, environment, rest);
         }
+        Optional<String> notText = NativeText.checkText(List.of(args));
+        if (notText.isPresent()) {
+            console.err().println("e3fx: " + notText.get());
+            return isCtl ? ExitCode.FAILED : ExitCode.USAGE;
+        }
         CommandLine line;
         try {
             line = commandLine(console, environment, name);
         } catch (InvalidPathException e) {
-            console.err()
-                    .println("e3fx: cannot access the data directory " + e.getInput()
-                            + " in this locale: set LC_ALL to a UTF-8 locale, such as C.UTF-8");
+            console.err().println("e3fx: cannot access the data directory " + e.getInput() + NativeText.LOCALE_ADVICE);
             return ExitCode.FAILED;
         }
         try {
@@ -220,10 +226,15 @@ public final class Main {
         // Do not treat a value such as @home as an argument file. If an option is repeated, the last value wins.
         line.setExpandAtFiles(false);
         line.setOverwrittenOptionsAllowed(true);
+        line.registerConverter(Path.class, Main::path);
         line.setParameterExceptionHandler((problem, args) -> reportUsageError(problem, console));
         line.setExecutionExceptionHandler((failure, _, _) -> {
             if (failure instanceof InterruptedException) {
                 // The user pressed Ctrl+C, and the signal determines the exit status.
+                return ExitCode.FAILED;
+            }
+            if (failure instanceof InvalidPathException invalid) {
+                console.err().println("e3fx: " + NativeText.describe(invalid));
                 return ExitCode.FAILED;
             }
             String message = Optional.ofNullable(failure.getMessage()).orElse(failure.toString());
@@ -237,6 +248,14 @@ public final class Main {
                 default -> ExitCode.FAILED;
             };
         });
+    }
+
+    private static Path path(String name) {
+        try {
+            return Path.of(name);
+        } catch (InvalidPathException e) {
+            throw new TypeConversionException(NativeText.describe(e));
+        }
     }
 
     /** Returns the error message for an unknown command or an unexpected argument. */

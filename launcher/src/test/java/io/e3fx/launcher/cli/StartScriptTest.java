@@ -163,6 +163,15 @@ class StartScriptTest {
         assertThat(run(script, "ls").out()).startsWith("locale: C.UTF-8\n");
     }
 
+    /** SSH forwards such variables from the client, and Java then ignores the whole locale. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void replacesLocaleThatIsPartlyMissing() throws Exception {
+        environment.putAll(Map.of("LC_ALL", "", "LANG", "C.UTF-8", "LC_TIME", "xx_XX.UTF-8"));
+
+        assertThat(run(script, "ls").out()).startsWith("locale: C.UTF-8\n");
+    }
+
     @Test
     void preservesUtf8Locale() throws Exception {
         environment.put("LC_ALL", "");
@@ -280,6 +289,7 @@ class StartScriptTest {
                 .directory(folder.toFile())
                 .redirectError(err.toFile());
         builder.command().addAll(List.of(arguments));
+        builder.environment().keySet().removeIf(name -> name.startsWith("LC_"));
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();

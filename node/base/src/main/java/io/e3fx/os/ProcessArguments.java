@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Recovers this process's original arguments. In an ASCII locale, as in most containers, Java decodes each non-ASCII
@@ -15,11 +18,14 @@ import java.util.List;
 public final class ProcessArguments {
 
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
-    private static final String REPLACEMENT = "\ufffd";
+    private static final Path ENVIRONMENT = Path.of("/proc/self/environ");
 
     private ProcessArguments() {}
 
-    /** Returns the original form of the arguments that Java passed to the main class. */
+    /**
+     * Returns the original form of the arguments that Java passed to the main class. They may have raw bytes, which the
+     * caller must {@linkplain NativeText#checkText reject} or {@linkplain NativeText#bytes restore}.
+     */
     public static String[] of(Class<?> main, String[] arguments) {
         if (!OperatingSystem.current().isWindows()) {
             return recoverUndecoded(List.of(arguments)).toArray(new String[0]);
@@ -54,7 +60,7 @@ public final class ProcessArguments {
 
     /** Returns the arguments, read again from {@code /proc} if Java failed to decode any of them. */
     static List<String> recoverUndecoded(List<String> arguments) {
-        if (arguments.stream().noneMatch(argument -> argument.contains(REPLACEMENT))) {
+        if (arguments.stream().noneMatch(NativeText::hasReplacement)) {
             return arguments;
         }
         try {
@@ -65,7 +71,7 @@ public final class ProcessArguments {
     }
 
     /**
-     * Returns the last {@code arguments.size()} words of the command line, decoded as UTF-8.
+     * Replaces each undecoded argument with its word at the end of the command line, decoded as UTF-8.
      *
      * @param commandLine NUL-terminated words, with one char per byte
      */
@@ -75,8 +81,32 @@ public final class ProcessArguments {
         if (end < arguments.size()) {
             return arguments;
         }
-        return all.subList(end - arguments.size(), end).stream()
-                .map(text -> new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
-                .toList();
+        List<String> recovered = new ArrayList<>(arguments);
+        for (int i = 0; i < arguments.size(); i++) {
+            if (NativeText.hasReplacement(arguments.get(i))) {
+                String raw = all.get(end - arguments.size() + i);
+                recovered.set(i, NativeText.decode(raw.getBytes(StandardCharsets.ISO_8859_1)));
+            }
+        }
+        return recovered;
+    }
+
+    /** Returns this process's variables. Those that Java failed to decode are read again as UTF-8. */
+    public static Map<String, String> environment() {
+        if (System.getenv().values().stream().noneMatch(NativeText::hasReplacement)) {
+            return System.getenv();
+        }
+        try {
+            Map<String, String> variables = new HashMap<>(System.getenv());
+            for (String entry : new String(Files.readAllBytes(ENVIRONMENT), StandardCharsets.UTF_8).split("\0", -1)) {
+                String[] parts = entry.split("=", 2);
+                if (parts.length == 2 && NativeText.hasReplacement(variables.getOrDefault(parts[0], ""))) {
+                    variables.put(parts[0], parts[1]);
+                }
+            }
+            return variables;
+        } catch (IOException e) {
+            return System.getenv();
+        }
     }
 }

@@ -25,12 +25,31 @@ public final class UserCommand {
 
     private UserCommand() {}
 
-    /** Starts the builder's command. May modify the builder. */
+    /**
+     * Starts the builder's command. May modify the builder.
+     *
+     * @throws IOException also if the program would receive question marks in place of some characters
+     */
     public static Process start(ProcessBuilder builder) throws IOException {
         if (OperatingSystem.current().isWindows()) {
             builder.command(forWindows(builder.command(), builder.environment(), file -> new File(file).isFile()));
         }
+        requireEncodable(builder);
         return builder.start();
+    }
+
+    private static void requireEncodable(ProcessBuilder builder) throws IOException {
+        if (!builder.command().stream().allMatch(NativeText::canEncode)) {
+            throw new IOException("cannot pass the arguments to the program" + NativeText.LOCALE_ADVICE);
+        }
+        for (Map.Entry<String, String> variable : builder.environment().entrySet()) {
+            // Java passes an inherited variable on as its original bytes.
+            boolean isInherited = variable.getValue().equals(System.getenv(variable.getKey()));
+            if (!isInherited && !NativeText.canEncode(variable.getValue())) {
+                throw new IOException(
+                        "cannot pass " + variable.getKey() + " to the program" + NativeText.LOCALE_ADVICE);
+            }
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.e3fx.text;
 
+import io.e3fx.os.NativeText;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -101,7 +102,7 @@ public final class GoFormat {
         Matcher escape = ESCAPE.matcher(text);
         int end = 0;
         while (escape.find()) {
-            bytes.writeBytes(text.substring(end, escape.start()).getBytes(StandardCharsets.UTF_8));
+            bytes.writeBytes(NativeText.bytes(text.substring(end, escape.start())));
             end = escape.end();
             if (escape.group(1) != null) {
                 bytes.write(Integer.parseInt(escape.group(1), 16));
@@ -115,7 +116,7 @@ public final class GoFormat {
                 bytes.write(known < 0 ? escape.group(4).charAt(0) : ESCAPES.charAt(known));
             }
         }
-        bytes.writeBytes(text.substring(end).getBytes(StandardCharsets.UTF_8));
+        bytes.writeBytes(NativeText.bytes(text.substring(end)));
         return bytes.toByteArray();
     }
 

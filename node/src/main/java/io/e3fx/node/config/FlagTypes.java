@@ -2,6 +2,7 @@ package io.e3fx.node.config;
 
 import io.e3fx.node.config.FlagType.Form;
 import io.e3fx.node.config.NodeConfig.LogLevel;
+import io.e3fx.os.NativeText;
 import io.e3fx.text.Durations;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ final class FlagTypes {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw new InvalidValueException(e.getReason());
+            throw new InvalidValueException(NativeText.canEncode(text) ? e.getReason() : NativeText.describe(e));
         }
     };
 

@@ -35,6 +35,8 @@ public final class InvalidFileException extends Exception {
         ALIASES,
         /** A folder contains a device, a pipe or a link to a folder. Message argument: the path. */
         NOT_REGULAR,
+        /** A file's name is not in the locale's charset. Message argument: the path. */
+        NAME_ENCODING,
         /** There are too many keys. Message argument: the maximum number of keys. */
         TOO_MANY,
         /** The keys are nested too deeply. Message argument: the maximum depth. */

@@ -3,6 +3,7 @@ package io.e3fx.keyspace.formats;
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.os.NativeText;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -147,6 +148,8 @@ public final class KeyFiles {
             String name = prefix + file.getFileName();
             if (UserFiles.isMetadata(file.getFileName().toString())) {
                 entries.addLoss(Loss.METADATA, name);
+            } else if (!NativeText.hasDecodableName(file)) {
+                throw new InvalidFileException(Fault.NAME_ENCODING, file);
             } else if (UserFiles.isFolder(file)) {
                 readFolder(file, name + separator, separator, entries);
             } else {

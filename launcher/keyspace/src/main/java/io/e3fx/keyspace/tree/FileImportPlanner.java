@@ -11,6 +11,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.keyspace.plan.LocalFiles;
 import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.os.NativeText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -93,7 +94,9 @@ public final class FileImportPlanner {
             return;
         }
         count++;
-        if (depth > 0 && UserFiles.isMetadata(file.getFileName().toString())) {
+        boolean isMetadata =
+                depth > 0 && UserFiles.isMetadata(file.getFileName().toString());
+        if (isMetadata || !NativeText.hasDecodableName(file)) {
             omitted.add(key.bytes().text().substring(1));
             return;
         }

@@ -70,8 +70,8 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         lines.addAll(List.of(
                 "set -u",
                 "# Java encodes file names according to the locale, and the C locale supports only ASCII.",
-                "case $(locale charmap 2>/dev/null) in",
-                "    ANSI_X3.4-1968 | US-ASCII) export LC_ALL=C.UTF-8 ;;",
+                "case $(locale charmap 2>&1) in",
+                "    ANSI_X3.4-1968 | US-ASCII | *' '*) export LC_ALL=C.UTF-8 ;;",
                 "esac",
                 "pids=",
                 "stop() {",

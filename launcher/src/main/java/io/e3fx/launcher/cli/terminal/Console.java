@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.terminal;
 
+import io.e3fx.os.NativeText;
 import io.e3fx.os.UserCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -108,7 +109,11 @@ public final class Console {
             if (password == null) {
                 throw new EOFException("no password was given");
             }
-            return new String(password);
+            String typed = new String(password);
+            if (!NativeText.canEncode(typed)) {
+                throw new IOException("cannot read this password" + NativeText.LOCALE_ADVICE);
+            }
+            return typed;
         }
         // Java provides no Console if the output is redirected. Standard input may still be a terminal, so disable its
         // echo with stty.

@@ -30,7 +30,6 @@ import io.e3fx.snapshot.SnapshotIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
@@ -167,7 +166,7 @@ public final class ExportCommand implements Callable<Integer> {
             throw failed(e.is(EtcdException.Reason.NOT_FOUND) ? "no key starts with " + start : FailureText.of(e));
         } catch (IOException e) {
             throw failed(ClusterException.reason(e));
-        } catch (UncheckedIOException | InvalidPathException e) {
+        } catch (UncheckedIOException e) {
             throw failed(FailureText.of(e));
         }
     }

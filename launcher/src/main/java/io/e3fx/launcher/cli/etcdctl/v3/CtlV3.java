@@ -3,9 +3,11 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.os.NativeText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -381,10 +383,15 @@ public final class CtlV3 {
             command.commandSpec().commandLine().usage(console.out());
             return 0;
         }
+        V3Arguments arguments = new V3Arguments(command, parsed, environment);
+        Optional<String> notText = NativeText.checkText(arguments.texts());
+        if (notText.isPresent()) {
+            return fail(V3CommandException.FAILED, notText.get());
+        }
         StopSignal signal = new StopSignal(console);
         int status = V3CommandException.FAILED;
         try {
-            status = run(action, new V3Arguments(command, parsed, environment), signal);
+            status = run(action, arguments, signal);
             return status;
         } finally {
             signal.finish(status);
@@ -406,6 +413,8 @@ public final class CtlV3 {
                 console.err().println(NO_CLUSTER);
             }
             return status;
+        } catch (InvalidPathException e) {
+            return fail(V3CommandException.FAILED, NativeText.describe(e));
         } catch (IOException | TypeConversionException | IllegalArgumentException e) {
             return fail(V3CommandException.FAILED, String.valueOf(e.getMessage()));
         } catch (InterruptedException _) {

@@ -2,10 +2,13 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
+import io.e3fx.os.NativeText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.ParseResult;
 
@@ -22,6 +25,22 @@ record V3Arguments(ParseResult parsed, ParseResult globalOptions, Map<String, St
 
     /** The smallest possible key. As a range end, it means no upper bound. */
     static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
+
+    private static final Set<String> KEY_COMMANDS = Set.of("put", "get", "del", "watch");
+
+    /** Returns the bytes of a key or a value, which need not be valid UTF-8. */
+    static ByteString bytes(String word) {
+        return ByteString.copyFrom(NativeText.bytes(word));
+    }
+
+    /** Returns the arguments that must be text: all but the keys and values of the key commands. */
+    List<String> texts() {
+        List<String> words = new ArrayList<>(globalOptions.originalArgs());
+        if (KEY_COMMANDS.contains(globalOptions.subcommand().commandSpec().name())) {
+            positionals().forEach(words::remove);
+        }
+        return words;
+    }
 
     List<String> positionals() {
         return parsed.matchedPositionalValue(0, List.of());
@@ -80,7 +99,7 @@ record V3Arguments(ParseResult parsed, ParseResult globalOptions, Map<String, St
      * @param words the key and an optional range end
      */
     Range range(List<String> words) throws V3CommandException {
-        ByteString key = ByteString.copyFromUtf8(words.getFirst());
+        ByteString key = bytes(words.getFirst());
         boolean isPrefix = isEnabled(V3Flag.PREFIX);
         boolean isOpen = isEnabled(V3Flag.FROM_KEY);
         if (isPrefix && isOpen) {
@@ -92,7 +111,7 @@ record V3Arguments(ParseResult parsed, ParseResult globalOptions, Map<String, St
                 throw V3CommandException.badArguments(
                         "too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
             }
-            return new Range(key, ByteString.copyFromUtf8(words.get(1)));
+            return new Range(key, bytes(words.get(1)));
         }
         if (!isPrefix && !isOpen) {
             return new Range(key, ByteString.EMPTY);

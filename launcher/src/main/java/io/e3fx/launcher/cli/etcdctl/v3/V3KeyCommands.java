@@ -62,8 +62,8 @@ final class V3KeyCommands {
             throw V3CommandException.badArguments("put command needs only 1 argument when 'ignore-value' is set");
         }
         return PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(words.getFirst()))
-                .setValue(ByteString.copyFromUtf8(words.size() > 1 ? words.get(1) : ""))
+                .setKey(V3Arguments.bytes(words.getFirst()))
+                .setValue(V3Arguments.bytes(words.size() > 1 ? words.get(1) : ""))
                 .setLease(V3LeaseCommands.id(arguments.text(V3Flag.LEASE), "bad lease ID (%s), expecting ID in Hex"))
                 .setPrevKv(arguments.isEnabled(V3Flag.PREV_KV))
                 .setIgnoreValue(arguments.isEnabled(V3Flag.IGNORE_VALUE))

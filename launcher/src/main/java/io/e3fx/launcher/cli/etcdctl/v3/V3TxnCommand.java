@@ -8,10 +8,10 @@ import io.e3fx.messages.Compare.CompareResult;
 import io.e3fx.messages.Compare.CompareTarget;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.os.NativeText;
 import io.e3fx.text.GoFormat;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,8 +42,7 @@ final class V3TxnCommand {
 
     void run(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException {
         session.arguments().positionals(0, "txn command does not accept argument");
-        BufferedReader in =
-                new BufferedReader(new InputStreamReader(session.console().in(), StandardCharsets.UTF_8));
+        BufferedReader in = NativeText.lines(session.console().in());
         TxnRequest.Builder request = TxnRequest.newBuilder();
         for (String line : readSection("compares:", in, session)) {
             request.addCompare(comparison(line));
@@ -132,7 +131,7 @@ final class V3TxnCommand {
         Matcher word = WORD.matcher(line);
         while (word.find()) {
             if (word.group(1) != null) {
-                words.add(new String(GoFormat.unquoted(word.group(1)), StandardCharsets.UTF_8));
+                words.add(NativeText.decode(GoFormat.unquoted(word.group(1))));
             } else {
                 words.add(word.group(2) == null ? word.group(3) : word.group(2));
             }

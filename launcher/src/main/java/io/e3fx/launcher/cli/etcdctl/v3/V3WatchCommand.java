@@ -8,10 +8,9 @@ import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchProgressRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
+import io.e3fx.os.NativeText;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,8 +63,7 @@ final class V3WatchCommand {
     private static void runInteractively(V3Session session, Function<List<String>, V3Arguments> parser)
             throws EtcdException, V3CommandException, IOException, InterruptedException {
         var _ = session.client();
-        BufferedReader in =
-                new BufferedReader(new InputStreamReader(session.console().in(), StandardCharsets.UTF_8));
+        BufferedReader in = NativeText.lines(session.console().in());
         List<V3WatchCommand> watches = new ArrayList<>();
         ExecutorService threads = Executors.newThreadPerTaskExecutor(
                 Thread.ofPlatform().name("watch").daemon().factory());

@@ -1,9 +1,9 @@
 package io.e3fx.node;
 
+import io.e3fx.os.SystemError;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -13,22 +13,18 @@ import java.util.stream.Stream;
  * @param trace the exception to log if it indicates a bug; empty for I/O errors such as a full disk
  */
 record FatalMessage(String line, Optional<Throwable> trace) {
-    /** How Linux, macOS and Windows report a full disk. */
-    private static final Set<String> DISK_FULL =
-            Set.of("No space left on device", "Disk quota exceeded", "There is not enough space on the disk");
-
     private static final int MAX_CAUSES = 10;
 
     static FatalMessage of(String what, Throwable failure) {
         // Search the chain of causes, because Ratis wraps the OS error in exceptions that omit its message.
-        Optional<String> diskFull = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        Optional<SystemError> diskFull = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
-                .flatMap(cause -> DISK_FULL.stream().filter(String.valueOf(cause.getMessage())::contains))
+                .flatMap(cause -> SystemError.fullDiskIn(String.valueOf(cause.getMessage())).stream())
                 .findFirst();
         if (diskFull.isPresent()) {
             // Put the cause first: if the log file is on the full disk, only the start of the line may be written.
             return new FatalMessage(
-                    diskFull.get() + ": free disk space, then restart this member; " + what, Optional.empty());
+                    diskFull.get().text() + ": free disk space, then restart this member; " + what, Optional.empty());
         }
         return failure instanceof IOException
                 ? new FatalMessage("this member is exiting: " + what + ": " + failure.getMessage(), Optional.empty())

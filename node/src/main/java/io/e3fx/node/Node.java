@@ -51,6 +51,8 @@ import io.e3fx.node.tls.PeerTls;
 import io.e3fx.node.tls.SelfSignedCertificate;
 import io.e3fx.node.tls.TlsSettings;
 import io.e3fx.node.tls.TokenSigner;
+import io.e3fx.os.SystemError;
+import io.e3fx.os.SystemError.Step;
 import io.e3fx.text.Durations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,6 +66,7 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -433,14 +436,13 @@ final class Node implements AutoCloseable {
                 probe.setReuseAddress(true);
                 probe.bind(address);
             } catch (BindException e) {
-                String reason = String.valueOf(e.getMessage());
                 throw new IOException(
                         "listen tcp "
                                 + address.getAddress().getHostAddress()
                                 + ":"
                                 + address.getPort()
                                 + ": bind: "
-                                + (reason.contains("in use") ? "address already in use" : reason),
+                                + SystemError.describe(Step.BIND, e).toLowerCase(Locale.ROOT),
                         e);
             }
         }

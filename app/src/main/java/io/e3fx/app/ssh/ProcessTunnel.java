@@ -3,9 +3,9 @@ package io.e3fx.app.ssh;
 import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Tunnel;
+import io.e3fx.client.transport.TunnelException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -136,7 +136,7 @@ public final class ProcessTunnel implements Tunnel {
             socket.close();
             // If the target is unreachable, ssh closes the connection instead of sending a SOCKS error.
             throw route instanceof Route.Ssh && e instanceof SocketException
-                    ? new ConnectException(unreachableText())
+                    ? new TunnelException(unreachableText())
                     : e;
         }
     }
@@ -149,7 +149,7 @@ public final class ProcessTunnel implements Tunnel {
     @Override
     public Proxy proxy(Endpoint member, Duration timeout) throws IOException {
         if (route instanceof Route.Command && !Route.Command.canForward(address(member))) {
-            throw new ConnectException("not forwarded by " + route.name());
+            throw new TunnelException("not forwarded by " + route.name());
         }
         return awaitProxy(timeout);
     }
@@ -176,8 +176,8 @@ public final class ProcessTunnel implements Tunnel {
         throw notConnected();
     }
 
-    private ConnectException notConnected() {
-        return new ConnectException("the tunnel via " + route.name() + " is not connected");
+    private TunnelException notConnected() {
+        return new TunnelException("the tunnel via " + route.name() + " is not connected");
     }
 
     private synchronized void release() {

@@ -127,7 +127,7 @@ final class Roundtrip implements InMemoryServer.HttpSink, Flow.Subscription {
 
     void abort() {
         SocketException reset = new SocketException("Connection reset");
-        fail(new IOException(FailureText.of(reset), reset));
+        fail(new IOException(FailureText.ofTransfer(reset), reset));
     }
 
     void refuse() {

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.bench;
 
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -37,7 +38,7 @@ abstract class BenchConnection implements AutoCloseable {
             throw e;
         } catch (IOException | UnresolvedAddressException e) {
             channel.close();
-            throw new IOException(member + " is unreachable: " + e.getMessage(), e);
+            throw new IOException(member + " is unreachable: " + FailureText.of(e), e);
         }
     }
 

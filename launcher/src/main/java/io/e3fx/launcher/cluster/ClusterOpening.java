@@ -17,6 +17,7 @@ import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.os.SystemError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -250,7 +251,7 @@ record ClusterOpening(
 
     static ClusterException unusable(Path folder, IOException e) {
         String remedy =
-                DiskSpaceWait.mentionsFullDisk(ClusterException.reason(e)) ? "; free disk space and try again" : "";
+                SystemError.fullDiskIn(ClusterException.reason(e)).isPresent() ? "; free disk space and try again" : "";
         return new ClusterException(
                 ClusterRejection.of(ClusterRejection.Reason.FOLDER, folder, ClusterException.reason(e) + remedy), e);
     }

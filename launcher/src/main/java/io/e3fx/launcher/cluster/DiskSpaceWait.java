@@ -1,13 +1,13 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.os.SystemError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 
 /**
  * Tracks the members that are waiting for disk space, and schedules their restarts. If a member crashes while the disk
@@ -26,10 +26,6 @@ final class DiskSpaceWait {
     static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
 
     static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
-
-    /** The error messages for a full disk on Linux, macOS and Windows. */
-    private static final Set<String> DISK_FULL =
-            Set.of("No space left on device", "Disk quota exceeded", "There is not enough space on the disk");
 
     /** The exit status after SIGKILL (128 + 9), which means that the member was killed deliberately. */
     private static final OptionalInt KILLED = OptionalInt.of(137);
@@ -97,11 +93,8 @@ final class DiskSpaceWait {
     private static boolean isCausedByFullDisk(ClusterEvent.Died died, long usableBytes) {
         return !died.exitCode().equals(KILLED)
                 && (usableBytes <= ENOUGH_BYTES
-                        || died.lastLogLines().stream().anyMatch(DiskSpaceWait::mentionsFullDisk));
-    }
-
-    static boolean mentionsFullDisk(String message) {
-        return DISK_FULL.stream().anyMatch(message::contains);
+                        || died.lastLogLines().stream()
+                                .anyMatch(line -> SystemError.fullDiskIn(line).isPresent()));
     }
 
     private static Duration nextBackoff(Duration pause) {

@@ -26,6 +26,7 @@ public final class CommandProcess {
                 "-XX:UserThreadWaitAttemptsAtExit=0",
                 "-Djava.locale.providers=FALLBACK",
                 "-Dpicocli.disable.closures=true",
+                "--enable-native-access=ALL-UNNAMED",
                 "-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"),
                 "-cp",
                 System.getProperty("java.class.path"),

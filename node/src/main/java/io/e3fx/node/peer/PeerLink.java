@@ -2,6 +2,8 @@ package io.e3fx.node.peer;
 
 import io.e3fx.node.faults.Effect;
 import io.e3fx.node.peer.PeerException.Reason;
+import io.e3fx.os.SystemError;
+import io.e3fx.os.SystemError.Step;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -196,10 +198,13 @@ public final class PeerLink implements AutoCloseable {
         PeerException reason;
         List<CompletableFuture<byte[]>> failed;
         synchronized (this) {
-            reason = pendingCallFailure(cause.toString());
+            String problem = SystemError.of(connection == null ? Step.CONNECT : Step.TRANSFER, cause)
+                    .map(SystemError::text)
+                    .orElseGet(cause::toString);
+            reason = pendingCallFailure(problem);
             if (state != State.CLOSED) {
                 state = retryImmediately ? State.CONNECTING : State.FAILING;
-                failureMessage = cause.toString();
+                failureMessage = problem;
             }
             failed = takeCalls();
         }

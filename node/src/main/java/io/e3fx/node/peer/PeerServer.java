@@ -5,6 +5,8 @@ import io.e3fx.node.faults.Direction;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.peer.PeerException.Reason;
 import io.e3fx.node.tls.PeerTls;
+import io.e3fx.os.SystemError;
+import io.e3fx.os.SystemError.Step;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -97,7 +99,8 @@ public final class PeerServer implements AutoCloseable {
             } catch (IOException e) {
                 close();
                 throw new IOException(
-                        "cannot listen on " + address.getHostString() + ":" + address.getPort() + ": " + e.getMessage(),
+                        "cannot listen on " + address.getHostString() + ":" + address.getPort() + ": "
+                                + SystemError.describe(Step.BIND, e),
                         e);
             }
         }

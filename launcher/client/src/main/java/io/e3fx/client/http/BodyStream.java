@@ -138,7 +138,7 @@ public final class BodyStream extends InputStream implements Flow.Subscriber<Lis
             }
             case Part.End _ -> ended = true;
             case Part.Closed _ -> throw new IOException("closed");
-            case Part.Failed failed -> throw new IOException(FailureText.of(failed.cause()), failed.cause());
+            case Part.Failed failed -> throw new IOException(FailureText.ofTransfer(failed.cause()), failed.cause());
         }
     }
 

@@ -5,6 +5,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
+import io.e3fx.client.transport.TunnelException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Inet6Address;
@@ -120,7 +121,7 @@ public final class JettyClient implements AutoCloseable {
             if (!hasBegun.get() || cause instanceof SSLHandshakeException) {
                 throw notSent(cause);
             }
-            throw new IOException(FailureText.of(cause), cause);
+            throw new IOException(FailureText.ofTransfer(cause), cause);
         }
     }
 
@@ -142,7 +143,7 @@ public final class JettyClient implements AutoCloseable {
         }
         if (options.tunnel().isPresent()) {
             String reason = "a host name with an underscore cannot be used through a tunnel; use its IP address";
-            throw new NotSentException(reason, new ConnectException(reason));
+            throw new NotSentException(reason, new TunnelException(reason));
         }
         try {
             InetAddress address = InetAddress.getByName(endpoint.host());

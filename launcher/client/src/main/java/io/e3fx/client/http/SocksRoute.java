@@ -5,8 +5,8 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.Tunnel;
+import io.e3fx.client.transport.TunnelException;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +122,7 @@ final class SocksRoute extends Socks5Proxy {
         public void failed(Throwable failure) {
             // If the member is unreachable, ssh closes the connection instead of sending a SOCKS error.
             boolean isUnreachable = !hasReachedMember && !(failure instanceof TimeoutException);
-            opened.failed(isUnreachable ? new ConnectException(tunnel.unreachableText()).initCause(failure) : failure);
+            opened.failed(isUnreachable ? new TunnelException(tunnel.unreachableText()).initCause(failure) : failure);
         }
     }
 }

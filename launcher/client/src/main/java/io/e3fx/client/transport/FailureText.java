@@ -1,11 +1,13 @@
 package io.e3fx.client.transport;
 
+import io.e3fx.os.SystemError;
+import io.e3fx.os.SystemError.Step;
 import java.io.EOFException;
-import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,6 +42,15 @@ public final class FailureText {
 
     /** Returns a short, human-readable description of a failure. */
     public static String of(Throwable failure) {
+        return of(Step.CONNECT, failure);
+    }
+
+    /** Describes a failure of a connection that was open. */
+    public static String ofTransfer(Throwable failure) {
+        return of(Step.TRANSFER, failure);
+    }
+
+    private static String of(Step step, Throwable failure) {
         for (Throwable t = failure; t != null; t = t.getCause()) {
             if (t instanceof UnresolvedAddressException || t instanceof UnknownHostException) {
                 return UNKNOWN_HOST;
@@ -60,12 +71,18 @@ public final class FailureText {
         return switch (failure) {
             case SocketTimeoutException e when text(e).equals("Connect Timeout") -> CONNECT_TIMEOUT;
             case SSLHandshakeException e -> "TLS handshake failed: " + tlsProblem(e);
-            case ConnectException e ->
-                e.getMessage() == null || e.getMessage().startsWith("Connection refused")
-                        ? "connection refused"
-                        : text(e);
-            default -> isConnectionClosed(failure) ? CONNECTION_CLOSED : text(failure);
+            default ->
+                isConnectionClosed(failure)
+                        ? CONNECTION_CLOSED
+                        : SystemError.of(step, failure)
+                                .map(FailureText::systemProblem)
+                                .orElse(text(failure));
         };
+    }
+
+    private static String systemProblem(SystemError error) {
+        boolean isClosed = error == SystemError.CONNECTION_RESET || error == SystemError.BROKEN_PIPE;
+        return isClosed ? CONNECTION_CLOSED : error.text().toLowerCase(Locale.ROOT);
     }
 
     private static String tlsProblem(Throwable failure) {
@@ -94,12 +111,9 @@ public final class FailureText {
 
     /** Whether the connection was closed before the response was complete. */
     private static boolean isConnectionClosed(Throwable failure) {
-        String message = text(failure);
         return failure instanceof EOFException
                 || failure instanceof ClosedChannelException
-                || failure.getCause() instanceof EOFException
-                || message.contains("Connection reset")
-                || message.contains("Broken pipe");
+                || failure.getCause() instanceof EOFException;
     }
 
     private static String text(Throwable failure) {

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster.spec;
 
+import io.e3fx.os.SystemError;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -48,8 +49,9 @@ public sealed class ClusterException extends Exception permits ClusterInUseExcep
             case AccessDeniedException denied -> denied.getFile() + ": permission denied";
             case FileAlreadyExistsException there -> there.getFile() + " is not a directory";
             case NoSuchFileException missing -> missing.getFile() + ": no such file or directory";
-            case FileSystemException other when other.getReason() != null -> other.getFile() + ": " + other.getReason();
-            default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+            case FileSystemException other
+            when other.getReason() != null -> other.getFile() + ": " + SystemError.inEnglish(other.getReason());
+            default -> e.getMessage() == null ? e.getClass().getSimpleName() : SystemError.inEnglish(e.getMessage());
         };
     }
 }

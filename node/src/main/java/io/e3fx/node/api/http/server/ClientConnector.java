@@ -7,6 +7,8 @@ import io.e3fx.node.api.http.connection.ClientConnection;
 import io.e3fx.node.api.http.connection.ClientEndPoint;
 import io.e3fx.node.api.http.connection.TlsConnection;
 import io.e3fx.node.tls.ServerTls;
+import io.e3fx.os.SystemError;
+import io.e3fx.os.SystemError.Step;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -117,7 +119,7 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
             open();
         } catch (IOException e) {
             Throwable cause = e.getCause() instanceof IOException inner ? inner : e;
-            String reason = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
+            String reason = SystemError.describe(Step.BIND, cause).toLowerCase(Locale.ROOT);
             throw new IOException("listen " + addressText() + ": bind: " + reason, e);
         }
     }

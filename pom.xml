@@ -82,7 +82,9 @@
     <test.argLine/>
     <!-- Test JVMs exit before the optimizing JIT compiler pays off. -->
     <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvmArgs>
-    <test.commonArgs>-Duser.language=en --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} ${test.jvmArgs}</test.commonArgs>
+    <test.commonArgs>-Duser.language=en -Duser.country=US --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} ${test.jvmArgs}</test.commonArgs>
+    <!-- Variables that would lead a test to the user's own cluster or proxy. -->
+    <test.userVariables>E3FX_CLUSTER,E3FX_CONTROL_TOKEN,E3FX_CONTROL_URL,E3FX_EXPORTED,E3FX_LISTEN_ENDPOINTS,ETCDCTL_API,ETCDCTL_CACERT,ETCDCTL_CA_FILE,ETCDCTL_CERT,ETCDCTL_CERT_FILE,ETCDCTL_COMMAND_TIMEOUT,ETCDCTL_DIAL_TIMEOUT,ETCDCTL_ENDPOINT,ETCDCTL_ENDPOINTS,ETCDCTL_KEY,ETCDCTL_KEY_FILE,ETCDCTL_PASSWORD,ETCDCTL_USER,ETCDCTL_USERNAME,ETCDCTL_WRITE_OUT,ALL_PROXY,HTTPS_PROXY,HTTP_PROXY,all_proxy,http_proxy,https_proxy</test.userVariables>
     <!-- JVMs that run test classes in parallel. At most 3: see FreePorts. -->
     <test.forks>3</test.forks>
     <!-- An order that starts the slowest classes early. -->
@@ -222,6 +224,8 @@
             <trimStackTrace>false</trimStackTrace>
             <argLine>${test.commonArgs} ${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
+            <excludedEnvironmentVariables>${test.userVariables}</excludedEnvironmentVariables>
+            <environmentVariables><E3FX_HOME>${project.build.directory}/test-home</E3FX_HOME></environmentVariables>
             <systemPropertyVariables>
               <e3fx.node.lib>${e3fx.node.lib}</e3fx.node.lib>
             </systemPropertyVariables>
@@ -238,6 +242,8 @@
             <trimStackTrace>false</trimStackTrace>
             <argLine>${test.commonArgs} ${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
+            <excludedEnvironmentVariables>${test.userVariables}</excludedEnvironmentVariables>
+            <environmentVariables><E3FX_HOME>${project.build.directory}/test-home</E3FX_HOME></environmentVariables>
             <!-- The first value orders the classes. On its own, it would also reorder their methods. -->
             <runOrder>${it.runOrder},filesystem</runOrder>
             <systemPropertyVariables>
@@ -292,13 +298,34 @@
 
   <profiles>
     <profile>
-      <!-- For .ci/run: lint, and the default, long and display tests in one build. Needs a display. -->
+      <!-- Java encodes file names and arguments in the locale's charset, and the tests have non-ASCII ones. -->
+      <id>utf-8</id>
+      <activation>
+        <os><name>linux</name></os>
+        <property><name>sun.jnu.encoding</name><value>!UTF-8</value></property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables></configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration><environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- For the second stage of .ci/run: lint, and the long, client and display tests in one build. Needs a display. -->
       <id>ci</id>
       <properties>
         <lint.skip>false</lint.skip>
-        <test.excludedGroups>clients</test.excludedGroups>
-        <!-- Only the display tests may depend on a display. -->
-        <surefire.excludedEnvironmentVariables>DISPLAY</surefire.excludedEnvironmentVariables>
+        <test.groups>clients,long</test.groups>
+        <test.excludedGroups/>
       </properties>
       <build>
         <plugins>
@@ -308,7 +335,8 @@
             <executions>
               <execution>
                 <id>default</id>
-                <configuration><excludedEnvironmentVariables>DISPLAY</excludedEnvironmentVariables></configuration>
+                <!-- Only the display tests may depend on a display. -->
+                <configuration><excludedEnvironmentVariables>DISPLAY,${test.userVariables}</excludedEnvironmentVariables></configuration>
               </execution>
             </executions>
           </plugin>

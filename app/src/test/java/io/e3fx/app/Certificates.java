@@ -1,6 +1,7 @@
 package io.e3fx.app;
 
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -49,13 +50,13 @@ record Certificates(Path folder) {
 
     /** Replaces the server's certificate by a self-signed one with an empty subject and issuer. */
     void removeServerNames() throws IOException, InterruptedException {
-        run(List.of(("openssl req -x509 -key server.key -out server.crt -days 2 -subj / -config /dev/null"
+        run(List.of(("req -x509 -key server.key -out server.crt -days 2 -subj / -config /dev/null"
                         + " -addext subjectAltName=critical,IP:127.0.0.1")
                 .split(" ")));
     }
 
     private void make(String name, List<String> more) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes"));
+        List<String> command = new ArrayList<>(List.of("req", "-x509", "-newkey", "rsa:2048", "-nodes"));
         command.addAll(List.of("-days", "2", "-subj", "/CN=" + name));
         command.addAll(List.of("-keyout", name + ".key", "-out", name + ".crt"));
         if (!name.equals("ca")) {
@@ -65,7 +66,9 @@ record Certificates(Path folder) {
         run(command);
     }
 
-    private void run(List<String> command) throws IOException, InterruptedException {
+    private void run(List<String> arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(arguments);
+        command.addFirst(ExternalProgram.OPENSSL.path());
         Process process = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)

@@ -1,5 +1,7 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.search.SearchTool;
@@ -8,6 +10,7 @@ import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -34,7 +37,6 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -53,9 +55,9 @@ import org.testfx.api.FxRobot;
  */
 @ExtendWith(FxExtension.class)
 @EnabledOnOs(OS.LINUX)
-@EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
 @TestMethodOrder(MethodOrderer.MethodName.class)
 @Timeout(value = 1, unit = TimeUnit.HOURS)
+@Needs({ETCD, ETCDCTL})
 class DistanceBenchmark {
 
     private static final int DIRECTORIES = 60;
@@ -108,7 +110,7 @@ class DistanceBenchmark {
                         .mapToObj(number -> "/imported/key%06d=%s".formatted(number, "x".repeat(VALUE_BYTES)))
                         .toList());
 
-        Run etcdctl = run(etcd, "etcdctl", "--command-timeout=10m", "get", "/", "--prefix", "-w", "json");
+        Run etcdctl = run(etcd, ETCDCTL.path(), "--command-timeout=10m", "get", "/", "--prefix", "-w", "json");
         report("`etcdctl get / --prefix -w json`", scale, etcdctl, etcdctl);
         assertThat(matches(etcdctl.output(), "\"count\":(\\d+)")).containsExactly(String.valueOf(keys(scale)));
 
@@ -171,7 +173,7 @@ class DistanceBenchmark {
                 app.open(other);
                 measureTraffic("a hidden tab", etcd);
             }
-            Process watch = builder(etcd, "etcdctl", "watch", "/", "--prefix")
+            Process watch = builder(etcd, ETCDCTL.path(), "watch", "/", "--prefix")
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try {

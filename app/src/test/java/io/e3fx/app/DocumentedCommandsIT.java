@@ -1,5 +1,10 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.BASH;
+import static io.e3fx.testkit.ExternalProgram.CURL;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
+import static io.e3fx.testkit.ExternalProgram.IP;
+import static io.e3fx.testkit.ExternalProgram.UNSHARE;
 import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -9,6 +14,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.testkit.DefaultPorts;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +47,7 @@ import org.testfx.api.FxRobot;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "a network namespace has the default ports free")
 @ExtendWith({FxExtension.class, DefaultPorts.class})
 @Tag("long")
+@Needs({BASH, CURL})
 class DocumentedCommandsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(120);
 
@@ -54,16 +61,13 @@ class DocumentedCommandsIT {
 
     @Test
     @Timeout(300)
+    @Needs({ETCDCTL, IP, UNSHARE})
     void documentedCommandsProduceDocumentedOutput() throws IOException, InterruptedException {
         assumeThat(Terminal.isPossible())
-                .as("unprivileged network namespaces are available (Debian: iproute2)")
+                .as("unprivileged network namespaces are available")
                 .isTrue();
         prepareBuild();
         try (Terminal terminal = Terminal.isolated(folder)) {
-            assumeThat(terminal.type("which curl etcdctl && /sbin/ldconfig -p | grep gtk-3")
-                            .status())
-                    .as("the dependencies are installed (Debian: curl, etcd-client, libgtk-3-0)")
-                    .isZero();
             ManualPage.BLOCK
                     .matcher(Files.readString(Path.of("../README.md")))
                     .results()
@@ -90,9 +94,6 @@ class DocumentedCommandsIT {
             return wiring;
         }));
         try (Terminal terminal = Terminal.open(folder)) {
-            assumeThat(terminal.type("which curl").status())
-                    .as("curl is installed")
-                    .isZero();
             follow(new ManualPage(Path.of("../docs/tutorial.md"), driver), driver, terminal);
         } finally {
             driver.close();

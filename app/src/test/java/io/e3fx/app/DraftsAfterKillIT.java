@@ -1,8 +1,9 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.e3fx.testkit.Needs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a draft survives when the app's process is killed during an edit. */
 @Tag("long")
+@Needs(ETCD)
 class DraftsAfterKillIT {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -34,7 +36,6 @@ class DraftsAfterKillIT {
     @Test
     @Timeout(180)
     void restoresDraftAfterKill() throws IOException, InterruptedException {
-        assumeTrue(RealEtcd.isInstalled(), "the real etcd is not installed (Debian: etcd-server)");
         RealEtcd etcd = RealEtcd.in(Files.createDirectory(folder.resolve("etcd")));
         Path home = Files.createDirectory(folder.resolve("home"));
         try {

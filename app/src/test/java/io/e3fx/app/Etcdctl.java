@@ -3,6 +3,7 @@ package io.e3fx.app;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.util.List;
 
@@ -13,7 +14,8 @@ final class Etcdctl {
 
     /** Runs etcdctl, expects success, and returns its output. */
     static String run(List<String> arguments) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder("etcdctl", "--dial-timeout=30s", "--command-timeout=30s");
+        ProcessBuilder builder =
+                new ProcessBuilder(ExternalProgram.ETCDCTL.path(), "--dial-timeout=30s", "--command-timeout=30s");
         builder.command().addAll(arguments);
         builder.environment().put("ETCDCTL_API", "3");
         Process process = builder.redirectErrorStream(true).start();

@@ -1,5 +1,7 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.CURL;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.shell.settings.Settings;
@@ -7,6 +9,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.testkit.DefaultPorts;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +34,7 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 @Tag("long")
 @ExtendWith(DefaultPorts.class)
+@Needs({CURL, ETCDCTL})
 class LocalCardsIT {
 
     private static final Duration START = Duration.ofSeconds(60);
@@ -169,14 +173,12 @@ class LocalCardsIT {
                         .toList());
         assertThat(lines).hasSize(5);
         for (String line : lines) {
-            if (line.startsWith("curl") || OneMember.isEtcdInstalled()) {
-                ProcessBuilder shell = new ProcessBuilder("sh", "-c", line);
-                shell.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));
-                Process run = shell.redirectErrorStream(true).start();
-                String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                assertThat(run.waitFor()).as("%s: %s", line, output).isZero();
-                assertThat(output).containsAnyOf("OK", "world", "d29ybGQ=");
-            }
+            ProcessBuilder shell = new ProcessBuilder("sh", "-c", line);
+            shell.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));
+            Process run = shell.redirectErrorStream(true).start();
+            String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(run.waitFor()).as("%s: %s", line, output).isZero();
+            assertThat(output).containsAnyOf("OK", "world", "d29ybGQ=");
         }
     }
 

@@ -7,6 +7,7 @@ import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.testkit.ExternalProgram;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /** A single-member cluster started outside the app: real etcd or an e3fx member, with the same flags. */
 public final class OneMember implements AutoCloseable {
@@ -65,12 +65,6 @@ public final class OneMember implements AutoCloseable {
         this.process = start();
     }
 
-    /** Whether an {@code etcd} executable is on the PATH. The tests expect version 3.4, as in Debian's etcd-server. */
-    public static boolean isEtcdInstalled() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "etcd")));
-    }
-
     /** Starts real etcd with the v2 API enabled. */
     public static OneMember ofEtcd(Path folder) throws IOException {
         return new OneMember(etcd(), folder, 0);
@@ -83,7 +77,7 @@ public final class OneMember implements AutoCloseable {
 
     /** Starts v3-only etcd that advertises {@code advertisedPort}, unless that is 0. */
     static OneMember ofEtcdWithoutV2(Path folder, int advertisedPort, String... flags) throws IOException {
-        List<String> program = new ArrayList<>(List.of("etcd", "--enable-v2=false"));
+        List<String> program = new ArrayList<>(List.of(ExternalProgram.ETCD.path(), "--enable-v2=false"));
         program.addAll(List.of(flags));
         return new OneMember(program, folder, advertisedPort);
     }
@@ -91,7 +85,11 @@ public final class OneMember implements AutoCloseable {
     /** Starts v3-only etcd that requires client certificates, as in a Kubernetes cluster. */
     static OneMember ofEtcdWithoutV2(Path folder, Certificates certificates) throws IOException {
         return new OneMember(
-                List.of("etcd", "--enable-v2=false"), folder, 0, FreePorts.next(), Optional.of(certificates));
+                List.of(ExternalProgram.ETCD.path(), "--enable-v2=false"),
+                folder,
+                0,
+                FreePorts.next(),
+                Optional.of(certificates));
     }
 
     /** Starts an e3fx member that requires client certificates. */
@@ -210,7 +208,7 @@ public final class OneMember implements AutoCloseable {
     }
 
     private static List<String> etcd() {
-        return List.of("etcd", "--enable-v2=true");
+        return List.of(ExternalProgram.ETCD.path(), "--enable-v2=true");
     }
 
     private static List<String> ours() throws IOException {

@@ -3,6 +3,7 @@ package io.e3fx.app;
 import com.sun.javafx.tk.Toolkit;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -97,7 +98,7 @@ final class ProcessDriver extends Driver {
 
     /** Runs the real curl and returns its output. */
     static String curl(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("curl", "-s", "-S", "-L"));
+        List<String> command = new ArrayList<>(List.of(ExternalProgram.CURL.path(), "-s", "-S", "-L"));
         command.addAll(List.of(arguments));
         try {
             Process process =

@@ -12,10 +12,6 @@ public final class RealEtcd {
         this.member = member;
     }
 
-    public static boolean isInstalled() {
-        return OneMember.isEtcdInstalled();
-    }
-
     public static RealEtcd in(Path folder) throws IOException {
         return new RealEtcd(OneMember.ofEtcd(folder));
     }

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.Session;
@@ -14,6 +15,7 @@ import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.FreePorts;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -29,13 +31,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Needs an etcd that lists a learner as a voter once its peer URLs have changed, such as Debian's 3.4.23. */
 @Tag("long")
 @Timeout(120)
-@EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
+@Needs(ETCD)
 class RealEtcdMembershipIT {
 
     @TempDir
@@ -149,7 +150,7 @@ class RealEtcdMembershipIT {
                 .mapToObj(i -> "etcd" + i + "=" + peerUrl(i))
                 .collect(Collectors.joining(","));
         ProcessBuilder builder = new ProcessBuilder(
-                        "etcd",
+                        ETCD.path(),
                         "--name=etcd" + index,
                         "--data-dir=" + folder.resolve("etcd" + index),
                         "--listen-peer-urls=" + peerUrl(index),

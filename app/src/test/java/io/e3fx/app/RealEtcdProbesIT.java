@@ -1,5 +1,7 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.OPENSSL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.Session;
@@ -10,6 +12,7 @@ import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.health.MemberFacts;
+import io.e3fx.testkit.Needs;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs({ETCD, OPENSSL})
 class RealEtcdProbesIT {
 
     @Test

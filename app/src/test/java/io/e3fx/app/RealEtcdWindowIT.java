@@ -1,5 +1,8 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.CURL;
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.AppCommand;
@@ -11,6 +14,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +32,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
@@ -39,7 +42,7 @@ import org.testfx.api.FxRobot;
  */
 @Tag("long")
 @ExtendWith(FxExtension.class)
-@EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
+@Needs({ETCD, ETCDCTL, CURL})
 class RealEtcdWindowIT {
 
     private static final String VALUE = "x".repeat(2_100);

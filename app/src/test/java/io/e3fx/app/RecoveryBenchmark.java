@@ -12,6 +12,7 @@ import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.snapshot.Wal;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -165,8 +166,12 @@ class RecoveryBenchmark {
     private double restoreAndStart(Path file, long expectedCount) throws Exception {
         Path restored = Files.createDirectory(folder.resolve("restored"));
         long startedAt = System.nanoTime();
-        var _ = output(
-                start("etcdutl", "snapshot", "restore", file.toString(), "--data-dir=" + restored.resolve("data")));
+        var _ = output(start(
+                ExternalProgram.ETCDUTL.path(),
+                "snapshot",
+                "restore",
+                file.toString(),
+                "--data-dir=" + restored.resolve("data")));
         double restoreSeconds = secondsSince(startedAt);
         try (OneMember etcd = OneMember.ofEtcdWithoutV2(restored, QUOTA).awaitReady()) {
             double seconds = secondsSince(startedAt);

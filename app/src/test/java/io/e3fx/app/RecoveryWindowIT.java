@@ -1,5 +1,8 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.CURL;
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -8,6 +11,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.snapshot.SnapshotFile;
+import io.e3fx.testkit.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +24,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
@@ -28,7 +31,7 @@ import org.testfx.api.FxRobot;
 /** The data directory of a real etcd that was killed after a delete, a compaction and a defragmentation. */
 @Tag("long")
 @ExtendWith(FxExtension.class)
-@EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
+@Needs({ETCD, ETCDCTL, CURL})
 class RecoveryWindowIT {
 
     private static final String SEGMENT = "member/wal/0000000000000000-0000000000000000.wal";

@@ -1,7 +1,5 @@
 package io.e3fx.app;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +23,6 @@ public final class SharedMembers implements AutoCloseable {
     }
 
     public List<Endpoint> endpoints(Kind kind) throws IOException, InterruptedException {
-        assumeTrue(kind == Kind.OURS || OneMember.isEtcdInstalled(), "etcd is not installed (Debian: etcd-server)");
         if (!members.containsKey(kind)) {
             Path own = folder.resolve(kind.name());
             members.put(kind, kind == Kind.OURS ? OneMember.ofOursWith(own, "--bcrypt-cost=4") : OneMember.ofEtcd(own));

@@ -13,6 +13,7 @@ import io.e3fx.messages.KeyValue;
 import io.e3fx.snapshot.Change;
 import io.e3fx.snapshot.SnapshotInfo;
 import io.e3fx.snapshot.SnapshotStream;
+import io.e3fx.testkit.ExternalProgram;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,10 +82,10 @@ class SnapshotBenchmark {
         String cluster = "--initial-cluster=default=" + peer;
         String advertised = "--initial-advertise-peer-urls=" + peer;
         long startedAt = System.nanoTime();
-        var _ = run("etcdutl", "snapshot", "restore", file.toString(), data, cluster, advertised);
+        var _ = run(ExternalProgram.ETCDUTL.path(), "snapshot", "restore", file.toString(), data, cluster, advertised);
         double restored = secondsSince(startedAt);
         Process etcd = new ProcessBuilder(
-                        "etcd",
+                        ExternalProgram.ETCD.path(),
                         data,
                         cluster,
                         advertised,
@@ -99,7 +100,7 @@ class SnapshotBenchmark {
             // etcd may still be starting, but one attempt is enough. It accepts the connection while it loads its
             // index, and etcdctl waits for the response.
             assertThat(run(
-                            "etcdctl",
+                            ExternalProgram.ETCDCTL.path(),
                             "--endpoints=" + client,
                             "--dial-timeout=" + DEADLINE.toSeconds() + "s",
                             "--command-timeout=" + DEADLINE.toSeconds() + "s",

@@ -1,5 +1,10 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.OPENSSL;
+import static io.e3fx.testkit.ExternalProgram.SSH;
+import static io.e3fx.testkit.ExternalProgram.SSHD;
+import static io.e3fx.testkit.ExternalProgram.SSH_KEYGEN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,6 +38,7 @@ import io.e3fx.client.transport.Tunnel;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.testkit.FreePorts;
+import io.e3fx.testkit.Needs;
 import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +67,7 @@ import org.testfx.util.WaitForAsyncUtils;
 
 /** Tests SSH tunnels with the system's ssh, a real sshd, and real etcd with and without TLS. */
 @Timeout(120)
+@Needs({ETCD, OPENSSL, SSH, SSH_KEYGEN, SSHD})
 class SshTunnelIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.testkit.ExternalProgram;
 import io.e3fx.testkit.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -32,9 +33,9 @@ final class Sshd implements AutoCloseable {
         Path sudo = Files.writeString(
                 folder.resolve("sudo"), "#!/bin/sh\nprintf %s \"$*\" | tee -a \"$0.log\" >&2; shift; \"$@\"\n");
         Files.setPosixFilePermissions(sudo, PosixFilePermissions.fromString("rwx------"));
-        run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "host");
-        run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "plain");
-        run("ssh-keygen", "-q", "-t", "ed25519", "-a", "1", "-N", PASSPHRASE, "-f", "locked");
+        run(ExternalProgram.SSH_KEYGEN.path(), "-q", "-t", "ed25519", "-N", "", "-f", "host");
+        run(ExternalProgram.SSH_KEYGEN.path(), "-q", "-t", "ed25519", "-N", "", "-f", "plain");
+        run(ExternalProgram.SSH_KEYGEN.path(), "-q", "-t", "ed25519", "-a", "1", "-N", PASSPHRASE, "-f", "locked");
         Files.writeString(folder.resolve("authorized"), publicKey("plain") + publicKey("locked"));
         Path config = Files.writeString(folder.resolve("sshd_config"), """
                 ListenAddress 127.0.0.1:%1$d
@@ -53,7 +54,7 @@ final class Sshd implements AutoCloseable {
             // running.
             Files.createDirectories(Path.of("/run/sshd"));
         }
-        process = new ProcessBuilder("/usr/sbin/sshd", "-D", "-e", "-f", config.toString())
+        process = new ProcessBuilder(ExternalProgram.SSHD.path(), "-D", "-e", "-f", config.toString())
                 .redirectErrorStream(true)
                 .start();
         BufferedReader log = process.inputReader();
@@ -92,7 +93,7 @@ final class Sshd implements AutoCloseable {
                   UserKnownHostsFile %4$s/known_hosts
                   GlobalKnownHostsFile /dev/null
                 """.formatted(folder, port, USER, home));
-        return List.of("ssh", "-F", config.toString());
+        return List.of(ExternalProgram.SSH.path(), "-F", config.toString());
     }
 
     String publicKey(String name) throws IOException {
@@ -100,7 +101,7 @@ final class Sshd implements AutoCloseable {
     }
 
     String fingerprint() throws IOException, InterruptedException {
-        return run("ssh-keygen", "-l", "-f", "host.pub").split(" ", -1)[1];
+        return run(ExternalProgram.SSH_KEYGEN.path(), "-l", "-f", "host.pub").split(" ", -1)[1];
     }
 
     void dropConnections() {

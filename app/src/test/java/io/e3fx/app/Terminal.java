@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.testkit.ExternalProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,19 +48,20 @@ final class Terminal implements AutoCloseable {
 
     /** Opens a session that shares this process's network. */
     static Terminal open(Path folder) throws IOException {
-        return new Terminal(folder, "bash", "--norc");
+        return new Terminal(folder, ExternalProgram.BASH.path(), "--norc");
     }
 
     /** Opens a session with its own network namespace, in which the default ports are free. */
     static Terminal isolated(Path folder) throws IOException {
-        Terminal terminal = new Terminal(folder, "unshare", "-Urn", "bash", "--norc");
+        Terminal terminal =
+                new Terminal(folder, ExternalProgram.UNSHARE.path(), "-Urn", ExternalProgram.BASH.path(), "--norc");
         terminal.type("set -m; " + NETWORK);
         return terminal;
     }
 
     /** Whether this system lets users create network namespaces. */
     static boolean isPossible() throws IOException, InterruptedException {
-        return new ProcessBuilder("unshare", "-Urn", "sh", "-c", NETWORK)
+        return new ProcessBuilder(ExternalProgram.UNSHARE.path(), "-Urn", "sh", "-c", NETWORK)
                         .start()
                         .waitFor()
                 == 0;

@@ -1,10 +1,14 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.CURL;
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.OPENSSL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.testkit.Needs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +20,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
@@ -24,6 +27,7 @@ import org.testfx.api.FxRobot;
 /** Tests connecting with client certificates, which the test kit does not simulate. */
 @ExtendWith(FxExtension.class)
 @Tag("long")
+@Needs(OPENSSL)
 class TlsWindowIT {
 
     @TempDir
@@ -55,7 +59,7 @@ class TlsWindowIT {
     }
 
     @Test
-    @EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
+    @Needs({ETCD, CURL})
     void opensAKubernetesEtcdWithClientCertificates() throws Exception {
         Certificates certificates = Certificates.in(folder.resolve("pki"));
         member = OneMember.ofEtcdWithoutV2(folder.resolve("m"), certificates);

@@ -1,9 +1,9 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.check.CheckResult;
@@ -29,6 +29,7 @@ import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.testkit.FreePorts;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +40,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +48,7 @@ import org.testfx.util.WaitForAsyncUtils;
 
 /** Connecting to the v3 API of the real etcd: ports, TLS, keepalive and resumed watches. */
 @Timeout(120)
+@Needs(ETCD)
 class V3ConnectionIT {
 
     @TempDir
@@ -58,11 +59,6 @@ class V3ConnectionIT {
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final List<String> etcdctlFlags = new ArrayList<>();
     private OneMember member;
-
-    @BeforeEach
-    void needsEtcd() {
-        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
-    }
 
     @AfterEach
     void close() throws Exception {
@@ -117,7 +113,7 @@ class V3ConnectionIT {
         start();
         String address = "127.0.0.1:" + FreePorts.next();
         Process proxy = new ProcessBuilder(
-                        "etcd",
+                        ETCD.path(),
                         "grpc-proxy",
                         "start",
                         "--endpoints=" + member.url(),

@@ -1,5 +1,7 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
@@ -24,6 +26,7 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.testkit.Needs;
 import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +50,6 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
@@ -102,7 +104,7 @@ class WindowBenchmark {
      * take at most twice as long, plus 200 ms. Both times are medians of five runs.
      */
     @Test
-    @EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
+    @Needs({ETCD, ETCDCTL})
     void measuresListingOfAMillionKeysOnRealEtcd() throws Exception {
         member.close();
         member = OneMember.ofEtcdWithoutV2(Files.createTempDirectory(home, "etcd"), "--max-txn-ops=1000")
@@ -161,7 +163,7 @@ class WindowBenchmark {
                                     .isPresent());
             long start = System.nanoTime();
             Process etcdctl = new ProcessBuilder(
-                            "etcdctl",
+                            ETCDCTL.path(),
                             "--endpoints=" + member.url(),
                             "get",
                             prefix,

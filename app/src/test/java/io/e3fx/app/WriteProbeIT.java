@@ -1,7 +1,8 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.AddressMap;
@@ -23,6 +24,7 @@ import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmType;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
+import io.e3fx.testkit.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** Tests that the write probe goes through the Raft log and changes no data, on both etcd and e3fx. */
+@Needs(ETCDCTL)
 class WriteProbeIT {
 
     private static final int PROBES = 5;
@@ -50,8 +53,8 @@ class WriteProbeIT {
     }
 
     @Test
+    @Needs(ETCD)
     void writeProbeIsCommittedByRealEtcd() throws Exception {
-        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed");
         try (OneMember member = OneMember.ofEtcd(folder)) {
             check(member.awaitReady());
         }

@@ -1,16 +1,18 @@
 package io.e3fx.node;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
+import static io.e3fx.testkit.ExternalProgram.ETCDUTL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.files.Folders;
 import io.e3fx.snapshot.DataDirectory;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.Wal;
+import io.e3fx.testkit.Needs;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Starts members on the directories that the real {@code snapshot restore} writes. */
 @Timeout(120)
+@Needs({ETCD, ETCDCTL})
 class RestoredDirectoryIT {
     @TempDir
     static Path shared;
@@ -44,7 +47,6 @@ class RestoredDirectoryIT {
     /** Saves snapshots in which the key {@code a} is "old" and "new", and one with auth and a lease. */
     @BeforeAll
     static void saveSnapshots() throws Exception {
-        assumeTrue(isInstalled("etcd") && isInstalled("etcdctl"), "needs etcd and etcdctl");
         String url = StartedNode.freeUrl();
         Process etcd = startEtcd(shared.resolve("data"), url);
         try {
@@ -306,7 +308,7 @@ class RestoredDirectoryIT {
 
     private Path restore(String snapshot, String name, String... flags) throws Exception {
         Path data = folder.resolve(name);
-        String tool = isInstalled("etcdutl") ? "etcdutl" : "etcdctl";
+        String tool = (ETCDUTL.isInstalled() ? ETCDUTL : ETCDCTL).path();
         run(List.of(tool, "snapshot", "restore", shared.resolve(snapshot).toString(), "--data-dir=" + data), flags);
         return data;
     }
@@ -314,7 +316,7 @@ class RestoredDirectoryIT {
     private static Process startEtcd(Path data, String url, String... flags) throws IOException {
         return launch(
                 List.of(
-                        "etcd",
+                        ETCD.path(),
                         "--data-dir=" + data,
                         "--listen-peer-urls=" + StartedNode.freeUrl(),
                         "--listen-client-urls=" + url,
@@ -344,7 +346,9 @@ class RestoredDirectoryIT {
     }
 
     private static String ctl(String url, String... arguments) throws Exception {
-        return run(List.of("etcdctl", "--endpoints=" + url, "--dial-timeout=30s", "--command-timeout=30s"), arguments);
+        return run(
+                List.of(ETCDCTL.path(), "--endpoints=" + url, "--dial-timeout=30s", "--command-timeout=30s"),
+                arguments);
     }
 
     private static String run(List<String> command, String... arguments) throws Exception {
@@ -359,11 +363,6 @@ class RestoredDirectoryIT {
                 Stream.concat(command.stream(), Stream.of(arguments)).toList());
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
         return builder.redirectErrorStream(true).start();
-    }
-
-    private static boolean isInstalled(String program) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
 
     private static Map<Path, Long> checksums(Path data) throws IOException {

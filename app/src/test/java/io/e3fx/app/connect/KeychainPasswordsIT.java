@@ -1,11 +1,13 @@
 package io.e3fx.app.connect;
 
+import static io.e3fx.testkit.ExternalProgram.DBUS_RUN_SESSION;
+import static io.e3fx.testkit.ExternalProgram.DBUS_SEND;
+import static io.e3fx.testkit.ExternalProgram.GNOME_KEYRING;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +17,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stores passwords in GNOME Keyring, on a private session bus. */
+@Needs({DBUS_RUN_SESSION, DBUS_SEND, GNOME_KEYRING})
 class KeychainPasswordsIT {
 
     private static final String PASSWORD = "p\u00e4ss \"word\"";
-    private static final Path KEYCHAIN = Path.of("/usr/bin/gnome-keyring-daemon");
 
     private static final String UNLOCK = "printf x | gnome-keyring-daemon --unlock --components=secrets >&2";
 
@@ -45,9 +47,8 @@ class KeychainPasswordsIT {
 
     /** Runs a shell script, whose arguments start {@link #main}, with an unlocked keyring. Returns its output. */
     private List<String> session(String script) throws IOException, InterruptedException {
-        assumeTrue(Files.exists(KEYCHAIN), "GNOME's keychain is not installed (gnome-keyring)");
         ProcessBuilder session = new ProcessBuilder(
-                        "dbus-run-session",
+                        DBUS_RUN_SESSION.path(),
                         "--",
                         "sh",
                         "-c",

@@ -1,10 +1,10 @@
 package io.e3fx.app.copyas;
 
+import static io.e3fx.testkit.ExternalProgram.CURL;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.e3fx.app.OneMember;
 import io.e3fx.app.SharedMembers;
 import io.e3fx.app.SharedMembers.Kind;
 import io.e3fx.app.copyas.RequestText.Program;
@@ -27,6 +27,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cli.eject.Quoting;
+import io.e3fx.testkit.Needs;
 import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the generated v3 commands in a shell, against our members and real etcd. */
 @Tag("long")
+@Needs({CURL, ETCDCTL})
 class V3LinesIT {
 
     private static final ApiRequests V3 = new ApiRequests(ApiVersion.V3);
@@ -85,7 +87,6 @@ class V3LinesIT {
     }
 
     private void start(Kind kind) throws Exception {
-        assumeTrue(OneMember.isEtcdInstalled(), "etcdctl and etcd are not installed (Debian: etcd)");
         List<Endpoint> endpoints = members.endpoints(kind);
         client = new V3Client(endpoints, ClientOptions.defaults());
         text = new RequestText(endpoints.getFirst());

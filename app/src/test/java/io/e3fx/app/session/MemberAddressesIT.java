@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.CuttableProxy;
@@ -18,6 +19,7 @@ import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.testkit.Needs;
 import io.e3fx.testkit.Writes;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a session that reaches real etcd through a mapped port. */
 @Tag("long")
+@Needs(ETCD)
 class MemberAddressesIT {
 
     private final BlockingQueue<ObservedCluster> views = new LinkedBlockingQueue<>();

@@ -1,9 +1,9 @@
 package io.e3fx.app.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.os.OperatingSystem;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,19 +27,19 @@ class LoginPathTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            /bin/bash, .bash_profile, export PATH="$HOME/my tools:$PATH"
-            /bin/zsh, .zshrc, export PATH="$HOME/my tools:$PATH"
-            /usr/bin/fish, .config/fish/config.fish, set -x PATH "$HOME/my tools" $PATH
+            BASH, .bash_profile, export PATH="$HOME/my tools:$PATH"
+            ZSH, .zshrc, export PATH="$HOME/my tools:$PATH"
+            FISH, .config/fish/config.fish, set -x PATH "$HOME/my tools" $PATH
             """)
-    void findsProgramAndItsPluginThroughStartupFile(Path shell, String file, String line) throws Exception {
-        assumeThat(shell).as("the shell is installed (Debian: zsh, fish)").isExecutable();
+    void findsProgramAndItsPluginThroughStartupFile(ExternalProgram shell, String file, String line) throws Exception {
         script(file, "echo Welcome\n" + line);
         script("my tools/tunnel-program", "plugin \"$1\"");
         script("my tools/plugin", "echo \"plugin: $1\"");
         // fish would otherwise generate its completions in the background, and outlive the test.
         Files.createDirectories(home.resolve(".local/share/fish/generated_completions"));
         Files.createDirectories(home.resolve(".cache/fish/generated_completions"));
-        Path withHome = script("shell", "exec env -i HOME='" + home + "' PATH=/usr/bin:/bin " + shell + " \"$@\"");
+        Path withHome =
+                script("shell", "exec env -i HOME='" + home + "' PATH=/usr/bin:/bin '" + shell.path() + "' \"$@\"");
 
         Process process = fromFinder(withHome, TIMEOUT).builder(COMMAND).start();
 

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.undo;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
@@ -21,6 +21,7 @@ import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * delayed on a real connection.
  */
 @Tag("long")
+@Needs(ETCD)
 class RealEtcdV3WritesIT extends V3WritesScenarios {
 
     private static OneMember member;
@@ -48,7 +50,6 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
         member = OneMember.ofEtcdWithoutV2(folder);
         member.awaitReady();
     }

@@ -2,7 +2,6 @@ package io.e3fx.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
@@ -29,11 +28,11 @@ import io.e3fx.client.v3.range.KeyExpirations;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.tree.ChangeStream;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.testkit.ExternalProgram;
 import io.e3fx.testkit.Writes;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,8 +81,8 @@ class ClusterLoadIT {
     @BeforeAll
     static void startMembers(@TempDir Path folder) throws Exception {
         start(Kind.OURS, NodeRuntime.find().command(List.of(), List.of()), folder);
-        if (RealEtcdCluster.isInstalled()) {
-            start(Kind.REAL, List.of("etcd"), folder);
+        if (ExternalProgram.ETCD.isInstalled()) {
+            start(Kind.REAL, List.of(ExternalProgram.ETCD.path()), folder);
         }
         for (V3Client member : WRITERS.values()) {
             ClusterFixture.await("the member is ready", ClusterFixture.TIMEOUT, () -> isReady(member));
@@ -392,7 +391,9 @@ class ClusterLoadIT {
     }
 
     private void connect(Kind kind) {
-        assumeThat(WRITERS).as("etcd is installed").containsKey(kind);
+        if (kind == Kind.REAL) {
+            ExternalProgram.ETCD.require();
+        }
         writer = WRITERS.get(kind);
         client = new V3Client(
                 writer.endpoints(), ClientOptions.defaults().withListener((_, _, _) -> requests.incrementAndGet()));

@@ -1,11 +1,11 @@
 package io.e3fx.client.v3;
 
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.launcher.cluster.RealEtcdCluster;
+import io.e3fx.testkit.Needs;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,8 +20,8 @@ abstract class ProcessContract extends ClientContract {
 
     @Test
     @Order(1) // Runs first, while the database is still small.
+    @Needs(ETCDCTL)
     void etcdctlRestoresASnapshot(@TempDir Path folder) throws Exception {
-        assumeThat(RealEtcdCluster.isInstalled()).as("etcd is installed").isTrue();
         try (V3Client client = connect(options().withWriteRule(() -> false))) {
             Endpoint member = servers().endpoints().getFirst();
             Maintenance maintenance = client.maintenance();
@@ -44,7 +44,7 @@ abstract class ProcessContract extends ClientContract {
     }
 
     private static String etcdctl(String... arguments) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder("etcdctl");
+        ProcessBuilder builder = new ProcessBuilder(ETCDCTL.path());
         builder.command().addAll(List.of(arguments));
         builder.environment().put("ETCDCTL_API", "3");
         Process process = builder.redirectErrorStream(true).start();

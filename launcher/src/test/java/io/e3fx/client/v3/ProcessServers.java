@@ -1,14 +1,12 @@
 package io.e3fx.client.v3;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.messages.MemberAddRequest;
+import io.e3fx.testkit.ExternalProgram;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,15 +39,12 @@ final class ProcessServers extends Servers {
     }
 
     static Servers etcd(Path folder) throws InterruptedException {
-        assumeThat(RealEtcdCluster.isInstalled())
-                .as("etcd is installed (Debian: etcd-server)")
-                .isTrue();
-        return new ProcessServers(List.of("etcd", "--enable-v2=true"), folder);
+        return new ProcessServers(List.of(ExternalProgram.ETCD.path(), "--enable-v2=true"), folder);
     }
 
     @Override
     boolean isRealEtcd() {
-        return program.getFirst().equals("etcd");
+        return Path.of(program.getFirst()).getFileName().toString().startsWith("etcd");
     }
 
     @Override

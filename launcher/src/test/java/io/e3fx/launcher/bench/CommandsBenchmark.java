@@ -14,6 +14,7 @@ import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.StartedMembers;
 import io.e3fx.launcher.cluster.spec.StartedMembers.Program;
+import io.e3fx.testkit.ExternalProgram;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -84,7 +85,7 @@ class CommandsBenchmark {
                     .getFirst();
             add("`e3fx ps`", e3fx, run(home, e3fx, "ps"));
             // Warm up the member with a gRPC request, so that the timed request does not include its class loading.
-            run(home, "etcdctl", "--endpoints=" + member, "put", "foo", "bar");
+            run(home, ExternalProgram.ETCDCTL.path(), "--endpoints=" + member, "put", "foo", "bar");
             add(GET, e3fx, run(home, e3fx, "etcdctl", "--endpoints=" + member, "get", "foo"));
             run(home, e3fx, "down");
             add("`e3fx up -d`, restart", e3fx, run(home, e3fx, "up", "-d"));
@@ -167,8 +168,8 @@ class CommandsBenchmark {
             double startSeconds = (System.nanoTime() - start) / 1e9;
             add(UP, ETCD, startSeconds);
             add(RESET, ETCD, startSeconds);
-            run(home, "etcdctl", "--endpoints=" + member, "put", "foo", "bar");
-            add(GET, ETCD, run(home, "etcdctl", "--endpoints=" + member, "get", "foo"));
+            run(home, ExternalProgram.ETCDCTL.path(), "--endpoints=" + member, "put", "foo", "bar");
+            add(GET, ETCD, run(home, ExternalProgram.ETCDCTL.path(), "--endpoints=" + member, "get", "foo"));
         }
     }
 

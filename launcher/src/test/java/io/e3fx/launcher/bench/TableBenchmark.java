@@ -2,13 +2,14 @@ package io.e3fx.launcher.bench;
 
 import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static io.e3fx.launcher.cluster.files.ClusterFixture.await;
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.spec.StartedMembers;
 import io.e3fx.launcher.cluster.spec.StartedMembers.Program;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Benchmarks three e3fx members and three etcd members alternately, with the settings of {@code e3fx up}. Each test
  * writes its rows of the table in docs/performance.md.
  */
+@Needs(ETCD)
 class TableBenchmark {
     private static final int ROUNDS = 3;
     private static final Rounds LOAD = new Rounds(ROUNDS, Duration.ofSeconds(2));
@@ -40,9 +42,10 @@ class TableBenchmark {
 
     @BeforeAll
     static void prepare() throws Exception {
-        Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "there is an etcd to compare with");
-        byte[] version =
-                new ProcessBuilder("etcd", "--version").start().getInputStream().readAllBytes();
+        byte[] version = new ProcessBuilder(ETCD.path(), "--version")
+                .start()
+                .getInputStream()
+                .readAllBytes();
         Assumptions.assumeTrue(
                 new String(version, StandardCharsets.UTF_8).startsWith("etcd Version: 3.5."),
                 "the etcd in the PATH is 3.5");

@@ -3,9 +3,9 @@ package io.e3fx.launcher.bench;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.spec.StartedMembers;
 import io.e3fx.launcher.cluster.spec.StartedMembers.Program;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class WatchersBenchmark {
     @Test
     void measuresCostOfTenThousandWatchers() throws Exception {
         measure(Program.E3FX);
-        if (RealEtcdCluster.isInstalled()) {
+        if (ExternalProgram.ETCD.isInstalled()) {
             measure(Program.ETCD);
         }
     }

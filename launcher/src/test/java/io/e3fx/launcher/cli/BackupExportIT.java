@@ -1,11 +1,13 @@
 package io.e3fx.launcher.cli;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -14,19 +16,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
+@Needs(ETCD)
 class BackupExportIT {
     @TempDir
     private Path folder;
 
     @Test
     void exportsBackupLikeTheLiveCluster() throws Exception {
-        Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "the real etcd is installed");
         Path backup = Files.createDirectory(folder.resolve("nightly"));
         Path snapshot = backup.resolve("snapshot.db");
         try (RealEtcdCluster etcd = RealEtcdCluster.start(folder.resolve("etcd"), 1);

@@ -38,7 +38,10 @@ public record CommandRun(int status, String out, String err) {
         PrintStream printed = new PrintStream(out, true, StandardCharsets.UTF_8);
         PrintStream warned = new PrintStream(err, true, StandardCharsets.UTF_8);
         Console console = isTerminal ? Console.ofTerminal(in, printed, warned) : new Console(in, printed, warned);
-        int status = Main.run(console, new HashMap<>(environment), arguments);
+        Map<String, String> variables = new HashMap<>(environment);
+        // Never reach the clusters of the user who runs the tests.
+        variables.putIfAbsent("E3FX_HOME", "target/test-home");
+        int status = Main.run(console, variables, arguments);
         return new CommandRun(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 }

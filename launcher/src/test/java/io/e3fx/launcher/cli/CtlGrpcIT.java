@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cli;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.testkit.Needs;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests ctl with {@code ETCDCTL_API=3} on real etcd, in setups where the JSON gateway cannot be used. */
+@Needs(ETCD)
 class CtlGrpcIT {
 
     private static final CommandRun OK = new CommandRun(0, "OK\n", "");
@@ -31,10 +32,7 @@ class CtlGrpcIT {
     private Path folder;
 
     @BeforeEach
-    void needsEtcd() throws InterruptedException {
-        assumeThat(RealEtcdCluster.isInstalled())
-                .as("etcd is not installed; Debian has it in etcd-server")
-                .isTrue();
+    void setTimeouts() {
         environment.put("ETCDCTL_COMMAND_TIMEOUT", "30s");
         environment.put("ETCDCTL_DIAL_TIMEOUT", "30s");
     }
@@ -143,7 +141,7 @@ class CtlGrpcIT {
         String client = scheme + "://127.0.0.1:" + ports.get(0);
         String peer = "http://127.0.0.1:" + ports.get(1);
         ProcessBuilder builder = new ProcessBuilder(
-                        "etcd",
+                        ETCD.path(),
                         "--data-dir=" + folder.resolve("data"),
                         "--listen-client-urls=" + client,
                         "--advertise-client-urls=" + client,

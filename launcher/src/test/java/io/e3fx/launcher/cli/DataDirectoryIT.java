@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
@@ -10,6 +11,7 @@ import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.snapshot.SnapshotFile;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,6 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands that read a backup, on the data directory of a real etcd that was killed with writes only in its WAL. */
 @Tag("long")
 @Timeout(300)
+@Needs(ETCD)
 class DataDirectoryIT {
     private static final String RECOVERED = "Recovered 3 keys at revision 4";
 
@@ -42,7 +44,6 @@ class DataDirectoryIT {
 
     @BeforeAll
     static void killEtcd() throws Exception {
-        Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "the real etcd is installed");
         try (RealEtcdCluster etcd = RealEtcdCluster.start(folder, 1, "--backend-batch-interval=1h");
                 V3Client client = new V3Client(etcd.endpoints(), ClientOptions.defaults())) {
             for (String name : List.of("a", "b", "c")) {

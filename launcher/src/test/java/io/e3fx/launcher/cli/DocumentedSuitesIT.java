@@ -2,7 +2,6 @@ package io.e3fx.launcher.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
@@ -15,6 +14,7 @@ import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -41,7 +41,6 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class DocumentedSuitesIT {
-    private static final String PYTHON = "/usr/bin/python3";
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -77,15 +76,9 @@ class DocumentedSuitesIT {
 
     @Test
     void pytestExamplePasses() throws Exception {
-        assumeThat(Files.exists(Path.of(PYTHON))
-                        && start(new ProcessBuilder(PYTHON, "-c", "import etcd3, pytest"))
-                                        .waitFor()
-                                == 0)
-                .as("the dependencies are installed (Debian: python3-etcd3, python3-pytest)")
-                .isTrue();
         var _ = save("python", "test_shop.py");
 
-        assertThat(run(PYTHON, "-m", "pytest")).contains("2 passed");
+        assertThat(run(ExternalProgram.PYTEST.path(), "-m", "pytest")).contains("2 passed");
     }
 
     /** Uses the flags and the health check of controller-runtime's envtest. */

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +18,7 @@ import io.e3fx.launcher.usage.Usage;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -26,7 +28,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code e3fx du} on one real etcd member. The tests that change the cluster run last. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Needs(ETCD)
 class DuIT {
     private static final int JOBS = 6_000;
     private static final int KEYS = JOBS + 4;
@@ -49,7 +51,6 @@ class DuIT {
 
     @BeforeAll
     static void start() throws Exception {
-        Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "the real etcd is installed");
         etcd = RealEtcdCluster.start(folder.resolve("etcd"), 1);
         url = etcd.endpoints().getFirst().toString();
         client = new V3Client(etcd.endpoints(), ClientOptions.defaults());

@@ -1,5 +1,7 @@
 package io.e3fx.launcher.cli;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,13 +22,13 @@ import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.testkit.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,8 +57,8 @@ class EtcdSnapshotIT {
     }
 
     @Test
+    @Needs({ETCD, ETCDCTL})
     void importAndExportPreserveEveryRetainedRevision() throws Exception {
-        Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "the real etcd is installed");
         System.out.println("EtcdSnapshotIT seed: " + seed);
         List<Object> expected;
         try (RealEtcdCluster etcd = RealEtcdCluster.start(home.resolve("first"), 1);
@@ -165,7 +167,7 @@ class EtcdSnapshotIT {
 
     private void etcdctl(Endpoint member, String arguments) throws Exception {
         List<String> command = new ArrayList<>(
-                List.of("etcdctl", "--endpoints=" + member, "--command-timeout=60s", "--dial-timeout=60s"));
+                List.of(ETCDCTL.path(), "--endpoints=" + member, "--command-timeout=60s", "--dial-timeout=60s"));
         command.addAll(List.of(arguments.split(" ")));
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true);

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.keyspace.formats.InvalidFileException;
@@ -10,6 +11,7 @@ import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.TemporaryCluster;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,8 +33,8 @@ class ImportExportIT {
     private String url = "";
 
     @Test
+    @Needs(ETCD)
     void importsAndExportsWithRealEtcd() throws Exception {
-        Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "the real etcd is installed");
         try (RealEtcdCluster etcd = RealEtcdCluster.start(folder.resolve("etcd"), 1)) {
             url = etcd.endpoints().getFirst().toString();
             confirmsReplacements();

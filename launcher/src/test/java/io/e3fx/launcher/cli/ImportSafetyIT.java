@@ -1,8 +1,10 @@
 package io.e3fx.launcher.cli;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.RealEtcdCluster;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +12,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An import into real etcd leaves leases alone and stays within the quota. */
 @Timeout(300)
+@Needs(ETCD)
 class ImportSafetyIT {
     private static final int QUOTA_BYTES = 8 << 20;
 
@@ -33,7 +35,6 @@ class ImportSafetyIT {
 
     @BeforeEach
     void start() throws Exception {
-        Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "the real etcd is installed");
         etcd = RealEtcdCluster.start(
                 folder.resolve("etcd"), 1, "--quota-backend-bytes=" + QUOTA_BYTES, "--backend-batch-limit=1");
     }

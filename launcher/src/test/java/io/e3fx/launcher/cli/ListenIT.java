@@ -1,8 +1,13 @@
 package io.e3fx.launcher.cli;
 
+import static io.e3fx.testkit.ExternalProgram.CURL;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
+import static io.e3fx.testkit.ExternalProgram.IP;
+import static io.e3fx.testkit.ExternalProgram.UNSHARE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.e3fx.testkit.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(300)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux namespaces")
+@Needs({CURL, ETCDCTL, IP, UNSHARE})
 class ListenIT {
     /** Links the host (10.99.0.1, fd99::1) to a container, in which {@code inside} runs a command. */
     private static final String NETWORK = """
@@ -120,6 +126,6 @@ class ListenIT {
 
     /** Runs a script on the host, with e3fx as {@code "$@"}. */
     private CommandRun run(String script) throws Exception {
-        return CommandProcess.runWithin(List.of("unshare", "-Urnm", "sh", "-c", NETWORK + script, "sh"), home);
+        return CommandProcess.runWithin(List.of(UNSHARE.path(), "-Urnm", "sh", "-c", NETWORK + script, "sh"), home);
     }
 }

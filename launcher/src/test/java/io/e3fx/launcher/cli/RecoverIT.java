@@ -1,16 +1,17 @@
 package io.e3fx.launcher.cli;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.snapshot.DataDirectory;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code e3fx recover} on a real etcd that was killed after a delete, a compaction and a defragmentation. */
 @Timeout(300)
+@Needs(ETCD)
 class RecoverIT {
     @TempDir
     private Path folder;
@@ -30,7 +32,6 @@ class RecoverIT {
 
     @BeforeEach
     void killEtcd() throws Exception {
-        Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "the real etcd is installed");
         source = folder.resolve("etcd");
         out = folder.resolve("out.db");
         try (RealEtcdCluster etcd = RealEtcdCluster.start(source, 1, "--bcrypt-cost=4")) {

@@ -12,6 +12,8 @@ import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.Security;
+import io.e3fx.testkit.ExternalProgram;
+import io.e3fx.testkit.Needs;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +35,7 @@ class SecureClusterIT {
     private Path home;
 
     @Test
+    @Needs({ExternalProgram.CURL, ExternalProgram.ETCDCTL})
     void commandsAndRealClientsWorkWithGeneratedCredentials() throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters/default"), 1);
         try (LocalCluster cluster = open(folder, new Security(true, true))) {
@@ -84,6 +87,7 @@ class SecureClusterIT {
     }
 
     @Test
+    @Needs({ExternalProgram.CURL, ExternalProgram.ETCDCTL})
     void nextStartCompletesAuthSetupEvenIfRootUserExists() throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters/default"), 1);
         try (LocalCluster cluster = open(folder, new Security(false, true))) {

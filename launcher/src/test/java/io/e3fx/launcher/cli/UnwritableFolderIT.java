@@ -1,11 +1,13 @@
 package io.e3fx.launcher.cli;
 
+import static io.e3fx.testkit.ExternalProgram.UNSHARE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.launcher.cluster.AwkwardFolder;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.testkit.FreePorts;
+import io.e3fx.testkit.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(120)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "made by namespaces of Linux")
+@Needs(UNSHARE)
 class UnwritableFolderIT {
 
     private static final String FULL =
@@ -34,7 +37,7 @@ class UnwritableFolderIT {
     @BeforeEach
     void needsNamespaces() throws Exception {
         String probe = "mount -t tmpfs -o size=64k none " + "\"$1\"";
-        Process process = new ProcessBuilder("unshare", "-Urm", "sh", "-c", probe, "sh", home.toString()).start();
+        Process process = new ProcessBuilder(UNSHARE.path(), "-Urm", "sh", "-c", probe, "sh", home.toString()).start();
         assumeThat(process.waitFor())
                 .as("unprivileged namespaces are available")
                 .isZero();
@@ -99,6 +102,6 @@ class UnwritableFolderIT {
     }
 
     private CommandRun runOn(String disk, String... arguments) throws Exception {
-        return CommandProcess.runWithin(List.of("unshare", "-Urm", "sh", "-c", disk, "sh"), home, arguments);
+        return CommandProcess.runWithin(List.of(UNSHARE.path(), "-Urm", "sh", "-c", disk, "sh"), home, arguments);
     }
 }

@@ -150,7 +150,7 @@ class UpIT {
                 .isFalse();
         awaitLine(": started, PID");
 
-        assertThat(new ProcessBuilder("kill", "-" + signal, Long.toString(up.pid()))
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + up.pid())
                         .start()
                         .waitFor())
                 .isZero();

@@ -1,7 +1,8 @@
 package io.e3fx.launcher.clients;
 
+import static io.e3fx.testkit.ExternalProgram.INITDB;
+import static io.e3fx.testkit.ExternalProgram.PATRONI;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
@@ -20,6 +21,7 @@ import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("clients")
 @Timeout(600)
+@Needs({PATRONI, INITDB})
 class PatroniIT {
     /**
      * The time allowed for a failover: up to 20 s for Patroni's leader key to expire, plus a margin for a slow machine.
@@ -113,9 +116,6 @@ class PatroniIT {
 
     /** Runs a scenario on a new primary and replica. {@code section} is {@code etcd} for v2 or {@code etcd3} for v3. */
     private void withPair(String section, Scenario scenario) throws Exception {
-        assumeThat(PatroniNode.isInstalled())
-                .as("Patroni and PostgreSQL are not installed; Debian has them in patroni, postgresql")
-                .isTrue();
         Unprivileged user = Unprivileged.here();
         Path folder = ClusterFixture.prepare(temporary.resolve("members"));
         List<Integer> ports = ClusterFixture.freePorts(4);

@@ -2,6 +2,7 @@ package io.e3fx.launcher.clients;
 
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,7 +11,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,8 +25,6 @@ import java.util.stream.Stream;
  * postgresql). Confined to the test's thread.
  */
 final class PatroniNode implements AutoCloseable {
-    private static final String PATRONI = "/usr/bin/patroni";
-    private static final Path SERVERS = Path.of("/usr/lib/postgresql");
     private static final Duration STOP_DEADLINE = Duration.ofSeconds(30);
     private static final int REPORTED_LOG_LINES = 30;
 
@@ -88,17 +86,13 @@ final class PatroniNode implements AutoCloseable {
         Files.writeString(configuration(), configured(section, etcd));
     }
 
-    static boolean isInstalled() throws IOException {
-        return Files.isExecutable(Path.of(PATRONI)) && servers().isPresent();
-    }
-
     String name() {
         return name;
     }
 
     void start() throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                        user.command(List.of(PATRONI, configuration().toString())))
+        ProcessBuilder builder = new ProcessBuilder(user.command(
+                        List.of(ExternalProgram.PATRONI.path(), configuration().toString())))
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -155,7 +149,7 @@ final class PatroniNode implements AutoCloseable {
      */
     String sql(String statement) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(
-                        servers().orElseThrow().resolve("psql").toString(),
+                        servers().resolve("psql").toString(),
                         "--no-psqlrc",
                         "--quiet",
                         "--tuples-only",
@@ -236,18 +230,9 @@ final class PatroniNode implements AutoCloseable {
                 .removeIf(variable -> variable.startsWith("PG") || variable.startsWith("PATRONI"));
     }
 
-    /** Returns the directory with the binaries of the newest installed PostgreSQL. */
-    private static Optional<Path> servers() throws IOException {
-        if (!Files.isDirectory(SERVERS)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> versions = Files.list(SERVERS)) {
-            return versions.map(version -> version.resolve("bin"))
-                    .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
-                    .filter(bin -> Files.isExecutable(bin.resolve("psql")))
-                    .max(Comparator.comparingInt(bin ->
-                            Integer.parseInt(bin.getParent().getFileName().toString())));
-        }
+    /** Returns the directory with PostgreSQL's binaries. */
+    private static Path servers() {
+        return Path.of(ExternalProgram.INITDB.path()).getParent();
     }
 
     private Path data() {
@@ -288,13 +273,6 @@ final class PatroniNode implements AutoCloseable {
           authentication: {superuser: {username: postgres}, replication: {username: replicator}}
           parameters: {unix_socket_directories: "", shared_buffers: 16MB}
         """.formatted(
-                        name,
-                        ports.rest(),
-                        ports.postgres(),
-                        hosts,
-                        data(),
-                        servers().orElseThrow(),
-                        folder.resolve("pgpass"),
-                        section);
+                name, ports.rest(), ports.postgres(), hosts, data(), servers(), folder.resolve("pgpass"), section);
     }
 }

@@ -1,13 +1,15 @@
 package io.e3fx.launcher.clients;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.testkit.ExternalProgram;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the clients python-etcd (v2) and python-etcd3 (v3). Each script must print the same output on three e3fx
@@ -30,46 +32,29 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("long")
 @Timeout(300)
+@Needs(ETCD)
 class PythonEtcdIT {
-    private static final String PYTHON = "/usr/bin/python3";
 
     @TempDir
     private Path temporary;
 
     @ParameterizedTest
-    @ValueSource(strings = {"etcd", "etcd3"})
-    void pythonClientBehavesTheSameOnE3fxAndEtcd(String library) throws Exception {
-        assumeThat(isInstalled(library))
-                .as("%s is not installed; Debian has it in python3-%s", library, library)
-                .isTrue();
-        assumeThat(RealEtcdCluster.isInstalled())
-                .as("etcd is not installed; Debian has it in etcd-server")
-                .isTrue();
+    @CsvSource({"etcd, PYTHON_ETCD", "etcd3, PYTHON_ETCD3"})
+    void pythonClientBehavesTheSameOnE3fxAndEtcd(String library, ExternalProgram program) throws Exception {
+        String python = program.path();
         Path folder = ClusterFixture.prepare(temporary.resolve("ours"));
         try (LocalCluster ours = LocalCluster.open(folder, NodeRuntime.find(), event -> {})) {
             ours.start();
             try (RealEtcdCluster real = RealEtcdCluster.start(temporary.resolve("real"))) {
                 ours.awaitReady(ClusterFixture.TIMEOUT);
                 Path script = script("python_" + library + ".py");
-                try (Run onReal = Run.of(script, real.endpoints(), temporary.resolve("real.txt"));
-                        Run onOurs = Run.of(script, ours.layout().endpoints(), temporary.resolve("ours.txt"))) {
+                try (Run onReal = Run.of(python, script, real.endpoints(), temporary.resolve("real.txt"));
+                        Run onOurs = Run.of(python, script, ours.layout().endpoints(), temporary.resolve("ours.txt"))) {
                     List<String> expected = onReal.lines();
                     assertThat(expected).as("replayed completely on etcd").endsWith("== end");
                     assertThat(onOurs.lines()).isEqualTo(expected);
                 }
             }
-        }
-    }
-
-    private static boolean isInstalled(String library) throws InterruptedException {
-        try {
-            Process importing = new ProcessBuilder(PYTHON, "-c", "import " + library)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return importing.waitFor() == 0;
-        } catch (IOException e) {
-            return false;
         }
     }
 
@@ -84,8 +69,8 @@ class PythonEtcdIT {
     /** A running script, whose standard output and error go to a file. */
     private record Run(Process process, Path output) implements AutoCloseable {
 
-        static Run of(Path script, List<Endpoint> endpoints, Path output) throws IOException {
-            List<String> command = new ArrayList<>(List.of(PYTHON, script.toString()));
+        static Run of(String python, Path script, List<Endpoint> endpoints, Path output) throws IOException {
+            List<String> command = new ArrayList<>(List.of(python, script.toString()));
             endpoints.forEach(endpoint -> command.add(endpoint.toString()));
             ProcessBuilder builder =
                     new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.clients;
 
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ record Unprivileged(Optional<String> user) {
      * thread that started it dies, so even a killed test leaves nothing behind.
      */
     List<String> command(List<String> command) {
-        List<String> all = new ArrayList<>(List.of("setpriv", "--pdeathsig=TERM"));
+        List<String> all = new ArrayList<>(List.of(ExternalProgram.SETPRIV.path(), "--pdeathsig=TERM"));
         user.ifPresent(name -> all.addAll(List.of("--reuid=" + name, "--regid=" + name, "--init-groups")));
         all.addAll(command);
         return all;

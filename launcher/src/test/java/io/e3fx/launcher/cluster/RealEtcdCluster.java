@@ -5,6 +5,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,26 +40,13 @@ public final class RealEtcdCluster implements AutoCloseable {
         for (int i = 0; i < members; i++) {
             String client = url(ports.get(members + i));
             commands.add(new ArrayList<>(List.of(
-                    "etcd",
+                    ExternalProgram.ETCD.path(),
                     "--enable-v2=true",
                     "--listen-peer-urls=" + url(peerPorts.get(i)),
                     "--listen-client-urls=" + client,
                     "--advertise-client-urls=" + client,
                     "--log-level=error")));
             commands.get(i).addAll(bootstrapFlags(i, peerPorts));
-        }
-    }
-
-    /** Returns whether etcd is on the PATH. */
-    public static boolean isInstalled() throws InterruptedException {
-        try {
-            Process version = new ProcessBuilder("etcd", "--version")
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return version.waitFor() == 0;
-        } catch (IOException e) {
-            return false;
         }
     }
 

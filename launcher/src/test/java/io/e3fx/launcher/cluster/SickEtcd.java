@@ -7,6 +7,7 @@ import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.process.Signals;
 import io.e3fx.launcher.etcdctl.Relay;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ public final class SickEtcd implements AutoCloseable {
                     .addAll(
                             0,
                             List.of(
-                                    "strace",
+                                    ExternalProgram.STRACE.path(),
                                     "-Dfqq",
                                     "--seccomp-bpf",
                                     "--output=/dev/null",
@@ -187,7 +188,8 @@ public final class SickEtcd implements AutoCloseable {
 
     /** Runs etcdctl on all members. Its errors are part of the output. */
     public CommandRun etcdctl(String... arguments) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder("etcdctl", "--endpoints=" + urls()).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(ExternalProgram.ETCDCTL.path(), "--endpoints=" + urls()).redirectErrorStream(true);
         builder.command().addAll(List.of(arguments));
         builder.environment().keySet().removeIf(variable -> variable.startsWith("ETCD"));
         Process process = builder.start();

@@ -1,12 +1,14 @@
 package io.e3fx.launcher.etcdctl;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.launcher.cli.CommandProcess;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.etcdctl.Server.Security;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code e3fx etcdctl} beside real etcdctl, on real etcd: etcd's guides, snapshots, locks and elections. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Needs({ETCD, ETCDCTL})
 class EtcdGuidesIT {
     private final List<ProcessHandle> started = new ArrayList<>();
 
@@ -33,7 +36,6 @@ class EtcdGuidesIT {
 
     @BeforeEach
     void startEtcd() throws Exception {
-        assumeThat(Programs.isEtcdctlInstalled()).as("etcdctl is installed").isTrue();
         etcd = Server.etcd(folder.resolve("etcd"), 1, Security.PLAIN);
     }
 
@@ -210,7 +212,8 @@ class EtcdGuidesIT {
     }
 
     private Process start(boolean isOurs, String... words) throws IOException {
-        ProcessBuilder builder = isOurs ? CommandProcess.builder(folder, "etcdctl") : new ProcessBuilder("etcdctl");
+        ProcessBuilder builder =
+                isOurs ? CommandProcess.builder(folder, "etcdctl") : new ProcessBuilder(ETCDCTL.path());
         builder.command().addAll(List.of(words));
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD") || name.equals("JAVA_TOOL_OPTIONS"));
         builder.environment().putAll(environment());

@@ -1,10 +1,12 @@
 package io.e3fx.launcher.etcdctl;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.launcher.etcdctl.ScriptComparison.Program;
 import io.e3fx.launcher.etcdctl.Server.Security;
+import io.e3fx.testkit.Needs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Timeout(300)
+@Needs({ETCD, ETCDCTL})
 class EtcdctlComparisonIT {
 
     private record Pair(String name, Program kind, ScriptPlayer.Program program, Callable<Server> server) {}
@@ -32,9 +35,6 @@ class EtcdctlComparisonIT {
 
     @Test
     void matchesEtcdctlOnEveryScript() throws Exception {
-        assumeThat(Programs.isEtcdctlInstalled())
-                .as("etcdctl is not installed; Debian has it in etcd-client")
-                .isTrue();
         List<Script> scripts =
                 List.of(Script.resource("keys.txt"), Script.resource("auth.txt"), Script.resource("cluster.txt"));
         List<Pair> pairs = List.of(

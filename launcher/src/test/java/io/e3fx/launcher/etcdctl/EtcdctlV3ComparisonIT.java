@@ -1,10 +1,12 @@
 package io.e3fx.launcher.etcdctl;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.launcher.etcdctl.ScriptComparison.Program;
 import io.e3fx.launcher.etcdctl.Server.Security;
+import io.e3fx.testkit.Needs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Timeout(300)
+@Needs({ETCD, ETCDCTL})
 class EtcdctlV3ComparisonIT {
 
     @FunctionalInterface
@@ -36,9 +39,6 @@ class EtcdctlV3ComparisonIT {
 
     @Test
     void everyScriptStepMatchesRealEtcdctlOnRealEtcd() throws Exception {
-        assumeThat(Programs.isEtcdctlInstalled())
-                .as("etcdctl is not installed; Debian has it in etcd-client")
-                .isTrue();
         Script script = Script.resource("v3.txt");
         List<Pair> pairs = List.of(
                 new Pair(Program.ETCDCTL, Programs::etcdctl, Server::etcd),

@@ -2,6 +2,7 @@ package io.e3fx.launcher.etcdctl;
 
 import io.e3fx.launcher.cli.Main;
 import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,14 +24,6 @@ final class Programs {
     private static final int TIMEOUT_SECONDS = 60;
 
     private Programs() {}
-
-    static boolean isEtcdctlInstalled() throws Exception {
-        try {
-            return etcdctl(List.of("--version"), Map.of(), "").await().status() == 0;
-        } catch (IOException e) {
-            return false;
-        }
-    }
 
     /** Wraps a program with timeouts that suit a busy machine, unless the command sets its own. */
     static ScriptPlayer.Program v2(ScriptPlayer.Program program) {
@@ -58,7 +51,7 @@ final class Programs {
 
     static ScriptPlayer.Running etcdctl(List<String> words, Map<String, String> environment, String input)
             throws IOException {
-        List<String> command = new ArrayList<>(List.of("etcdctl"));
+        List<String> command = new ArrayList<>(List.of(ExternalProgram.ETCDCTL.path()));
         command.addAll(words);
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
@@ -80,7 +73,7 @@ final class Programs {
 
             @Override
             public void interrupt() throws Exception {
-                new ProcessBuilder("kill", "-INT", Long.toString(process.pid()))
+                new ProcessBuilder("sh", "-c", "kill -INT " + process.pid())
                         .start()
                         .waitFor();
             }

@@ -9,6 +9,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.testkit.ExternalProgram;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -112,7 +113,7 @@ final class Server implements AutoCloseable {
 
     /** Starts an etcd cluster and waits until it is ready. */
     static Server etcd(Path folder, int size, Security security) throws Exception {
-        return ready(new Server(List.of("etcd", "--enable-v2=true"), folder, size, security));
+        return ready(new Server(List.of(ExternalProgram.ETCD.path(), "--enable-v2=true"), folder, size, security));
     }
 
     /** Starts an e3fx cluster and waits until it is ready. */

@@ -13,6 +13,7 @@ import io.e3fx.messages.AuthenticateResponse;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.SnapshotResponse;
 import io.e3fx.messages.StatusResponse;
+import io.e3fx.testkit.ExternalProgram;
 import io.grpc.CallOptions;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -264,7 +265,8 @@ final class EtcdUnderTest implements AutoCloseable {
 
     void restoreWithoutStart(Path snapshot) throws Exception {
         discardDirectory();
-        List<String> command = new ArrayList<>(List.of("etcdctl", "snapshot", "restore", snapshot.toString()));
+        List<String> command =
+                new ArrayList<>(List.of(ExternalProgram.ETCDCTL.path(), "snapshot", "restore", snapshot.toString()));
         command.addAll(cluster.bootstrapFlags(0, cluster.peerPorts().subList(0, 1)));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(variable -> variable.startsWith("ETCD"));

@@ -1,16 +1,17 @@
 package io.e3fx.launcher.recovery;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.recovery.RecoveryJudge.Outcome;
 import io.e3fx.messages.MoveLeaderRequest;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.snapshot.recovery.RecoveryListing;
 import io.e3fx.snapshot.recovery.RecoveryReport;
 import io.e3fx.snapshot.recovery.RecoveryReport.Caveat;
+import io.e3fx.testkit.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("long")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Needs({ETCD, ETCDCTL})
 class RecoveryDifferentialIT {
     private static final Set<Outcome> EXACT = Set.of(Outcome.EXACT);
     private static final Set<Outcome> PARTIAL = Set.of(Outcome.PARTIAL);
@@ -85,7 +87,6 @@ class RecoveryDifferentialIT {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void everyOutcomeIsExactPartialOrRefused(long selected) throws Exception {
-        assumeTrue(RealEtcdCluster.isInstalled(), "etcd is not installed");
         seed = selected;
         situation = Situation.of(seed);
         random = new Random(new Random(seed).nextLong());

@@ -1,12 +1,12 @@
 package io.e3fx.launcher.recovery;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.files.Folders;
-import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.recovery.RecoveryJudge.Outcome;
 import io.e3fx.messages.AuthRoleAddRequest;
 import io.e3fx.messages.AuthRoleGrantPermissionRequest;
@@ -21,6 +21,7 @@ import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.snapshot.DataDirectory;
 import io.e3fx.snapshot.recovery.RecoveryReport;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sequences that random requests rarely produce, in which a plain replay differs from real etcd. */
 @Tag("long")
+@Needs({ETCD, ETCDCTL})
 class RecoveryTrapsIT {
     private static final String ROOT = EtcdUnderTest.ROOT;
     private static final Set<Outcome> EXACT = Set.of(Outcome.EXACT);
@@ -51,7 +53,6 @@ class RecoveryTrapsIT {
 
     @BeforeEach
     void start() throws Exception {
-        assumeTrue(RealEtcdCluster.isInstalled(), "etcd is not installed");
         etcd = new EtcdUnderTest(folder, 1, "--backend-batch-interval=1h");
         etcd.start(0);
         requests = new RandomRequests(new Random(1), etcd, history, true);

@@ -1,10 +1,10 @@
 package io.e3fx.app.cluster.auth;
 
+import static io.e3fx.testkit.ExternalProgram.CURL;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.e3fx.app.OneMember;
 import io.e3fx.app.SharedMembers;
 import io.e3fx.app.SharedMembers.Kind;
 import io.e3fx.app.copyas.RequestText;
@@ -26,6 +26,7 @@ import io.e3fx.client.auth.Role;
 import io.e3fx.client.auth.User;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.Needs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,8 +176,8 @@ class ClusterAccountsIT {
         "ETCD,V2,ETCDCTL",
         "ETCD,V3,ETCDCTL"
     })
+    @Needs({CURL, ETCDCTL})
     void requestsCopiedAsShellCommandsRecreateRole(Kind kind, ApiVersion api, Program program) throws Exception {
-        assumeTrue(OneMember.isEtcdInstalled(), "etcdctl is not installed");
         ClusterAccounts accounts = start(kind, api);
         accounts.apply(List.of(
                 new AccountChange.AddRole("editors"),

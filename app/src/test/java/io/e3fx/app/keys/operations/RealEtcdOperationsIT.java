@@ -1,16 +1,17 @@
 package io.e3fx.app.keys.operations;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 
 import io.e3fx.app.OneMember;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
 
+@Needs(ETCD)
 class RealEtcdOperationsIT extends OperationsIT {
 
     @Override
     OneMember startMember(Path folder) throws IOException {
-        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
         return OneMember.ofEtcd(folder);
     }
 }

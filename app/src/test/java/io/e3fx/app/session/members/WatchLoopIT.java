@@ -1,7 +1,7 @@
 package io.e3fx.app.session.members;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.OneMember;
 import io.e3fx.client.Bytes;
@@ -14,6 +14,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.testkit.Needs;
 import io.e3fx.testkit.Writes;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
@@ -25,13 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 @Timeout(120)
+@Needs(ETCD)
 class WatchLoopIT {
 
     private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
 
     @Test
     void watchIsNotReportedLiveWhileItLagsBehindAMember(@TempDir Path folder) throws Exception {
-        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
         try (OneMember member = OneMember.ofEtcdWithoutV2(folder).awaitReady();
                 V3Client client = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
                 WatchLoop watch = new WatchLoop(

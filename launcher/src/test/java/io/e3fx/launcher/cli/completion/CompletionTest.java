@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.launcher.cli.CompletionScripts;
 import io.e3fx.launcher.cluster.AwkwardFolder;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,11 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -191,10 +190,10 @@ class CompletionTest {
     @ParameterizedTest
     @ValueSource(strings = {"compinit -u -D; source \"$SCRIPT\"", "fpath=(\"$HOME\"/functions $fpath); compinit -u -D"})
     void zshScriptWorksSourcedOrAutoloaded(String setUp) throws Exception {
-        Assumptions.assumeTrue(isInstalled("zsh"), "zsh is not installed");
         Path functions = Files.createDirectories(home.resolve("functions"));
         Files.writeString(functions.resolve("_e3fx"), CompletionScripts.of(Completion.Shell.ZSH));
-        Process zsh = start(Completion.Shell.ZSH, List.of("zsh", "-fc", ZSH_AT_A_TERMINAL, "zsh", setUp));
+        Process zsh = start(
+                Completion.Shell.ZSH, List.of(ExternalProgram.ZSH.path(), "-fc", ZSH_AT_A_TERMINAL, "zsh", setUp));
         try {
             assertThat(zsh.waitFor(20, TimeUnit.SECONDS)).isTrue();
             assertThat(zsh.exitValue()).isZero();
@@ -206,13 +205,11 @@ class CompletionTest {
 
     /** Returns the shell's completions for the last word of the command line {@code e3fx WORDS}. */
     private List<String> candidates(Completion.Shell shell, String... words) throws IOException, InterruptedException {
-        String name = shell.name().toLowerCase(Locale.ROOT);
-        Assumptions.assumeTrue(isInstalled(name), name + " is not installed");
         List<String> command = new ArrayList<>(
                 switch (shell) {
-                    case BASH -> List.of("bash", "-c", DRIVERS.get(shell), "bash");
-                    case ZSH -> List.of("zsh", "-fc", DRIVERS.get(shell), "zsh");
-                    case FISH -> List.of("fish", "--no-config", "-c", DRIVERS.get(shell));
+                    case BASH -> List.of(ExternalProgram.BASH.path(), "-c", DRIVERS.get(shell), "bash");
+                    case ZSH -> List.of(ExternalProgram.ZSH.path(), "-fc", DRIVERS.get(shell), "zsh");
+                    case FISH -> List.of(ExternalProgram.FISH.path(), "--no-config", "-c", DRIVERS.get(shell));
                 });
         command.add("e3fx");
         command.addAll(Arrays.asList(words));
@@ -234,10 +231,5 @@ class CompletionTest {
         builder.environment().put("LC_ALL", "C.UTF-8");
         builder.environment().remove("E3FX_CLUSTER");
         return builder.start();
-    }
-
-    private static boolean isInstalled(String program) {
-        return Arrays.stream(System.getenv("PATH").split(":", -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 }

@@ -2,8 +2,9 @@ package io.e3fx.launcher.cli.diagnostics;
 
 import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static io.e3fx.launcher.cluster.files.ClusterFixture.await;
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
@@ -13,14 +14,13 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.CommandRun;
-import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.SickEtcd;
 import io.e3fx.launcher.cluster.SickEtcd.DiskFault;
-import java.io.File;
+import io.e3fx.testkit.ExternalProgram;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Timeout(300)
+@Needs({ETCD, ETCDCTL})
 class SickEtcdIT {
 
     private static final Pattern STATUS_SERVED =
@@ -50,11 +50,6 @@ class SickEtcdIT {
 
     @TempDir
     private Path folder;
-
-    @BeforeAll
-    static void needsEtcd() throws InterruptedException {
-        assumeThat(RealEtcdCluster.isInstalled()).as("etcd is installed").isTrue();
-    }
 
     @AfterEach
     void stop() throws IOException {
@@ -267,9 +262,7 @@ class SickEtcdIT {
     }
 
     private SickEtcd proneTo(DiskFault fault) throws Exception {
-        assumeThat(System.getenv("PATH").split(File.pathSeparator, -1))
-                .as("strace is installed")
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "strace")));
+        ExternalProgram.STRACE.require();
         return cluster(3).proneTo(fault).start();
     }
 

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.testkit.ExternalProgram;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -23,15 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class SystemdUnitTest {
 
-    private static final Path SYSTEMD_ANALYZE = Path.of("/usr/bin/systemd-analyze");
-
     @TempDir(factory = AwkwardFolder.class)
     private Path folder;
 
     /** systemd-analyze checks that the executable exists and that all settings are valid. */
     @Test
     void unitPassesSystemdAnalyze() throws Exception {
-        Assumptions.assumeTrue(Files.isExecutable(SYSTEMD_ANALYZE), "systemd-analyze is not installed");
         Path jdk = folder.resolve("50% $HOME");
         Path java = Files.createFile(Files.createDirectories(jdk.resolve("bin")).resolve("java"));
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -49,7 +46,8 @@ class SystemdUnitTest {
         Path unit = folder.resolve("etcd1.service");
         Files.writeString(unit, ejection.text(Ejection.Format.SYSTEMD));
 
-        ProcessBuilder builder = new ProcessBuilder(SYSTEMD_ANALYZE.toString(), "verify", "--user", unit.toString())
+        ProcessBuilder builder = new ProcessBuilder(
+                        ExternalProgram.SYSTEMD_ANALYZE.path(), "verify", "--user", unit.toString())
                 .redirectErrorStream(true);
         builder.environment().put("XDG_RUNTIME_DIR", folder.toString());
         Process verify = builder.start();

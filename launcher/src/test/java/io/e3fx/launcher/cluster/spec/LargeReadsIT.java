@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster.spec;
 
+import static io.e3fx.testkit.ExternalProgram.CURL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -19,6 +20,7 @@ import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -50,6 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("long")
 @Timeout(600)
+@Needs(CURL)
 class LargeReadsIT {
     private static final int READERS = 16;
     private static final ByteString FIRST = ByteString.copyFromUtf8("k");
@@ -243,7 +246,7 @@ class LargeReadsIT {
     private Process curl(String path, byte[] body, String protocol, String contentType) throws IOException {
         Path file = Files.write(Files.createTempFile(folder, "request", ""), body);
         return new ProcessBuilder(
-                        "curl",
+                        CURL.path(),
                         "-sSf",
                         protocol,
                         "-H",

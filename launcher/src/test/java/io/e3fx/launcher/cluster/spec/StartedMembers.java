@@ -4,6 +4,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ public final class StartedMembers implements AutoCloseable {
         switch (program) {
             case E3FX -> command.addAll(ours);
             case ETCD -> {
-                command.addAll(List.of("etcd", "--enable-v2=true", "--log-level=error"));
+                command.addAll(List.of(ExternalProgram.ETCD.path(), "--enable-v2=true", "--log-level=error"));
                 command.addAll(ours.subList(ours.indexOf("--name"), ours.size()));
                 command.remove("--auto-compaction-near-quota");
             }

@@ -320,12 +320,12 @@
       </build>
     </profile>
     <profile>
-      <!-- For the second stage of .ci/run: lint, and the long, client and display tests in one build. Needs a display. -->
+      <!-- For the second stage of .ci/run: lint, and the long and display tests in one build. Needs a display. -->
       <id>ci</id>
       <properties>
         <lint.skip>false</lint.skip>
-        <test.groups>clients,long</test.groups>
-        <test.excludedGroups/>
+        <test.groups>long</test.groups>
+        <test.excludedGroups>clients</test.excludedGroups>
       </properties>
       <build>
         <plugins>

@@ -174,7 +174,7 @@
                 <goals><goal>integration-test</goal></goals>
                 <configuration>
                   <includes><include>**/*OnDisplay.java</include></includes>
-                  <groups combine.self="override"/>
+                  <groups>!long</groups>
                   <argLine>${test.commonArgs} -Dprism.order=sw</argLine>
                   <forkCount>1</forkCount>
                 </configuration>

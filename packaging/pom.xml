@@ -80,7 +80,7 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/build/java/SkippedTests.java</argument>
                 <argument>${project.basedir}/..</argument>
-                <argument>${session.request.startTime.time}</argument>
+                <argument>${maven.build.timestamp}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -3,6 +3,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Prints one line that says what to install for the tests that this build has skipped. The arguments are the project's
- * root and the build's start in milliseconds since the epoch.
+ * root and the build's start in UTC, as {@code yyyyMMddHHmmss}.
  */
 final class SkippedTests {
 
@@ -22,13 +23,16 @@ final class SkippedTests {
     /** Matches the reasons that the test kit's ExternalProgram gives. */
     private static final Pattern REASON = Pattern.compile("needs ([^(\n]+) \\(Debian: ([^)]+)\\)");
 
+    private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern("yyyyMMddHHmmssX");
+
     /** The depth of node/base/target/surefire-reports/TEST-*.xml. */
     private static final int MAX_DEPTH = 5;
 
     public static void main(String[] arguments) throws IOException {
         Set<String> programs = new TreeSet<>();
         Set<String> packages = new TreeSet<>();
-        for (String skipped : skipped(Path.of(arguments[0]), Instant.ofEpochMilli(Long.parseLong(arguments[1])))) {
+        Instant start = TIMESTAMP.parse(arguments[1] + "Z", Instant::from);
+        for (String skipped : skipped(Path.of(arguments[0]), start)) {
             for (Matcher reason = REASON.matcher(skipped); reason.find(); ) {
                 programs.add(reason.group(1));
                 packages.addAll(List.of(reason.group(2).split(" ")));

@@ -1,9 +1,11 @@
 package io.e3fx.launcher.cli;
 
+import static io.e3fx.testkit.ExternalProgram.PS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.AwkwardFolder;
 import io.e3fx.os.OperatingSystem;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -196,6 +198,7 @@ class StartScriptTest {
     }
 
     @Test
+    @Needs(PS)
     void deletesOldBuildsUnlessEjectedClusterUsesThem() throws Exception {
         Path runs = script.resolveSibling("packaging/target/run");
         Path ejected = Files.createDirectories(runs.resolve("20250101000000-2"));

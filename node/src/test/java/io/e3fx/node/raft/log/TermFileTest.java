@@ -37,8 +37,10 @@ class TermFileTest {
 
     @Test
     void restoresTermFromSnapshot() throws Exception {
-        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, 1)) {
-            MemberId id = threeTerms(cluster);
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
+            MemberId id = startInThirdTerm(cluster);
+            cluster.member(id).administration().takeSnapshot().get();
+            cluster.stop(id);
             Path log = file().resolveSibling(".");
             try (Stream<Path> files = Files.list(log)) {
                 for (Path file :
@@ -89,11 +91,19 @@ class TermFileTest {
 
     /** Runs a single member until its third term, stops it, and returns its ID. */
     private static MemberId threeTerms(RaftCluster cluster) throws Exception {
+        MemberId id = startInThirdTerm(cluster);
+        cluster.stop(id);
+        return id;
+    }
+
+    private static MemberId startInThirdTerm(RaftCluster cluster) throws Exception {
         MemberId id = cluster.ids().getFirst();
         for (int term = 1; term <= 3; term++) {
+            if (term > 1) {
+                cluster.stop(id);
+            }
             cluster.start(id);
             assertThat(cluster.set(id, "/k" + term, "1").applied().raftTerm()).isEqualTo(term);
-            cluster.stop(id);
         }
         return id;
     }

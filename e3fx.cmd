@@ -46,7 +46,7 @@ type nul > "%_E3FX_RUNS%\begun"
 rem Removes stale jars, which may have other versions.
 for %%D in (node\target\lib launcher\target\lib app\target\lib app\target\javafx packaging\target\e3fx) do if exist "%_E3FX_ROOT%\%%D" rmdir /s /q "%_E3FX_ROOT%\%%D"
 set "JAVA_HOME=%_E3FX_JDK%"
-call mvn -B -f "%_E3FX_ROOT%\pom.xml" -P "!format" -Dmaven.test.skip=true package 1>&2
+call mvn -B -f "%_E3FX_ROOT%\pom.xml" -Dmaven.test.skip=true package 1>&2
 if errorlevel 1 (
   echo e3fx: the build failed 1>&2
   exit /b 1

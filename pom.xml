@@ -195,6 +195,18 @@
         <!-- The last release series that runs on Maven 3.8. -->
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version></plugin>
         <plugin>
+          <!-- Needs Maven itself to run on JDK 25. .ci/check and .ci/run call it. -->
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+          <configuration>
+            <java>
+              <includes><include>src/**/*.java</include></includes>
+              <palantirJavaFormat><version>${palantir-java-format.version}</version></palantirJavaFormat>
+            </java>
+          </configuration>
+        </plugin>
+        <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
@@ -463,32 +475,6 @@
                 <configuration>
                   <systemPropertyVariables><glass.gtk.uiScale>1.5</glass.gtk.uiScale></systemPropertyVariables>
                 </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- The formatter needs Maven itself to run on JDK 25. -->
-      <id>format</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <includes><include>src/**/*.java</include></includes>
-                <palantirJavaFormat><version>${palantir-java-format.version}</version></palantirJavaFormat>
-              </java>
-            </configuration>
-            <executions>
-              <execution>
-                <phase>validate</phase>
-                <goals><goal>check</goal></goals>
               </execution>
             </executions>
           </plugin>

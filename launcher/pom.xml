@@ -6,7 +6,6 @@
   <name>e3fx launcher</name>
 
   <properties>
-    <it.runOrder>reversealphabetical</it.runOrder>
     <!-- No rule of ArchitectureTest looks into the classes of libraries, and parsing them is slow. -->
     <test.argLine>-Darchunit.resolveMissingDependenciesFromClassPath=false</test.argLine>
   </properties>
@@ -79,7 +78,7 @@
 
   <profiles>
     <!-- These tests keep three members busy each. -->
-    <profile><id>long</id><properties><test.forks>2</test.forks></properties></profile>
-    <profile><id>ci</id><properties><test.forks>2</test.forks></properties></profile>
+    <profile><id>long</id><properties><test.forks>2</test.forks><it.runOrder>reversealphabetical</it.runOrder></properties></profile>
+    <profile><id>ci</id><properties><test.forks>2</test.forks><it.runOrder>reversealphabetical</it.runOrder></properties></profile>
   </profiles>
 </project>

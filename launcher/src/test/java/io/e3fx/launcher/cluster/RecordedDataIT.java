@@ -45,8 +45,12 @@ class RecordedDataIT {
             ClientOptions.defaults().withCredentials(new Credentials("root", "secret"));
     private static final ByteSequence V3_VALUE = bytes("of the newest format");
 
-    @TempDir
-    Path folder;
+    private final Path folder;
+
+    /** A cluster also has a lock file in its parent directory, which must not be shared with other users. */
+    RecordedDataIT(@TempDir Path clusters) {
+        folder = clusters.resolve("recorded");
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"one", "three"})

@@ -70,18 +70,27 @@ use_user_caches() {
     user_caches=${user_caches:+$user_caches/e3fx/$build_id-$2}
 }
 
-# A window needs a display and, on Linux, GTK.
+# require_library NAME FILE: fails unless the system has a shared library that JavaFX links to.
+require_library() {
+    PATH=$PATH:/sbin:/usr/sbin ldconfig -p 2>/dev/null | grep -qF "$2" && return 0
+    (
+        IFS=:
+        for directory in ${LD_LIBRARY_PATH:-} /usr/lib/* /usr/lib /usr/lib64 /lib/* /usr/local/lib /run/current-system/sw/lib; do
+            [ -e "$directory/$2" ] && exit 0
+        done
+        exit 1
+    ) && return 0
+    fail "the app needs the $1 library ($2; Debian: apt install libgtk-3-0 libxtst6 libgl1 libxxf86vm1); to start a cluster without the app, run: $0 up"
+}
+
+# A window needs a display and, on Linux, two libraries. Without OpenGL, JavaFX prints an error and renders in software.
 check_display() {
     [ "$(uname -s)" = Linux ] || return 0
     if [ -z "${DISPLAY:-}" ] && [ -z "${WAYLAND_DISPLAY:-}" ]; then
         fail "there is no display for the app (DISPLAY and WAYLAND_DISPLAY are not set); to start a cluster without the app, run: $0 up"
     fi
-    PATH=$PATH:/sbin:/usr/sbin ldconfig -p 2>/dev/null | grep -q 'libgtk-3\.so\.0' && return 0
-    for library in /usr/lib/*/libgtk-3.so.0 /usr/lib/libgtk-3.so.0 /usr/lib64/libgtk-3.so.0 \
-        /lib/*/libgtk-3.so.0 /usr/local/lib/libgtk-3.so.0 /run/current-system/sw/lib/libgtk-3.so.0; do
-        [ -e "$library" ] && return 0
-    done
-    fail "the app needs the GTK 3 library (libgtk-3.so.0; Debian: apt install libgtk-3-0); to start a cluster without the app, run: $0 up"
+    require_library 'GTK 3' libgtk-3.so.0
+    require_library XTest libXtst.so.6
 }
 
 # Java encodes file names in the locale's charset. The C locale, common in cron and containers, supports only ASCII.

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import java.util.Optional;
 import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Scheduler;
@@ -26,9 +27,13 @@ public final class Main {
         try {
             launch(ProcessArguments.of(Main.class, arguments));
         } catch (InvalidPathException e) {
-            System.err.println("e3fx: " + NativeText.describe(e));
-            System.exit(1);
+            fail(NativeText.describe(e));
         }
+    }
+
+    private static void fail(String message) {
+        System.err.println("e3fx: " + message);
+        System.exit(1);
     }
 
     private static void launch(String[] files) {
@@ -43,7 +48,21 @@ public final class Main {
             log.started();
         });
         UserCaches.fillInBackground();
-        Application.launch(Browser.class, files);
+        try {
+            Application.launch(Browser.class, files);
+        } catch (RuntimeException e) {
+            // The log omits the messages of exceptions, and these have the only hint.
+            Throwable cause = toolkitFailure(e).orElseThrow(() -> e);
+            fail("cannot open a window (" + cause.getMessage() + "); to start a cluster without the app, run: e3fx up");
+        }
+    }
+
+    /** Finds a missing display or native library. JavaFX wraps all exceptions of the app itself. */
+    private static Optional<Throwable> toolkitFailure(RuntimeException failure) {
+        if (failure instanceof UnsupportedOperationException) {
+            return Optional.of(failure);
+        }
+        return Optional.ofNullable(failure.getCause()).filter(UnsatisfiedLinkError.class::isInstance);
     }
 
     /** Loads the texts, the locale's formats and the JSON parser while JavaFX loads its native libraries. */

@@ -1,5 +1,9 @@
 package io.e3fx.app;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.ui.FxExtension;
@@ -44,5 +48,25 @@ class BrowserIT {
             System.clearProperty(Browser.HOME_PROPERTY);
             robot.interact(() -> List.copyOf(Window.getWindows()).forEach(Window::hide));
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @Timeout(60)
+    void reportsUnusableDisplay() throws Exception {
+        ProcessBuilder builder = new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-XX:TieredStopAtLevel=1",
+                        "-D" + Browser.HOME_PROPERTY + "=" + home,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName())
+                .redirectErrorStream(true);
+        builder.environment().put("DISPLAY", "none");
+
+        Process app = builder.start();
+
+        assertThat(app.inputReader(UTF_8).lines().toList().getLast()).startsWith("e3fx: cannot open a window (");
+        assertThat(app.waitFor()).isEqualTo(1);
     }
 }

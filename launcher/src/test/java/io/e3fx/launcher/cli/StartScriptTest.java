@@ -137,6 +137,8 @@ class StartScriptTest {
     @EnabledOnOs(OS.LINUX)
     void startsAppWithAotCacheAndOrderedClassPath() throws Exception {
         environment.put("DISPLAY", ":1");
+        environment.put("LD_LIBRARY_PATH", folder.toString());
+        Files.createFile(folder.resolve("libXtst.so.6"));
         Path app = lib.resolve("app").toRealPath();
         for (String jar : List.of("b.jar", "B.jar")) {
             Files.createFile(app.resolve(jar));
@@ -195,6 +197,25 @@ class StartScriptTest {
         assertThat(run.err())
                 .startsWith("e3fx: there is no display for the app")
                 .endsWith(" " + script + " up\n");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void namesMissingLibraryUnlessItIsOnLibraryPath() throws Exception {
+        Path start = script.resolveSibling("packaging/start.sh");
+        Files.writeString(start, Files.readString(start).replace("libXtst.so.6", "libmissing.so.6"));
+        Files.writeString(script.resolveSibling("packaging/target/run/current"), BUILD);
+        environment.put("DISPLAY", ":1");
+
+        CommandRun run = run(script);
+
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.err()).startsWith("e3fx: the app needs the XTest library").contains("libxtst6");
+
+        Files.createFile(folder.resolve("libmissing.so.6"));
+        environment.put("LD_LIBRARY_PATH", lib + ":" + folder);
+
+        assertThat(run(script).out()).endsWith("\nio.e3fx.app.Main\n");
     }
 
     @Test

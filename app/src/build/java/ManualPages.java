@@ -3,6 +3,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
@@ -40,6 +41,8 @@ public class ManualPages {
             """;
 
     public static void main(String[] args) throws IOException {
+        // The library derives anchors from headings in the default locale, and Turkish has another lower-case I.
+        Locale.setDefault(Locale.ROOT);
         Path root = Path.of(args[0]);
         Path output = Path.of(args[1]);
         try (Stream<Path> docs = Files.walk(root.resolve("docs"))) {

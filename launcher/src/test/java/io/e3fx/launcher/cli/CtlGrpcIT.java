@@ -129,7 +129,6 @@ class CtlGrpcIT {
                 .redirectErrorStream(true);
         builder.command().add(1, "-Djdk.net.hosts.file=" + hosts);
         builder.environment().putAll(environment);
-        builder.environment().remove("JAVA_TOOL_OPTIONS");
         Process put = builder.start();
         started.add(put);
 

@@ -215,7 +215,7 @@ class EtcdGuidesIT {
         ProcessBuilder builder =
                 isOurs ? CommandProcess.builder(folder, "etcdctl") : new ProcessBuilder(ETCDCTL.path());
         builder.command().addAll(List.of(words));
-        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD") || name.equals("JAVA_TOOL_OPTIONS"));
+        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
         builder.environment().putAll(environment());
         Process process = builder.redirectErrorStream(true).start();
         started.add(process.toHandle());

@@ -1,17 +1,17 @@
 package io.e3fx.app;
 
-import java.util.Optional;
 import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.json.JsonObject;
+import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.UserCaches;
 import io.e3fx.os.NativeText;
 import io.e3fx.os.ProcessArguments;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
+import java.util.Optional;
 import javafx.application.Application;
 
 /**
@@ -37,9 +37,10 @@ public final class Main {
     }
 
     private static void launch(String[] files) {
+        // Reject names here, because JavaFX would report the exception as a crash.
+        var _ = ClusterHome.ofUser();
         for (String file : files) {
-            // Reject a name here, because JavaFX would report the exception as a crash.
-            var _ = Path.of(file);
+            var _ = NativeText.path(file);
         }
         AppLog log = Wiring.newLog(Browser.home(), Scheduler.SYSTEM);
         Thread.setDefaultUncaughtExceptionHandler(log);

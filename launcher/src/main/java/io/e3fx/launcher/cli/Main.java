@@ -99,7 +99,7 @@ public final class Main {
         try {
             line = commandLine(console, environment, name);
         } catch (InvalidPathException e) {
-            console.err().println("e3fx: cannot access the data directory " + e.getInput() + NativeText.LOCALE_ADVICE);
+            console.err().println("e3fx: cannot access the data directory " + NativeText.withAdvice(e.getInput()));
             return ExitCode.FAILED;
         }
         try {
@@ -252,7 +252,7 @@ public final class Main {
 
     private static Path path(String name) {
         try {
-            return Path.of(name);
+            return NativeText.path(name);
         } catch (InvalidPathException e) {
             throw new TypeConversionException(NativeText.describe(e));
         }

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.os.NativeText;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ public record ClusterHome(Path root) {
     public static ClusterHome of(Map<String, String> environment, OperatingSystem os, Path userHome) {
         Optional<Path> configured = variable(environment, "E3FX_HOME");
         if (configured.isPresent()) {
-            return new ClusterHome(configured.get());
+            return new ClusterHome(NativeText.path(configured.get().toString()));
         }
 
         if (os == OperatingSystem.MAC) {

@@ -44,9 +44,13 @@ public final class CommandProcess {
     /** Runs the command through a wrapper program that prepares its environment. */
     static CommandRun runWithin(List<String> setup, Path home, String... arguments)
             throws IOException, InterruptedException {
-        ProcessBuilder builder = builder(home, arguments).redirectErrorStream(true);
+        ProcessBuilder builder = builder(home, arguments);
         builder.command().addAll(0, setup);
-        Process process = builder.start();
+        return run(builder);
+    }
+
+    static CommandRun run(ProcessBuilder builder) throws IOException, InterruptedException {
+        Process process = builder.redirectErrorStream(true).start();
         try {
             String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

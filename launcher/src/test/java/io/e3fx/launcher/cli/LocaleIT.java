@@ -1,11 +1,17 @@
 package io.e3fx.launcher.cli;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.launcher.cluster.MemberProcesses;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,11 +28,17 @@ class LocaleIT {
     @AutoClose
     private static MemberProcesses member;
 
+    private static String classPath;
+
     @TempDir
     private Path home;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
+        assumeThat(System.getProperty("java.home") + folder)
+                .as("needs the JDK and the temporary directory on ASCII paths")
+                .isASCII();
+        classPath = asciiClassPath(folder);
         member = MemberProcesses.start(folder, 1);
     }
 
@@ -50,6 +62,32 @@ class LocaleIT {
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.out().lines()).hasSize(2).allMatch(line -> line.contains("is not valid UTF-8"));
+    }
+
+    @Test
+    void newPasswordMustBeUtf8() throws Exception {
+        CommandRun run = shell("""
+                printf 'gr\\374n\\n' | "$@" etcdctl user add a --interactive=false ||
+                printf 'gr\\374n\\ngr\\374n\\n' | "$@" etcdctl user add b ||
+                printf 'gr\\374n\\n' | "$@" ctl user add c
+                """);
+
+        assertThat(run.out().lines())
+                .filteredOn(line -> line.contains("the password is not valid UTF-8"))
+                .hasSize(3);
+    }
+
+    @Test
+    void directoryThatJavaCannotDecodeIsNotMistakenForAnother() throws Exception {
+        CommandRun run = shell("""
+                export LC_ALL=C.UTF-8
+                name=$(printf 'gr\\374n') && mkdir "$name"
+                E3FX_HOME=$name "$@" ls || (cd "$name" && "$@" export out.json --endpoints "$ETCDCTL_ENDPOINTS")
+                """);
+
+        assertThat(run.out().lines())
+                .filteredOn(line -> line.contains("set LC_ALL to a locale with its charset"))
+                .hasSize(2);
     }
 
     @Test
@@ -84,7 +122,25 @@ class LocaleIT {
     private CommandRun shell(String script) throws Exception {
         String setup =
                 "cd \"$E3FX_HOME\"; export LC_ALL=C ETCDCTL_DIAL_TIMEOUT=30s ETCDCTL_COMMAND_TIMEOUT=30s ETCDCTL_ENDPOINTS=";
-        return CommandProcess.runWithin(List.of("sh", "-c", setup + url() + "\n" + script, "sh"), home);
+        ProcessBuilder builder = CommandProcess.builder(home);
+        builder.command().set(builder.command().indexOf("-cp") + 1, classPath);
+        builder.command().addAll(0, List.of("sh", "-c", setup + url() + "\n" + script, "sh"));
+        return CommandProcess.run(builder);
+    }
+
+    /** Copies the jars with a non-ASCII path, which Java cannot open in the C locale. */
+    private static String asciiClassPath(Path copies) throws IOException {
+        StringJoiner entries = new StringJoiner(":");
+        for (String entry : System.getProperty("java.class.path").split(":", -1)) {
+            Path file = Path.of(entry);
+            if (US_ASCII.newEncoder().canEncode(entry)) {
+                entries.add(entry);
+            } else if (Files.isRegularFile(file)) {
+                entries.add(Files.copy(file, Files.createTempFile(copies, "", ".jar"), REPLACE_EXISTING)
+                        .toString());
+            }
+        }
+        return entries.toString();
     }
 
     private static List<String> stored(String prefix) {

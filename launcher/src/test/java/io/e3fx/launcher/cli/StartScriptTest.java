@@ -210,7 +210,9 @@ class StartScriptTest {
         CommandRun run = run(script);
 
         assertThat(run.status()).isEqualTo(1);
-        assertThat(run.err()).startsWith("e3fx: the app needs the XTest library").contains("libxtst6");
+        assertThat(run.err())
+                .startsWith("e3fx: the app needs the XTest library")
+                .contains("libxtst6");
 
         Files.createFile(folder.resolve("libmissing.so.6"));
         environment.put("LD_LIBRARY_PATH", lib + ":" + folder);

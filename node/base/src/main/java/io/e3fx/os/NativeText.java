@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -57,13 +58,36 @@ public final class NativeText {
         }
     }
 
+    /**
+     * Converts a name from an argument or a variable.
+     *
+     * @throws InvalidPathException also if Java has replaced bytes of the name or the working directory, so that the
+     *     path would lead elsewhere. A directory that really has such a name is accepted.
+     */
+    public static Path path(String name) {
+        Path path = Path.of(name);
+        File absolute = new File(name).getAbsoluteFile();
+        for (File file = absolute; file != null; file = file.getParentFile()) {
+            if (hasReplacement(file.getName()) && !file.exists()) {
+                throw new InvalidPathException(file.getPath(), "not valid in the charset of this locale");
+            }
+        }
+        return path;
+    }
+
     /** Explains why a string is not a path. */
     public static String describe(InvalidPathException failure) {
         String name = failure.getInput();
-        if (canEncode(name)) {
+        if (canEncode(name) && !hasReplacement(name)) {
             return String.valueOf(failure.getMessage());
         }
-        return checkText(List.of(name)).orElse("cannot use the file name " + name + LOCALE_ADVICE);
+        return checkText(List.of(name)).orElse("cannot use the file name " + withAdvice(name));
+    }
+
+    /** Ends a message such as "cannot use" with a file name that does not fit the locale, and the remedy. */
+    public static String withAdvice(String name) {
+        return name
+                + (hasReplacement(name) ? " in this locale: set LC_ALL to a locale with its charset" : LOCALE_ADVICE);
     }
 
     /** Decodes UTF-8, and keeps all other bytes so that {@link #bytes} restores them. */

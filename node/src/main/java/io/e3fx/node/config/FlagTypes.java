@@ -23,7 +23,7 @@ final class FlagTypes {
     /** A path; empty means that none was given. */
     static final FlagType<Path> PATH = text -> {
         try {
-            return Path.of(text);
+            return NativeText.path(text);
         } catch (InvalidPathException e) {
             throw new InvalidValueException(NativeText.canEncode(text) ? e.getReason() : NativeText.describe(e));
         }

@@ -128,6 +128,18 @@ public final class Console {
     }
 
     /**
+     * Returns a password that is about to be stored.
+     *
+     * @throws IOException if some of its bytes were replaced, so that no other client could log in with it
+     */
+    public static String requireDecoded(String password) throws IOException {
+        if (NativeText.hasReplacement(password)) {
+            throw new IOException("the password is not valid UTF-8");
+        }
+        return password;
+    }
+
+    /**
      * Starts a process whose output goes to this console, and closes the pipe to its standard input.
      *
      * @throws IOException if the program cannot be started

@@ -9,6 +9,7 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.ConnectionOptions;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlException;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
+import io.e3fx.launcher.cli.terminal.Console;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,8 @@ final class UserCommand extends CommandGroup {
                 throw CtlException.badArguments("the user name must not be empty");
             }
             Credentials user = ConnectionOptions.credentials(text, NEW_PASSWORD, ctl.console());
-            session.send(client -> client.auth().putUser(user.user(), user.password()));
+            String password = Console.requireDecoded(user.password());
+            session.send(client -> client.auth().putUser(user.user(), password));
             return ctl.succeed("User " + user.user() + " created");
         });
     }
@@ -114,7 +116,7 @@ final class UserCommand extends CommandGroup {
     @Command(name = "passwd", description = "Change the password of a user; prompts for the new one.")
     int passwd(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
-            String password = ctl.console().readPassword(NEW_PASSWORD);
+            String password = Console.requireDecoded(ctl.console().readPassword(NEW_PASSWORD));
             if (session.send(client -> client.auth().users()).value().stream()
                     .noneMatch(user -> user.name().equals(name))) {
                 return ctl.fail("auth: User " + name + " does not exist.");

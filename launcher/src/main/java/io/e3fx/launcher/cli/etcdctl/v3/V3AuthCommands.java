@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.messages.AuthDisableRequest;
 import io.e3fx.messages.AuthEnableRequest;
 import io.e3fx.messages.AuthRoleAddRequest;
@@ -120,7 +121,7 @@ final class V3AuthCommands {
             String line = new BufferedReader(
                             new InputStreamReader(session.console().in(), StandardCharsets.UTF_8))
                     .readLine();
-            return line == null ? "" : line.strip().split("\\s", 2)[0];
+            return line == null ? "" : Console.requireDecoded(line.strip().split("\\s", 2)[0]);
         }
         String password = session.console().readPassword("Password of " + name + ": ");
         if (password.isEmpty()) {
@@ -130,7 +131,7 @@ final class V3AuthCommands {
         if (!again.equals(password)) {
             throw V3CommandException.badArguments("given passwords are different");
         }
-        return password;
+        return Console.requireDecoded(password);
     }
 
     static void deleteUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {

@@ -20,6 +20,7 @@ class TroubleshootingPageTest {
 
     private static final Path ROOT = Path.of("..");
     private static final List<String> SOURCES = List.of(
+            "app/src/main/java/io/e3fx/app/Main.java",
             "app/src/main/resources",
             "launcher/src/main",
             "node/src/main/java",

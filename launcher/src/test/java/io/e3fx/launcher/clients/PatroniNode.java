@@ -231,8 +231,8 @@ final class PatroniNode implements AutoCloseable {
     }
 
     /** Returns the directory with PostgreSQL's binaries. */
-    private static Path servers() {
-        return Path.of(ExternalProgram.INITDB.path()).getParent();
+    private static Path servers() throws IOException {
+        return Path.of(ExternalProgram.INITDB.path()).toRealPath().getParent();
     }
 
     private Path data() {

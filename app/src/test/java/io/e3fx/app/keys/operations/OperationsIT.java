@@ -27,6 +27,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.client.v2.DirectoryWrite;
+import io.e3fx.client.v2.ServerVersion;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -81,6 +82,10 @@ abstract class OperationsIT {
 
     /** Starts a member with an empty store. */
     abstract OneMember startMember(Path folder) throws Exception;
+
+    boolean canUpdateDirectories(ServerVersion version) {
+        return true;
+    }
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
@@ -187,7 +192,16 @@ abstract class OperationsIT {
     @Test
     void setsRefreshesAndRemovesDirectoryTtl() throws Exception {
         keys.write(new DirectoryWrite.Create(Key.of("/a"), Ttl.NONE));
-        keys.write(new DirectoryWrite.Update(Key.of("/a"), new Ttl.Seconds(100)));
+        WriteOutcome updated = keys.write(new DirectoryWrite.Update(Key.of("/a"), new Ttl.Seconds(100)));
+        if (!canUpdateDirectories(other.version().value())) {
+            assertThat(updated)
+                    .isInstanceOfSatisfying(
+                            WriteOutcome.Rejected.class,
+                            rejected -> assertThat(rejected.failure())
+                                    .hasMessageContaining("cannot change the TTL of a directory"));
+            assertThat(other.get("/a").value().ttl()).isEmpty();
+            return;
+        }
         assertThat(other.get("/a").value().ttl()).isPresent();
         assertThat(keys.write(new Write.SetTtl(Key.of("/a"), new Ttl.Seconds(500), Guard.NONE)))
                 .isInstanceOf(WriteOutcome.Applied.class);

@@ -34,7 +34,13 @@ interface MaintenanceContract extends ContractPart {
             Maintenance.Status full = maintenance.status(members.getFirst());
             assertThat(full.version()).startsWith("3.");
             assertThat(full.isLearner()).isFalse();
-            assertThat(full.bytes()).isGreaterThan(4_000_000);
+            // etcd commits its backend in batches, so the size lags behind the response to a write.
+            for (Endpoint member : members) {
+                servers()
+                        .await(
+                                "the database has grown",
+                                () -> maintenance.status(member).bytes() > 4_000_000);
+            }
 
             maintenance.compact(newest);
             assertThat(client.readChanges(Key.of("/big"), Optional.empty(), KeyHistory.DEFAULT_REVISIONS, _ -> {}))

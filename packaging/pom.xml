@@ -9,8 +9,8 @@
   <!-- The layout used by ./e3fx and by the image: one directory of jars per class path. -->
   <properties>
     <layout>${project.build.directory}/e3fx/lib</layout>
-    <!-- The modules that the jars require, plus service providers: elliptic curves, locale data and the zip file system. -->
-    <image.modules>java.base,java.desktop,java.logging,java.management,java.naming,java.security.jgss,java.xml,jdk.crypto.ec,jdk.localedata,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs,javafx.controls</image.modules>
+    <!-- The modules that the jars require, plus service providers: charsets, elliptic curves, locale data and the zip file system. -->
+    <image.modules>java.base,java.desktop,java.logging,java.management,java.naming,java.security.jgss,java.xml,jdk.charsets,jdk.crypto.ec,jdk.localedata,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs,javafx.controls</image.modules>
     <image.systemModules/>
     <image.training>--long</image.training>
     <!-- Names the user's AOT caches, which must not be used with the jars of another build. -->

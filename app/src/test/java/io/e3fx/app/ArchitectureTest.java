@@ -55,13 +55,13 @@ class ArchitectureTest {
             keys.drafts: session.. ui.diff
             keys.editor: format keys.drafts session.. ui ui.diff ui.text ui.value v2
             keys.events: keys.tree keys.undo page session.. ui ui.diff
-            keys.history: format keys.operations keys.tree page session.. ui ui.diff
+            keys.history: keys.operations keys.tree page session.. ui ui.diff ui.value
             keys.importexport: format keys.editor keys.operations keys.tree keys.undo page session.. ui ui.diff
-            keys.operations: copyas keys.browser keys.editor keys.tree keys.undo page session.. ui v2
+            keys.operations: copyas format keys.browser keys.editor keys.tree keys.undo page session.. ui ui.value v2
             keys.search: format keys.browser keys.editor keys.operations keys.tree page session.. ui ui.text
             keys.tabs: keys.editor keys.tree page ui
             keys.tree: format session.. ui
-            keys.undo: copyas format keys.editor keys.tree page session.. ui ui.diff ui.text
+            keys.undo: copyas format keys.editor keys.tree page session.. ui ui.diff
             local: cluster.members connect.snapshot local.experiments page session.connection ui
             local.experiments: cluster.timeline page ui
             local.logs: cluster.members local page session.. ui ui.text ui.value
@@ -83,7 +83,8 @@ class ArchitectureTest {
             shell.workspace: cluster.auth cluster.health cluster.leases cluster.maintenance cluster.members \
                 cluster.timeline cluster.usage connect.snapshot console keys.browser keys.editor keys.events \
                 keys.history keys.importexport keys.operations keys.search keys.tabs keys.tree keys.undo local \
-                cluster.activity local.experiments local.logs cluster.clients page session.. shell.settings ssh ui ui.value
+                cluster.activity local.experiments local.logs cluster.clients page session.. shell.settings ssh ui \
+                ui.text ui.value
             ssh:
             ui: session.connection
             ui.diff: format format.kubernetes ui ui.text

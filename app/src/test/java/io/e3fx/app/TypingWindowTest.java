@@ -1,5 +1,7 @@
 package io.e3fx.app;
 
+import static io.e3fx.app.ui.Keystrokes.composed;
+import static io.e3fx.app.ui.Keystrokes.pressed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -8,14 +10,15 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
-import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.Test;
 
-class TypingWindowTest extends KitWindow {
+class TypingWindowTest extends EditorWindow {
 
     @Test
     void typingStartsADraftAtTheCursor() {
@@ -91,6 +94,91 @@ class TypingWindowTest extends KitWindow {
     }
 
     @Test
+    void undoWritesOnlyFromTheTreeAndAsksInProduction() {
+        open(access(ApiVersion.V3).with(WriteCaution.PRODUCTION));
+        focusValue("old");
+        driver.type("a");
+        driver.click("#save");
+        long revision = cluster.revision();
+        send(pressed("Shortcut+Z"), pressed("Shortcut+Z"));
+        assertThat(draft()).contains("old");
+        run(AppCommand.REVERT);
+        for (AppCommand focus : List.of(AppCommand.FOCUS_EDITOR, AppCommand.GO_TO)) {
+            run(focus);
+            send(pressed("Shortcut+Z"));
+            driver.choose(AppCommand.UNDO);
+            assertThat(Screenshots.windows()).hasSize(1);
+        }
+        run(AppCommand.FOCUS_TREE);
+        send(pressed("Shortcut+Z"));
+        assertThat(driver.robot().lookup(".dialog-path").queryAllAs(Label.class))
+                .extracting(Label::getText)
+                .contains("/app/key");
+        assertThat(cluster.revision()).isEqualTo(revision);
+        driver.type("production");
+        driver.click("#dialog-action");
+        driver.expect("the old value", () -> get("/app/key").equals("old"));
+    }
+
+    @Test
+    void editMenuActsOnTheFocusedText() {
+        connect();
+        focusValue("old");
+        send(pressed("Shortcut+A"));
+        List.of(AppCommand.CUT, AppCommand.PASTE, AppCommand.PASTE).forEach(driver::choose);
+        assertThat(draft()).contains("oldold");
+        driver.choose(AppCommand.UNDO);
+        assertThat(draft()).contains("old");
+        driver.choose(AppCommand.REDO);
+        assertThat(draft()).contains("oldold");
+        send(pressed("ESCAPE"), pressed("TAB"));
+        assertThat(driver.hasFocus("#value")).isFalse();
+    }
+
+    @Test
+    void inputMethodKeepsEnterAndEscapeInDialog() {
+        connect();
+        run(AppCommand.NEW_KEY);
+        send(composed("", "bei"), pressed("ENTER"), pressed("ESCAPE"), composed("北", "jing"), pressed("TAB"));
+        send(composed("", "´"), pressed("ESCAPE"), composed("é", ""), pressed("Shortcut+ENTER"));
+        assertThat(cluster.entries()).hasSize(1);
+        assertThat(get("/北")).isEqualTo("é");
+    }
+
+    @Test
+    void newKeyAsksBeforeWritingBrokenJson() {
+        connect();
+        run(AppCommand.NEW_KEY);
+        driver.type("new\t{\"a\": 1");
+        driver.click("#dialog-action");
+        driver.expect("the error", () -> driver.showsPartly("Not written: invalid JSON at line 1"));
+        assertThat(cluster.entries()).isEmpty();
+        driver.click("Write anyway");
+        assertThat(get("/new")).isEqualTo("{\"a\": 1");
+    }
+
+    /** The second byte of 表 is a backslash, which must not count as broken JSON. */
+    @Test
+    void savesInSelectedCharsetOnceItHasEveryCharacter() {
+        Charset charset = Charset.forName("Shift_JIS");
+        byte[] before = "{\"a\":\"東\"}".getBytes(charset);
+        cluster.put(Bytes.of("/jp"), Bytes.of(before), 0);
+        put("/other", "1");
+        connect();
+        focusKey("/jp");
+        selectCharset(charset);
+        send(pressed("END"), pressed("LEFT"), pressed("LEFT"), composed("表é", ""), pressed("Shortcut+S"));
+        focusKey("/other");
+        focusKey("/jp");
+        run(AppCommand.SAVE);
+        driver.expect("the reason", () -> driver.showsPartly("Shift_JIS has no “é”"));
+        assertThat(stored("/jp")).isEqualTo(before);
+        driver.click("#value-problem");
+        send(pressed("DELETE"), pressed("Shortcut+S"));
+        assertThat(stored("/jp")).isEqualTo("{\"a\":\"東表\"}".getBytes(charset));
+    }
+
+    @Test
     void detailsPaneHidesForDirectoryAndReturnsWithSameWidth() {
         connect();
         focusValue("old");
@@ -121,14 +209,6 @@ class TypingWindowTest extends KitWindow {
         driver.reveal("/app/key");
         driver.expect("the value", () -> driver.value().equals(value));
         run(AppCommand.FOCUS_EDITOR);
-    }
-
-    private void run(AppCommand command) {
-        driver.robot().interact(() -> driver.workspace().run(command));
-    }
-
-    private Node node(String query) {
-        return driver.robot().lookup(query).query();
     }
 
     private double width(String query) {

@@ -1,13 +1,17 @@
 package io.e3fx.app;
 
+import static io.e3fx.testkit.ExternalProgram.SETXKBMAP;
+import static io.e3fx.testkit.ExternalProgram.XDOTOOL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,6 +93,37 @@ class WindowOnDisplay {
                 () -> "the value".equals(Clipboard.getSystemClipboard().getString()));
         assertThat(driver.showsPartly("copied") || driver.count(".notification") > 0)
                 .isTrue();
+    }
+
+    @Test
+    @Needs({SETXKBMAP, XDOTOOL})
+    void deadKeysStartAnEditAndStoreAccentedLetters() throws Exception {
+        driver.click("#value");
+        driver.await("the focus", () -> driver.hasFocus("#value"));
+        // The first key makes X switch to the simulated keyboard, which has its own layout.
+        run(XDOTOOL.path(), "key", "shift");
+        String[] restore = Stream.concat(
+                        Stream.of(SETXKBMAP.path()),
+                        run(SETXKBMAP.path(), "-query")
+                                .lines()
+                                .filter(line -> line.startsWith("layout:") || line.startsWith("variant:"))
+                                .flatMap(line -> Stream.of(("-" + line).split(": +"))))
+                .toArray(String[]::new);
+        try {
+            run(SETXKBMAP.path(), "de");
+            run(XDOTOOL.path(), "key", "End", "dead_acute", "e", "dead_circumflex", "o", "ctrl+z", "ctrl+s");
+            driver.await("the save", () -> !driver.value().equals("the value"));
+        } finally {
+            run(restore);
+        }
+        assertThat(read("/from/key")).contains("\"value\":\"the valueé\"");
+    }
+
+    private static String run(String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
     }
 
     @Test

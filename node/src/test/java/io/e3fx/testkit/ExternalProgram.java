@@ -43,12 +43,14 @@ public enum ExternalProgram {
     PYTHON_ETCD("python3", "python3-etcd", Probe.imports("etcd")),
     PYTHON_ETCD3("python3", "python3-etcd3", Probe.imports("etcd3")),
     SETPRIV("setpriv", "util-linux"),
+    SETXKBMAP("setxkbmap", "x11-xkb-utils"),
     SSH("ssh", "openssh-client"),
     SSH_KEYGEN("ssh-keygen", "openssh-client"),
     SSHD("sshd", "openssh-server"),
     STRACE("strace", "strace"),
     SYSTEMD_ANALYZE("systemd-analyze", "systemd"),
     UNSHARE("unshare", "util-linux"),
+    XDOTOOL("xdotool", "xdotool"),
     ZSH("zsh", "zsh");
 
     private static final Map<ExternalProgram, Optional<Path>> FOUND = new ConcurrentHashMap<>();

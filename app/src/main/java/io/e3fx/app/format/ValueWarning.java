@@ -26,7 +26,7 @@ public sealed interface ValueWarning {
         }
     }
 
-    /** The new value has a syntax error, whereas the old one is valid. */
+    /** The new value has a syntax error, whereas the old one, if there is one, is valid. */
     record Broken(Format format, FormatCheck.Invalid error) implements ValueWarning {
 
         /** The maximum length of a JSON value that is validated. It is limited because validation blocks the UI. */
@@ -38,10 +38,13 @@ public sealed interface ValueWarning {
          */
         private static final int MAX_OTHER_CHARS = 50_000;
 
+        private static int maxChars(Format format) {
+            return format == Format.JSON ? MAX_JSON_CHARS : MAX_OTHER_CHARS;
+        }
+
         private static Optional<Broken> of(String before, String value) {
             Format format = Format.guess(before);
-            int maxChars = format == Format.JSON ? MAX_JSON_CHARS : MAX_OTHER_CHARS;
-            return Math.max(before.length(), value.length()) <= maxChars
+            return Math.max(before.length(), value.length()) <= maxChars(format)
                             && Formats.check(format, value) instanceof FormatCheck.Invalid error
                             && Formats.check(format, before) instanceof FormatCheck.Valid
                             && Format.of(value, format) == format
@@ -55,5 +58,26 @@ public sealed interface ValueWarning {
         return LostBytes.of(value)
                 .<ValueWarning>map(warning -> warning)
                 .or(() -> Broken.of(before.text(), value.text()));
+    }
+
+    /**
+     * Returns the warning, if any, for a value that was entered in a dialog.
+     *
+     * @param selected the format that the user selected
+     * @param detected the format that was detected before the latest edits
+     */
+    static Optional<ValueWarning> ofNew(EncodedText value, Optional<Format> selected, Format detected) {
+        if (!value.isText()) {
+            return Optional.empty();
+        }
+        String text = value.text();
+        Format before = Format.startsLikeJson(text) ? Format.JSON : detected;
+        boolean isLarge = text.length() > Broken.MAX_OTHER_CHARS;
+        Format format = selected.orElseGet(() -> isLarge ? before : Format.of(text, before));
+        if (text.length() <= Broken.maxChars(format)
+                && Formats.check(format, text) instanceof FormatCheck.Invalid error) {
+            return Optional.of(new Broken(format, error));
+        }
+        return LostBytes.of(value.bytes()).map(warning -> warning);
     }
 }

@@ -28,7 +28,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
         PAGE,
         /** The command appears next to the commands that open the pages of the navigation rail. */
         RAIL,
-        /** The command appears at the top of the Edit menu. */
+        /** The command appears in the Edit menu, below Undo and Redo. */
         EDIT,
         /** The command appears next to the search commands, and in the tree's context menu. */
         FIND,
@@ -68,6 +68,11 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand PREFERENCES =
             new AppCommand("preferences", Icon.SETTINGS, "Shortcut+Comma", Place.WINDOW);
     public static final AppCommand QUIT = new AppCommand("quit", "Shortcut+Q", Place.WINDOW);
+    public static final AppCommand UNDO = new AppCommand("undoInFocus", "Shortcut+Z", Place.WINDOW);
+    public static final AppCommand REDO = new AppCommand("redoInFocus", "Shortcut+Y", Place.WINDOW);
+    public static final AppCommand CUT = new AppCommand("cut", "Shortcut+X", Place.WINDOW);
+    public static final AppCommand COPY = new AppCommand("copy", "Shortcut+C", Place.WINDOW);
+    public static final AppCommand PASTE = new AppCommand("paste", "Shortcut+V", Place.WINDOW);
     public static final AppCommand COPY_PATH = new AppCommand("copyPath", Icon.COPY, Place.PAGE);
     public static final AppCommand COPY_VALUE = new AppCommand("copyValue", "Shortcut+Shift+C", Place.PAGE);
     public static final AppCommand COPY_CURL = new AppCommand("copyCurl", "Shortcut+Alt+C", Place.PAGE);

@@ -6,6 +6,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PopoverButton;
+import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.lease.Lease;
@@ -143,8 +144,13 @@ public final class Safeguard {
      * @param what a description of the change
      */
     public void confirmIfProduction(String what, Runnable change) {
+        confirmIfProduction(what, List.of(), change);
+    }
+
+    /** Like {@link #confirmIfProduction(String, Runnable)}, for a change whose keys the user has not seen yet. */
+    public void confirmIfProduction(String what, List<String> keys, Runnable change) {
         if (isProduction.get()) {
-            askTypedConfirmation(address, what, change);
+            askTypedConfirmation(what, keys, change);
         } else {
             change.run();
         }
@@ -263,13 +269,16 @@ public final class Safeguard {
         return texts.get(name, arguments);
     }
 
-    private void askTypedConfirmation(String address, String what, Runnable change) {
+    private void askTypedConfirmation(String what, List<String> keys, Runnable change) {
         Controls ui = new Controls(context.texts(), "production");
         TextField word = ui.id("word", new TextField());
         String wanted = ui.text("typed");
+        VBox names = RequestDialog.paths(keys, context.texts());
+        Nodes.show(names, !keys.isEmpty());
         new Form(host.window(), Icon.WARNING, context.texts(), "production")
                 .destructive()
                 .add(Nodes.paragraph(what, "dialog-path"))
+                .add(names)
                 .paragraph(doubt.orElse(ui.text("marked", address)))
                 .input(ui.text("word", wanted), word)
                 .submittedBy(word)

@@ -28,6 +28,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.TextInput;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
@@ -128,6 +129,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);
         scene.addEventFilter(KeyEvent.KEY_PRESSED, menu::press);
         scene.addEventHandler(KeyEvent.KEY_PRESSED, menu::explainDisabledShortcut);
+        TextInput.install(scene);
         SnapshotDrop.install(scene, this::openSnapshot);
         theme.applyTo(scene);
         stage.setScene(scene);

@@ -56,6 +56,7 @@ final class MenuModel {
         this.texts = texts;
         window = new MenuItems(texts, windowTable);
         page = new MenuItems(texts, pageTable);
+        new FocusCommands().register(windowTable);
         bar.setUseSystemMenuBar(true);
         bar.getMenus()
                 .addAll(
@@ -147,7 +148,9 @@ final class MenuModel {
     private Menu editMenu() {
         return menu(
                 "editMenu",
+                items(AppCommand.UNDO, AppCommand.REDO),
                 items(Place.EDIT),
+                items(AppCommand.CUT, AppCommand.COPY, AppCommand.PASTE),
                 List.of(
                         item(AppCommand.COPY_PATH),
                         item(AppCommand.COPY_VALUE),

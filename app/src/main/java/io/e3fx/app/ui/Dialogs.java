@@ -34,6 +34,7 @@ public final class Dialogs {
         dialog.initOwner(owner);
         dialog.initModality(Modality.WINDOW_MODAL);
         dialog.setResizable(true);
+        TextInput.install(dialog.getDialogPane().getScene());
         dialog.setOnShown(_ -> dialog.getDialogPane().requestLayout());
         dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ESCAPE && swallowsEscape(press.getTarget())) {

@@ -43,6 +43,10 @@ public final class Shortcuts {
 
     private static String forMac(String keys) {
         return switch (keys) {
+            case "Shortcut+Y" -> "Shortcut+Shift+Z";
+            case "F3" -> "Shortcut+G";
+            case "Shift+F3" -> "Shortcut+Shift+G";
+            case "Shortcut+G" -> "Ctrl+G";
             // macOS reserves Command+H for hiding the window.
             case "Shortcut+H" -> "Shortcut+Alt+F";
             // macOS reserves Option+arrow for moving the cursor by words.

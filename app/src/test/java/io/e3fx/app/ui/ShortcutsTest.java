@@ -42,6 +42,10 @@ class ShortcutsTest {
         "LINUX, Shortcut+Alt+Z, Shortcut+Alt+Z",
         "WINDOWS, Shortcut+Alt+Z, Shift+Alt+Z",
         "WINDOWS, Alt+3, Alt+3",
+        "MAC, F3, Shortcut+G",
+        "MAC, Shift+F3, Shortcut+Shift+G",
+        "MAC, Shortcut+G, Ctrl+G",
+        "MAC, Shortcut+Y, Shortcut+Shift+Z",
         "MAC, Alt+3, Shortcut+Alt+3",
         "MAC, Shortcut+H, Shortcut+Alt+F",
         "MAC, Alt+Left, Shortcut+Open Bracket"

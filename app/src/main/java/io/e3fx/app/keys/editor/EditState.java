@@ -8,6 +8,7 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import java.nio.charset.Charset;
 import java.util.Optional;
 
 /**
@@ -183,13 +184,14 @@ public sealed interface EditState {
         /** The user edited the draft. */
         record Typed(Bytes draft) implements Input {}
 
-        record Save() implements Input {}
+        /** The user asked to save the draft, which is validated as text in this charset. */
+        record Save(Charset charset) implements Input {}
 
         /** The user confirmed a save despite a warning. */
         record SaveAnyway() implements Input {}
 
         /** The user asked to recreate the removed key from the draft. */
-        record Recreate() implements Input {}
+        record Recreate(Charset charset) implements Input {}
 
         /** The save has completed. */
         record Written(WriteOutcome outcome, Optional<ConflictText> conflictText) implements Input {

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.editor;
 
+import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.editor.EditState.Comparing;
 import io.e3fx.app.keys.editor.EditState.Editing;
@@ -22,6 +23,7 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import java.nio.charset.Charset;
 import java.util.Optional;
 
 /** The transitions of {@link EditState}. Stateless. */
@@ -47,9 +49,9 @@ final class EditTransitions {
             case Input.Begin _ -> begin(state);
             case Input.Hold hold -> hold(state, hold.reason());
             case Input.Typed typed -> typed(state, typed.draft());
-            case Input.Save _ -> save(state);
+            case Input.Save(Charset charset) -> save(state, charset);
             case Input.SaveAnyway _ -> saveAnyway(state);
-            case Input.Recreate _ -> recreate(state);
+            case Input.Recreate(Charset charset) -> recreate(state, charset);
             case Input.Written written -> state instanceof Saving saving ? written(saving, written) : state;
             case Input.ServerChanged changed -> serverChanged(state, changed.node());
             case Input.ServerRemoved removed -> serverRemoved(state, removed);
@@ -199,20 +201,21 @@ final class EditTransitions {
         return note instanceof Note.Warned || note instanceof Note.LeaseGone ? NONE : note;
     }
 
-    private static EditState save(EditState state) {
+    private static EditState save(EditState state, Charset charset) {
         if (state instanceof Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode now)
                 && editing.isAlreadyStored()) {
             return new Viewing(now, ViewNote.UP_TO_DATE);
         }
         return state instanceof Editing editing && editing.canSave()
-                ? warned(editing).orElseGet(() -> new Saving(editing.base(), editing.draft(), editing.theirs()))
+                ? warned(editing, charset)
+                        .orElseGet(() -> new Saving(editing.base(), editing.draft(), editing.theirs()))
                 : state;
     }
 
-    private static EditState recreate(EditState state) {
+    private static EditState recreate(EditState state, Charset charset) {
         return state instanceof Editing editing && editing.theirs() instanceof Theirs.Removed
-                ? warned(editing).orElseGet(() -> created(editing))
+                ? warned(editing, charset).orElseGet(() -> created(editing))
                 : state;
     }
 
@@ -248,8 +251,9 @@ final class EditTransitions {
     }
 
     /** Returns the state with a warning attached, if saving the draft needs one. */
-    private static Optional<EditState> warned(Editing editing) {
-        return ValueWarning.of(editing.base().value().orElse(Bytes.EMPTY), editing.draft())
+    private static Optional<EditState> warned(Editing editing, Charset charset) {
+        Bytes before = EncodedText.toUtf8(editing.base().value().orElse(Bytes.EMPTY), charset);
+        return ValueWarning.of(before, EncodedText.toUtf8(editing.draft(), charset))
                 .map(warning ->
                         new Editing(editing.base(), editing.draft(), editing.theirs(), new Note.Warned(warning)));
     }

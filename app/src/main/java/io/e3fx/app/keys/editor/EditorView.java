@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.editor;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.keys.editor.EditorPages.Page;
 import io.e3fx.app.ui.Banner;
@@ -8,6 +9,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.TextAction;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.ui.diff.MergeView;
@@ -19,6 +21,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import java.nio.charset.Charset;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.binding.BooleanExpression;
@@ -82,9 +85,12 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         setBottom(footer);
         subscriptions.add(value.valueProperty().subscribe(this::typed));
         subscriptions.add(value.invalidInputProperty().subscribe(model::setSavingBlocked));
+        subscriptions.add(value.charsetProperty().subscribe(model::setCharset));
         subscriptions.onChange(this::show, model.stateProperty(), pages.pageProperty());
-        subscriptions.watch(
-                model.stateProperty(), new TypeAhead(value, values.background().mailbox())::follow);
+        TypeAhead typeAhead = new TypeAhead(values.background().mailbox());
+        value.keys().setExecutor(typeAhead);
+        subscriptions.watch(model.stateProperty(), typeAhead::follow);
+        addEventHandler(KeyEvent.KEY_PRESSED, this::undoTyping);
         subscriptions.add(own.recordedChanges().subscribe(_ -> refreshAuthor()));
     }
 
@@ -157,6 +163,17 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         value.focus();
     }
 
+    /** Undo and Redo also reach the value from the editor's buttons, which have the focus after a click on Save. */
+    private void undoTyping(KeyEvent press) {
+        TextAction.of(press)
+                .filter(action -> isDisplayed(value) && (action == TextAction.UNDO || action == TextAction.REDO))
+                .ifPresent(action -> {
+                    press.consume();
+                    value.focus();
+                    value.keys().perform(action);
+                });
+    }
+
     private void back() {
         pages.showValue();
         value.focus();
@@ -204,7 +221,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     }
 
     private Node compared(KeyNode base, Bytes text) {
-        comparison.show(
+        compare(
                 texts.get("compare.draft", Texts.number(base.modRevision())),
                 base.value().orElse(Bytes.EMPTY),
                 text);
@@ -213,7 +230,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
 
     private Node comparedWithTheirs(EditState state, KeyNode base, Bytes text) {
         if (state instanceof EditState.Editing editing && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)) {
-            comparison.show(
+            compare(
                     texts.get(
                             own.changeSource(theirs.path(), theirs.modRevision())
                                             .isPresent()
@@ -225,6 +242,11 @@ public final class EditorView extends BorderPane implements AutoCloseable {
             return comparison;
         }
         return compared(base, text);
+    }
+
+    private void compare(String heading, Bytes before, Bytes after) {
+        Charset charset = value.charsetProperty().getValue();
+        comparison.show(heading, EncodedText.toUtf8(before, charset), EncodedText.toUtf8(after, charset));
     }
 
     private Node merged(Page.Merging merging) {

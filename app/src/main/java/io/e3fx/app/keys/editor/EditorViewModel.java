@@ -21,6 +21,8 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -67,6 +69,7 @@ public final class EditorViewModel {
     private Set<TreePath> open = Set.of();
     private KeySource source;
     private boolean isSavingBlocked;
+    private Charset charset = StandardCharsets.UTF_8;
     private Predicate<TreePath> hasDraftInOtherPage = _ -> false;
 
     /**
@@ -306,9 +309,14 @@ public final class EditorViewModel {
         isSavingBlocked = isBlocked;
     }
 
+    /** Sets the charset in which the displayed value is edited. */
+    void setCharset(Charset shown) {
+        charset = shown;
+    }
+
     /** Saves the draft if the key has not changed since it was read. */
     public void save() {
-        write(new Input.Save());
+        write(new Input.Save(charset));
     }
 
     /** Saves the draft despite a warning. */
@@ -318,7 +326,7 @@ public final class EditorViewModel {
 
     /** Recreates a removed key from the draft. */
     public void recreate() {
-        write(new Input.Recreate());
+        write(new Input.Recreate(charset));
     }
 
     /**

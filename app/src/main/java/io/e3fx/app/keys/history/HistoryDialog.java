@@ -1,13 +1,12 @@
 package io.e3fx.app.keys.history;
 
-import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.keys.operations.RestoredLeaseTexts;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.history.PastKeys;
-import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.ui.value.ValuePane;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.Ttl;
@@ -27,20 +26,16 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
-import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
 
 /** Lists the versions of a key, compares each with the current value, and restores the selected one. */
 final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
-    /** The maximum number of characters shown of a value. Showing more would make the dialog slow. */
-    private static final int SHOWN_CHARACTERS = 20_000;
-
     private final TreePath key;
     private final KeyAccess access;
     private final Runnable onRestored;
     private final ListView<Event> changes = list("versions", this::line, HistoryDialog::icon);
-    private final TextArea value = ui.named("value", new FormArea(), "code-input");
+    private final ValuePane value;
     private final ComparisonView comparison;
     private final Label leaseNote = message("");
 
@@ -57,7 +52,9 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         this.onRestored = onRestored;
         keysToRestore.set(List.of(key));
 
-        value.setEditable(false);
+        value = new ValuePane(ui.text("value"), page.context().values());
+        value.useInForm("history-value");
+        resources.add(value::close);
         HBox top = Nodes.row("past-version", changes, Nodes.grow(value));
         comparison = new ComparisonView(page.context().background(), ui.texts());
         resources.add(comparison::close);
@@ -121,10 +118,8 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
     private void showSelected() {
         Optional<Bytes> then = selected().flatMap(change -> change.node().value());
-        String shown = then.map(bytes ->
-                        ByteKind.readable(bytes, selected().orElseThrow().node().modRevision()))
-                .orElse("");
-        value.setText(shown.length() > SHOWN_CHARACTERS ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026" : shown);
+        value.show(
+                key, then.orElse(Bytes.EMPTY), selected().map(Event::revision).orElse(0L));
         leases.check(LongStream.of(selectedLease()), this::showAction, this::showFailure);
         showAction();
         if (selected().isPresent()) {

@@ -4,7 +4,6 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Controls;
-import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.TtlText;
@@ -21,11 +20,11 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.LocalFiles;
 import java.io.File;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.stage.FileChooser;
@@ -66,14 +65,13 @@ public final class NewNodeDialog extends RequestDialog {
         }
     }
 
-    private final Window owner;
     private final Kind kind;
     private final ConnectionSettings connection;
     private final KeyAccess access;
     private final PageContext context;
     private final Consumer<TreePath> onCreated;
     private final TextField path = new TextField();
-    private final TextArea value = new FormArea();
+    private final ValueField value;
     private final TextField ttl = new TextField();
 
     /**
@@ -84,7 +82,6 @@ public final class NewNodeDialog extends RequestDialog {
     public NewNodeDialog(
             Window owner, Kind kind, Place place, KeyAccess access, PageContext context, Consumer<TreePath> onCreated) {
         super(owner, kind.icon, context.texts(), "new." + kind.text);
-        this.owner = owner;
         this.kind = kind;
         this.connection = place.connection();
         this.access = access;
@@ -98,7 +95,8 @@ public final class NewNodeDialog extends RequestDialog {
         path.focusedProperty()
                 .subscribe(isFocused -> context.background().mailbox().post(path::end));
 
-        value.setPrefRowCount(6);
+        value = new ValueField("new-value", context, action(), this::showError);
+        scope().add(value::close);
 
         append(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
         boolean mayLackSlash = !connection.has(Trait.TEXT_PATHS) && connection.separator() == TreePath.SLASH;
@@ -107,7 +105,7 @@ public final class NewNodeDialog extends RequestDialog {
         }
         if (kind != Kind.DIRECTORY) {
             Button fromFile = ui.id("from-file", ui.button("fromFile", Icon.SAVE, this::chooseFile));
-            append(Nodes.column("field", ui.field("value", value, "code-input"), new HBox(Nodes.spacer(), fromFile)));
+            append(Nodes.column("field", value, new HBox(Nodes.spacer(), fromFile)));
         }
         append(ui.field("ttl", ttl));
     }
@@ -133,8 +131,11 @@ public final class NewNodeDialog extends RequestDialog {
             ttl.requestFocus();
             return;
         }
+        if (!value.mayWrite()) {
+            return;
+        }
         action().setDisable(true);
-        Write write = write(key, Bytes.of(value.getText()), newTtl.get());
+        Write write = write(key, value.get(), newTtl.get());
         context.background().write(() -> access.write(write), this::showResult);
     }
 
@@ -173,22 +174,28 @@ public final class NewNodeDialog extends RequestDialog {
     private void chooseFile() {
         FileChooser chooser = new FileChooser();
         chooser.setTitle(text("new.fromFile"));
-        File file = chooser.showOpenDialog(owner);
+        File file = chooser.showOpenDialog(path.getScene().getWindow());
         if (file != null) {
-            int maxBytes = OperationCommands.limits().maxFileBytes();
-            context.background().run(() -> LocalFiles.read(file.toPath(), maxBytes), this::useFileContent);
+            load(file.toPath());
         }
+    }
+
+    /** Makes the file's bytes the value. */
+    void load(Path file) {
+        int maxBytes = OperationCommands.limits().maxFileBytes();
+        context.background().run(() -> LocalFiles.read(file, maxBytes), this::useFileContent);
     }
 
     private void useFileContent(LocalFiles.Content content) {
         switch (content) {
-            case LocalFiles.Content.Text(String text) -> {
-                value.setText(text);
+            case LocalFiles.Content.Data(Bytes bytes)
+            when !bytes.isText() && connection.has(Trait.TEXT_PATHS) -> showError(text("file.notText"));
+            case LocalFiles.Content.Data(Bytes bytes) -> {
+                value.set(bytes);
                 showError("");
             }
             case LocalFiles.Content.TooLarge(int maxBytes) ->
                 showError(context.texts().get("file.tooLarge", maxBytes / 1024));
-            case LocalFiles.Content.NotText _ -> showError(text("file.notText"));
             case LocalFiles.Content.Unreadable(String details) ->
                 showError(context.texts().get("file.unreadable", details));
         }

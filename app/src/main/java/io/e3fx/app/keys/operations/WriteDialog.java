@@ -6,12 +6,10 @@ import io.e3fx.app.keys.operations.WriteForm.PrevExist;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Controls;
-import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.v2.ConflictText;
-import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
@@ -34,7 +32,6 @@ import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -50,7 +47,7 @@ final class WriteDialog extends RequestDialog {
     private final Consumer<KeyNode> previewDelete;
     private final ComboBox<Method> method;
     private final TextField key = new TextField();
-    private final TextArea value = new FormArea();
+    private final ValueField value;
     private final TextField ttl = new TextField();
     private final TextField prevIndex = new TextField();
     private final TextField prevValue = new TextField();
@@ -79,12 +76,12 @@ final class WriteDialog extends RequestDialog {
         recursive = ui.checkBox("recursive", false);
         key.setText(path.toString());
 
-        value.setPrefRowCount(3);
-        value.getStyleClass().add("code-input");
+        value = new ValueField("write-value", page.context(), action(), this::showError);
+        scope().add(value::close);
 
         ttl.setPromptText(page.text("ttl.prompt"));
         shown.filter(node -> node instanceof KeyRow).ifPresent(node -> {
-            node.value().filter(Bytes::isText).ifPresent(text -> value.setText(text.text()));
+            node.value().ifPresent(value::set);
             prevIndex.setText(Long.toString(node.modRevision()));
         });
         line.setId("write-line");
@@ -96,7 +93,7 @@ final class WriteDialog extends RequestDialog {
 
         append(
                 row(field(page.text("write.method"), method), field(page.text("new.path"), ui.id("key", key))),
-                field(page.text("new.value"), ui.id("value", value)),
+                value,
                 row(ui.field("ttl", ttl), field(page.text("write.prevExist"), prevExist)),
                 row(
                         field(page.text("write.prevIndex"), ui.id("prev-index", prevIndex)),
@@ -105,7 +102,8 @@ final class WriteDialog extends RequestDialog {
                 command,
                 response);
         Stream.of(method, prevExist).forEach(choice -> choice.valueProperty().subscribe(this::showLine));
-        Stream.of(key, value, ttl, prevIndex, prevValue)
+        value.valueProperty().subscribe((_, _) -> showLine());
+        Stream.of(key, ttl, prevIndex, prevValue)
                 .forEach(field -> field.textProperty().subscribe(this::showLine));
         Stream.of(dir, refresh, recursive)
                 .forEach(flag -> flag.selectedProperty().subscribe(this::showLine));
@@ -119,6 +117,9 @@ final class WriteDialog extends RequestDialog {
 
     @Override
     protected void send() {
+        if (!value.isDisabled() && !value.mayWrite()) {
+            return;
+        }
         switch (form().read()) {
             case WriteForm.Parsed.Invalid(var fault) -> showError(page.text("write.fault." + fault));
             case WriteForm.Parsed.Ready(Write.DeletePrefix tree)
@@ -171,7 +172,7 @@ final class WriteDialog extends RequestDialog {
         return new WriteForm(
                 method.getValue(),
                 page.session().access().path(key.getText()),
-                value.getText(),
+                value.get(),
                 ttl.getText(),
                 prevIndex.getText(),
                 prevValue.getText(),

@@ -24,7 +24,7 @@ import java.util.Set;
 public record WriteForm(
         Method method,
         TreePath key,
-        String value,
+        Bytes value,
         String ttl,
         String prevIndex,
         String prevValue,
@@ -86,7 +86,7 @@ public record WriteForm(
         }
         return switch (method) {
             case PUT -> put(parsedTtl.orElse(Ttl.NONE));
-            case POST -> new Parsed.Ready(new CreateInOrder(key.key(), Bytes.of(value), parsedTtl.orElse(Ttl.NONE)));
+            case POST -> new Parsed.Ready(new CreateInOrder(key.key(), value, parsedTtl.orElse(Ttl.NONE)));
             case DELETE -> new Parsed.Ready(delete());
         };
     }
@@ -113,7 +113,7 @@ public record WriteForm(
         return new Parsed.Ready(
                 isDirectory
                         ? V2Writes.putDirectory(key, parsedTtl, existence)
-                        : new Write.Put(key.key(), Bytes.of(value), parsedTtl, condition.orElse(existence)));
+                        : new Write.Put(key.key(), value, parsedTtl, condition.orElse(existence)));
     }
 
     private Write delete() {

@@ -15,8 +15,8 @@ import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.TextAction;
 import io.e3fx.app.ui.diff.ComparisonView;
-import io.e3fx.app.ui.text.UndoableText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
@@ -26,6 +26,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,17 +36,17 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
-import javafx.scene.control.TextInputControl;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
 /** Provides undo, redo, and the Changes pane with its tasks and drafts. Confined to the FX thread. */
 public final class ChangesTool implements ChangesView.Actions, Tool {
 
-    public static final AppCommand UNDO = new AppCommand("undo", Icon.REVERT, "Shortcut+Z", AppCommand.Place.EDIT);
+    public static final AppCommand UNDO = new AppCommand("undo", Icon.REVERT, AppCommand.Place.EDIT);
 
-    public static final AppCommand REDO = new AppCommand("redo", Icon.RESTART, "Shortcut+Y", AppCommand.Place.EDIT);
+    public static final AppCommand REDO = new AppCommand("redo", Icon.RESTART, AppCommand.Place.EDIT);
 
     private final Page page;
     private final TasksViewModel tasks;
@@ -105,14 +106,15 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
                         commands.denyWhen(command, page.availability().denial(Need.DELETE)));
         commands.enableWhen(UNDO, journal.map(now -> now.nextUndo().isPresent()))
                 .enableWhen(REDO, journal.map(now -> now.nextRedo().isPresent()));
-        commands.on(UNDO, () -> undoOrRedoInFocus(Direction.UNDO, panes))
-                .on(REDO, () -> undoOrRedoInFocus(Direction.REDO, panes));
+        commands.on(UNDO, () -> undoOrRedoOnKeysPage(Direction.UNDO, panes))
+                .on(REDO, () -> undoOrRedoOnKeysPage(Direction.REDO, panes));
         EditorViewModel editor = page.cluster().editor();
         DraftsView drafts = new DraftsView(
                 editor,
                 openTab.andThen(_ -> commands.run(AppCommand.FOCUS_EDITOR)),
                 page.context().texts(),
                 page.scope());
+        bindShortcuts(changesView, commands);
         pane.setLeft(partNames);
         pane.setMinHeight(0);
         addPart("applied", "changes.log", changesView);
@@ -204,39 +206,24 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         undo.undoOrRedoNext(direction);
     }
 
-    /**
-     * Undoes or redoes a key change, unless an editable text control has the focus. In that case the command is
-     * forwarded to the control, which cannot receive the shortcut itself if a system menu bar intercepts it.
-     */
-    private void undoOrRedoInFocus(Direction direction, ToolPanes panes) {
-        boolean isUndo = direction == Direction.UNDO;
-        Node focused = page.host().window().getScene().getFocusOwner();
-        switch (focused) {
-            case TextInputControl field
-            when field.isEditable() -> {
-                if (isUndo) {
-                    field.undo();
-                } else {
-                    field.redo();
-                }
-            }
-            case UndoableText area
-            when area.isEditable() -> {
-                if (isUndo) {
-                    area.undo();
-                } else {
-                    area.redo();
-                }
-            }
-            case null, default -> {
-                if (panes.showsKeys()) {
-                    undoOrRedoNext(direction);
-                } else {
-                    // The journal records only key changes. On any page but Keys, the user probably means to undo
-                    // something else, so show the journal and undo nothing.
-                    show("applied", panes);
-                }
-            }
+    /** Lets the keys of Undo and Redo change the cluster while the focus is in this list of keys or changes. */
+    public static void bindShortcuts(Node list, CommandTable commands) {
+        Map<TextAction, AppCommand> bound = Map.of(TextAction.UNDO, UNDO, TextAction.REDO, REDO);
+        list.addEventHandler(
+                KeyEvent.KEY_PRESSED,
+                press -> TextAction.of(press).map(bound::get).ifPresent(command -> {
+                    press.consume();
+                    commands.run(command);
+                }));
+    }
+
+    private void undoOrRedoOnKeysPage(Direction direction, ToolPanes panes) {
+        if (panes.showsKeys()) {
+            undoOrRedoNext(direction);
+        } else {
+            // The journal records only key changes. On any page but Keys, the user probably means to undo something
+            // else, so show the journal and undo nothing.
+            show("applied", panes);
         }
     }
 }

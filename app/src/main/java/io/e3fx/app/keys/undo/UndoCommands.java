@@ -76,16 +76,13 @@ public final class UndoCommands implements UndoViewModel.Prompts {
         if (!page.safeguard().allows(need(entry, direction))) {
             return;
         }
-        if (entry.single().isPresent()) {
-            proceed.run();
-        } else {
-            page.safeguard()
-                    .confirmIfProduction(
-                            texts.confirmation(
-                                    new TaskLabel(activity, texts.task(entry.label())),
-                                    UndoRun.tally(entry, direction)),
-                            proceed);
-        }
+        String what =
+                texts.confirmation(new TaskLabel(activity, texts.task(entry.label())), UndoRun.tally(entry, direction));
+        char separator = page.session().access().separator();
+        List<String> keys = UndoRun.keys(entry, direction).stream()
+                .map(key -> key.toString(separator))
+                .toList();
+        page.safeguard().confirmIfProduction(what, keys, proceed);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.editor.EditorView;
+import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.keys.undo.WindowChanges;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Banners;
@@ -79,6 +80,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
 
     void register(CommandTable table, Banners banners) {
         editor.value().setOnTyping(() -> table.run(AppCommand.EDIT));
+        ChangesTool.bindShortcuts(directory, table);
         banners.add(Banners.Source.EDITOR, editor.banner(), sceneProperty().isNotNull());
         banners.add(Banners.Source.PERMISSION, denial, sceneProperty().isNotNull());
 

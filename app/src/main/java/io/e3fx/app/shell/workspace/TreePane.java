@@ -7,6 +7,7 @@ import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTree;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.Selection;
+import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
@@ -18,6 +19,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.text.InputMethods;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.tree.TreePath;
@@ -31,6 +33,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -140,6 +143,8 @@ final class TreePane extends BorderPane implements AutoCloseable {
         empty.getStyleClass().add("empty-narrow");
         subscriptions.add(model.treeProperty().subscribe(this::showEmpty));
         tree.control().addEventHandler(KeyEvent.KEY_TYPED, this::typed);
+        InputMethods.enable(tree.control(), () -> tree.localToScreen(0, 0), this::composed);
+        ChangesTool.bindShortcuts(this, commands);
     }
 
     /**
@@ -189,6 +194,12 @@ final class TreePane extends BorderPane implements AutoCloseable {
         if (Shortcuts.isText(typed) && !text.isBlank()) {
             search.find(text);
             typed.consume();
+        }
+    }
+
+    private void composed(InputMethodEvent change) {
+        if (!change.getCommitted().isBlank()) {
+            search.find(change.getCommitted());
         }
     }
 

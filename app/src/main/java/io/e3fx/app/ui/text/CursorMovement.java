@@ -40,6 +40,21 @@ final class CursorMovement {
         return previous == BreakIterator.DONE ? start : start + previous;
     }
 
+    /** Returns the start of the offset's line. A byte order mark stays before the first line. */
+    static int lineStart(String text, int offset) {
+        int start = text.lastIndexOf('\n', offset - 1) + 1;
+        return start == 0 && text.startsWith("\uFEFF") ? 1 : start;
+    }
+
+    /** Returns the end of the offset's line, before its terminator. */
+    static int lineEnd(String text, int offset) {
+        int feed = text.indexOf('\n', offset);
+        if (feed < 0) {
+            return text.length();
+        }
+        return text.startsWith("\r", feed - 1) ? feed - 1 : feed;
+    }
+
     /** Returns the end of the current or next word. */
     static int nextWord(String text, int offset) {
         int at = offset;

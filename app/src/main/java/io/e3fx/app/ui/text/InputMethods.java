@@ -1,64 +1,48 @@
 package io.e3fx.app.ui.text;
 
+import java.util.function.Supplier;
+import javafx.event.EventHandler;
 import javafx.geometry.Point2D;
+import javafx.scene.Node;
 import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.InputMethodRequests;
-import javafx.scene.input.InputMethodTextRun;
 
-/**
- * Supports input methods, which compose text such as Chinese or Japanese from several keystrokes. Confined to the FX
- * thread.
- */
-final class InputMethods implements InputMethodRequests {
+/** Connects a control to the input method, which composes text such as "é" or Chinese from several keystrokes. */
+public final class InputMethods implements InputMethodRequests {
 
-    private final TextView view;
-    private final TextBuffer buffer;
+    private final Supplier<Point2D> cursor;
 
-    /** The length of the text that the input method is still composing, which ends at the cursor. */
-    private int composedLength;
-
-    InputMethods(TextView view, TextBuffer buffer) {
-        this.view = view;
-        this.buffer = buffer;
-        view.setInputMethodRequests(this);
-        view.setOnInputMethodTextChanged(this::changed);
+    private InputMethods(Supplier<Point2D> cursor) {
+        this.cursor = cursor;
     }
 
-    private void changed(InputMethodEvent change) {
-        boolean isEmpty =
-                change.getCommitted().isEmpty() && change.getComposed().isEmpty();
-        if (!(isEmpty ? view.isEditable() : view.requestEditing())) {
-            return;
-        }
-        TextBuffer.State now = buffer.stateProperty().get();
-        int from = Math.max(0, now.caret() - composedLength);
-        int start = composedLength > 0 ? from : now.from();
-        StringBuilder composed = new StringBuilder();
-        for (InputMethodTextRun run : change.getComposed()) {
-            composed.append(run.getText());
-        }
-        buffer.replace(start, composedLength > 0 ? now.caret() : now.to(), change.getCommitted() + composed);
-        composedLength = composed.length();
+    /**
+     * Enables the input method while the control has the focus.
+     *
+     * @param cursor the screen position at which the input method shows its candidates
+     */
+    public static void enable(Node control, Supplier<Point2D> cursor, EventHandler<InputMethodEvent> onChange) {
+        control.setInputMethodRequests(new InputMethods(cursor));
+        control.setOnInputMethodTextChanged(onChange);
     }
 
     @Override
     public Point2D getTextLocation(int offset) {
-        return view.caretOnScreen();
+        return cursor.get();
     }
 
+    /** A click ends the composition, so no point leads into the uncommitted text. */
     @Override
     public int getLocationOffset(int x, int y) {
-        Point2D point = view.screenToLocal(x, y);
-        return point == null ? 0 : view.offsetAt(point.getX(), point.getY());
+        return 0;
     }
 
+    /** Committed text is never handed back to the input method. */
     @Override
-    public void cancelLatestCommittedText() {
-        composedLength = 0;
-    }
+    public void cancelLatestCommittedText() {}
 
     @Override
     public String getSelectedText() {
-        return buffer.stateProperty().get().selectedText();
+        return "";
     }
 }

@@ -26,6 +26,7 @@ final class RowView extends Pane {
     private final Path found = new Path();
     private final Path current = new Path();
     private final Path selection = new Path();
+    private final Path underline = new Path();
     private final TextFlow flow = new TextFlow();
     private Optional<RowContent> content = Optional.empty();
 
@@ -34,15 +35,16 @@ final class RowView extends Pane {
         found.getStyleClass().add("found");
         current.getStyleClass().add("found-current");
         selection.getStyleClass().add("selection");
+        underline.getStyleClass().add("uncommitted");
         flow.setTabSize(Columns.TAB);
-        for (Path path : List.of(found, current, selection)) {
+        for (Path path : List.of(found, current, selection, underline)) {
             path.setManaged(false);
         }
         flow.setManaged(false);
         number.setManaged(false);
         setManaged(false);
         setMouseTransparent(true);
-        getChildren().addAll(found, selection, current, number, flow);
+        getChildren().addAll(found, selection, current, number, flow, underline);
     }
 
     /** Returns the number of text runs that must be laid out to show {@code next}, or 0 if the row already shows it. */
@@ -73,14 +75,14 @@ final class RowView extends Pane {
         double x = textX + next.column() * metrics.charWidth();
         double y = (metrics.rowHeight() - metrics.textHeight()) / 2;
         flow.resizeRelocate(Math.floor(x), y, NEVER_WRAPS, metrics.textHeight());
-        for (Path path : List.of(found, current, selection)) {
+        for (Path path : List.of(found, current, selection, underline)) {
             path.setTranslateX(Math.floor(x));
         }
     }
 
     /** Clears the selection and search highlights. */
     void clearMarks() {
-        for (Path path : List.of(found, current, selection)) {
+        for (Path path : List.of(found, current, selection, underline)) {
             if (!path.getElements().isEmpty()) {
                 path.getElements().clear();
             }
@@ -99,6 +101,16 @@ final class RowView extends Pane {
     /** Highlights a search match. */
     void highlightMatch(int from, int to, boolean isCurrent, FontMetrics metrics) {
         mark(isCurrent ? current : found, from, to, metrics);
+    }
+
+    /** Underlines this row's part of the text that the edit inserts. */
+    void underline(Edit edit, FontMetrics metrics) {
+        double left = x(edit.at(), metrics) - flow.getLayoutX();
+        double right = x(edit.at() + edit.inserted().length(), metrics) - flow.getLayoutX();
+        double y = metrics.rowHeight() - 0.5;
+        if (left != right) {
+            underline.getElements().addAll(new MoveTo(left, y), new LineTo(right, y));
+        }
     }
 
     /** Returns the x coordinate of a text offset. */

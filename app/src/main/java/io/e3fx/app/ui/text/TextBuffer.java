@@ -135,6 +135,19 @@ public final class TextBuffer {
         }
     }
 
+    /** Makes the next edit an undo step of its own. */
+    public void endUndoStep() {
+        history.closeChange();
+    }
+
+    boolean canUndo() {
+        return history.canUndo();
+    }
+
+    boolean canRedo() {
+        return history.canRedo();
+    }
+
     public void undo() {
         apply(history.undo());
     }

@@ -1,19 +1,37 @@
 package io.e3fx.app.ui.text;
 
-import static io.e3fx.app.ui.Shortcuts.IS_MAC;
-
 import io.e3fx.app.ui.Shortcuts;
-import java.util.function.IntUnaryOperator;
+import io.e3fx.app.ui.TextAction;
+import io.e3fx.keyspace.syntax.Format;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javafx.scene.TraversalDirection;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
+import javafx.scene.input.InputMethodEvent;
+import javafx.scene.input.InputMethodTextRun;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 
-/** Keyboard handling for a text view. Unhandled keys propagate to the window. Confined to the FX thread. */
-final class TextKeyBindings {
+/** Keyboard handling for a text view. Keys without a {@link TextAction} reach the window. Confined to the FX thread. */
+public final class TextKeyBindings {
+
+    private enum LastInput {
+        NONE,
+        ESCAPE,
+        OTHER
+    }
 
     private final TextView view;
     private final TextBuffer buffer;
+    private Executor executor = Runnable::run;
+    private Supplier<Format> format;
+    private boolean isFormField;
+
+    /** The latest key or click since the view became the focus owner. */
+    private LastInput lastInput = LastInput.NONE;
 
     /**
      * The column that the cursor tries to keep while it moves up or down across shorter lines; -1 if no such movement
@@ -24,112 +42,149 @@ final class TextKeyBindings {
     TextKeyBindings(TextView view, TextBuffer buffer) {
         this.view = view;
         this.buffer = buffer;
+        format = () -> Format.guess(buffer.text());
         view.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         view.addEventHandler(KeyEvent.KEY_TYPED, this::typed);
+        view.focusedProperty().subscribe((_, _) -> lastInput = view.isFocusOwner() ? lastInput : LastInput.NONE);
+        view.addEventHandler(MouseEvent.MOUSE_PRESSED, _ -> lastInput = LastInput.OTHER);
+        InputMethods.enable(view, view::caretOnScreen, this::composed);
+    }
+
+    /** Passes all input through an executor, which may delay it but must keep its order and its thread. */
+    public void setExecutor(Executor executor) {
+        this.executor = executor;
+    }
+
+    /** Replaces the guess of the text's format, which decides whether it may be indented with tabs. */
+    public void setFormat(Supplier<Format> format) {
+        this.format = format;
+    }
+
+    /** Lets Tab move to the next field of a form while the text has only one line. */
+    public void useInForm() {
+        isFormField = true;
+    }
+
+    /** Performs the action as if its key had been pressed. */
+    public void perform(TextAction action) {
+        perform(action, false);
+    }
+
+    private void perform(TextAction action, boolean extendsSelection) {
+        lastInput = LastInput.OTHER;
+        executor.execute(() -> {
+            switch (action.kind()) {
+                case MOVE -> move(action, extendsSelection);
+                case READ -> read(action);
+                case EDIT -> requestEdit(action);
+            }
+        });
     }
 
     private void pressed(KeyEvent press) {
-        int previousGoalColumn = goalColumn;
-        goalColumn = -1;
-        boolean isHandled = handleNavigation(press, previousGoalColumn)
-                || handleShortcut(press)
-                || ((startsEditing(press) ? view.requestEditing() : view.isEditable()) && handleEdit(press));
-        if (isHandled) {
-            press.consume();
+        if (press.getCode() == KeyCode.ESCAPE) {
+            if (isFormField && view.isEditable() && takesTab()) {
+                // The user may only want to leave the field, so do not close the dialog yet.
+                press.consume();
+            }
+            lastInput = LastInput.ESCAPE;
         }
+        TextAction.of(press).filter(action -> !isTab(action) || takesTab()).ifPresent(action -> {
+            press.consume();
+            perform(action, press.isShiftDown());
+        });
     }
 
-    /**
-     * Whether this key press should ask a read-only view to become editable. Tab and the Undo shortcut do not, because
-     * the window handles them.
-     */
-    private static boolean startsEditing(KeyEvent press) {
-        return switch (press.getCode()) {
-            case BACK_SPACE, DELETE -> true;
-            case ENTER -> !press.isShortcutDown() && !press.isAltDown();
-            case INSERT -> press.isShiftDown();
-            case V, X -> press.isShortcutDown() && !press.isAltDown() && !press.isShiftDown();
-            default -> false;
-        };
+    private static boolean isTab(TextAction action) {
+        return action == TextAction.INDENT || action == TextAction.OUTDENT;
     }
 
-    private boolean handleNavigation(KeyEvent press, int previousGoalColumn) {
-        KeyCode code = press.getCode();
-        boolean byWord = IS_MAC ? press.isAltDown() : press.isControlDown();
-        boolean toEnd = IS_MAC ? press.isMetaDown() : press.isControlDown();
-        if (!IS_MAC && (press.isAltDown() || press.isMetaDown())) {
+    /** Whether Tab indents. It moves the focus after Escape, and if the text was only opened or tabbed into. */
+    private boolean takesTab() {
+        if (isFormField && !buffer.text().contains("\n")) {
             return false;
         }
-        return switch (code) {
-            case LEFT, KP_LEFT -> left(press, byWord, IS_MAC && toEnd);
-            case RIGHT, KP_RIGHT -> right(press, byWord, IS_MAC && toEnd);
-            case UP, KP_UP -> up(press, toEnd, previousGoalColumn);
-            case DOWN, KP_DOWN -> down(press, toEnd, previousGoalColumn);
-            case PAGE_UP -> vertically(press, -view.pageRows(), previousGoalColumn);
-            case PAGE_DOWN -> vertically(press, view.pageRows(), previousGoalColumn);
-            case HOME -> move(press, toEnd ? _ -> 0 : this::rowStart);
-            case END -> move(press, toEnd ? _ -> buffer.text().length() : this::rowEnd);
-            default -> false;
+        return switch (lastInput) {
+            case NONE -> !view.isFocusVisible() && (view.isEditable() || hasSelection());
+            case ESCAPE -> false;
+            case OTHER -> true;
         };
     }
 
-    private boolean left(KeyEvent press, boolean byWord, boolean toRowStart) {
-        TextBuffer.State now = buffer.stateProperty().get();
-        if (toRowStart) {
-            return move(press, this::rowStart);
+    private void typed(KeyEvent typed) {
+        if (Shortcuts.isText(typed)) {
+            typed.consume();
+            enter(() -> buffer.type(typed.getCharacter()));
         }
-        if (byWord) {
-            return move(press, offset -> CursorMovement.previousWord(buffer.text(), offset));
-        }
-        boolean leaves = now.from() < now.to() && !press.isShiftDown();
-        return move(press, offset -> leaves ? now.from() : CursorMovement.previous(buffer.text(), offset));
     }
 
-    private boolean right(KeyEvent press, boolean byWord, boolean toRowEnd) {
-        TextBuffer.State now = buffer.stateProperty().get();
-        if (toRowEnd) {
-            return move(press, this::rowEnd);
+    private void composed(InputMethodEvent change) {
+        String committed = change.getCommitted();
+        String uncommitted =
+                change.getComposed().stream().map(InputMethodTextRun::getText).collect(Collectors.joining());
+        executor.execute(() -> view.compose(Composition.NONE));
+        if (!committed.isEmpty()) {
+            enter(() -> replaceSelection(committed));
         }
-        if (byWord) {
-            return move(press, offset -> CursorMovement.nextWord(buffer.text(), offset));
+        if (!uncommitted.isEmpty()) {
+            enter(() -> view.compose(new Composition(uncommitted, change.getCaretPosition())));
         }
-        boolean leaves = now.from() < now.to() && !press.isShiftDown();
-        return move(press, offset -> leaves ? now.to() : CursorMovement.next(buffer.text(), offset));
     }
 
-    private boolean up(KeyEvent press, boolean toEnd, int previousGoalColumn) {
-        if (!toEnd) {
-            return vertically(press, -1, previousGoalColumn);
-        }
-        if (IS_MAC) {
-            return move(press, _ -> 0);
-        }
-        view.scrollRows(-1);
-        return true;
+    private void enter(Runnable input) {
+        lastInput = LastInput.OTHER;
+        executor.execute(() -> {
+            goalColumn = -1;
+            if (view.requestEditing()) {
+                input.run();
+            }
+        });
     }
 
-    private boolean down(KeyEvent press, boolean toEnd, int previousGoalColumn) {
-        if (!toEnd) {
-            return vertically(press, 1, previousGoalColumn);
-        }
-        if (IS_MAC) {
-            return move(press, _ -> buffer.text().length());
-        }
-        view.scrollRows(1);
-        return true;
+    private void move(TextAction action, boolean extendsSelection) {
+        TextBuffer.State now = state();
+        int column = goalColumn;
+        goalColumn = -1;
+        boolean leavesSelection = hasSelection() && !extendsSelection;
+        int target = switch (action) {
+            case LEFT -> leavesSelection ? now.from() : target(action);
+            case RIGHT -> leavesSelection ? now.to() : target(action);
+            case UP -> vertically(-1, column);
+            case DOWN -> vertically(1, column);
+            case PAGE_UP -> vertically(-view.pageRows(), column);
+            case PAGE_DOWN -> vertically(view.pageRows(), column);
+            default -> target(action);
+        };
+        buffer.select(extendsSelection ? now.anchor() : target, target);
     }
 
-    private boolean vertically(KeyEvent press, int rowCount, int previousGoalColumn) {
+    /** The offset up to which a horizontal movement or a deletion goes. */
+    private int target(TextAction action) {
+        String text = buffer.text();
+        int offset = state().caret();
+        return switch (action) {
+            case LEFT, DELETE_PREVIOUS -> CursorMovement.previous(text, offset);
+            case RIGHT, DELETE_NEXT -> CursorMovement.next(text, offset);
+            case PREVIOUS_WORD, DELETE_PREVIOUS_WORD -> CursorMovement.previousWord(text, offset);
+            case NEXT_WORD, DELETE_NEXT_WORD -> CursorMovement.nextWord(text, offset);
+            case ROW_START, DELETE_TO_ROW_START -> rowStart(offset);
+            case ROW_END -> rowEnd(offset);
+            case LINE_START -> CursorMovement.lineStart(text, offset);
+            case LINE_END -> CursorMovement.lineEnd(text, offset);
+            case TEXT_START -> 0;
+            case TEXT_END -> text.length();
+            default -> throw new IllegalArgumentException(action.name());
+        };
+    }
+
+    private int vertically(int rowCount, int previousGoalColumn) {
         Rows rows = view.currentRows();
         String text = buffer.text();
-        int offset = buffer.stateProperty().get().caret();
+        int offset = state().caret();
         int row = rows.rowAt(offset);
-        int column = previousGoalColumn >= 0 ? previousGoalColumn : Columns.between(text, rows.start(row), offset);
+        goalColumn = previousGoalColumn >= 0 ? previousGoalColumn : Columns.between(text, rows.start(row), offset);
         int next = Math.clamp(row + rowCount, 0, rows.count() - 1);
-        int target = next == row ? (rowCount < 0 ? 0 : text.length()) : offset(rows, next, column);
-        move(press, _ -> target);
-        goalColumn = column;
-        return true;
+        return next == row ? (rowCount < 0 ? 0 : text.length()) : offset(rows, next, goalColumn);
     }
 
     /**
@@ -139,13 +194,6 @@ final class TextKeyBindings {
     private static int offset(Rows rows, int row, int column) {
         int offset = Columns.offsetAt(rows.text(), rows.start(row), rows.end(row), column);
         return rows.continues(row) && offset == rows.end(row) ? CursorMovement.previous(rows.text(), offset) : offset;
-    }
-
-    private boolean move(KeyEvent press, IntUnaryOperator step) {
-        TextBuffer.State now = buffer.stateProperty().get();
-        int target = step.applyAsInt(now.caret());
-        buffer.select(press.isShiftDown() ? now.anchor() : target, target);
-        return true;
     }
 
     private int rowStart(int offset) {
@@ -160,125 +208,95 @@ final class TextKeyBindings {
         return rows.continues(row) ? CursorMovement.previous(buffer.text(), end) : end;
     }
 
-    private boolean handleShortcut(KeyEvent press) {
-        boolean isInsert = press.getCode() == KeyCode.INSERT && press.isShortcutDown();
-        if (isInsert || press.getCode() == KeyCode.COPY) {
-            return copy();
+    private void read(TextAction action) {
+        switch (action) {
+            case SCROLL_UP -> view.scrollRows(-1);
+            case SCROLL_DOWN -> view.scrollRows(1);
+            case SELECT_ALL -> buffer.select(0, buffer.text().length());
+            case COPY -> copy();
+            case NEXT_CONTROL -> view.requestFocusTraversal(TraversalDirection.NEXT);
+            case PREVIOUS_CONTROL -> view.requestFocusTraversal(TraversalDirection.PREVIOUS);
+            default -> throw new IllegalArgumentException(action.name());
         }
-        if (!press.isShortcutDown() || press.isAltDown() || press.isShiftDown()) {
-            return false;
+    }
+
+    private void requestEdit(TextAction action) {
+        goalColumn = -1;
+        if (isPossible(action) && view.requestEditing()) {
+            edit(action);
+        } else if (isTab(action)) {
+            read(action == TextAction.INDENT ? TextAction.NEXT_CONTROL : TextAction.PREVIOUS_CONTROL);
         }
-        return switch (press.getCode()) {
-            case A -> {
-                buffer.select(0, buffer.text().length());
-                yield true;
-            }
-            case C -> copy();
-            default -> false;
+    }
+
+    /** Whether the action has anything to work on. */
+    boolean isPossible(TextAction action) {
+        return switch (action) {
+            case UNDO -> buffer.canUndo();
+            case REDO -> buffer.canRedo();
+            case CUT, COPY -> hasSelection();
+            case PASTE -> Clipboard.getSystemClipboard().hasString();
+            default -> true;
         };
     }
 
-    private boolean handleEdit(KeyEvent press) {
-        String text = buffer.text();
-        int offset = buffer.stateProperty().get().caret();
-        boolean byWord = IS_MAC ? press.isAltDown() : press.isControlDown();
-        switch (press.getCode()) {
-            case BACK_SPACE ->
-                buffer.delete(
-                        byWord ? CursorMovement.previousWord(text, offset) : CursorMovement.previous(text, offset));
-            case DELETE -> {
-                if (press.isShiftDown()) {
-                    cut();
-                } else {
-                    buffer.delete(byWord ? CursorMovement.nextWord(text, offset) : CursorMovement.next(text, offset));
-                }
+    private void edit(TextAction action) {
+        switch (action) {
+            case UNDO -> buffer.undo();
+            case REDO -> buffer.redo();
+            case CUT -> {
+                copy();
+                replaceSelection("");
             }
-            case ENTER -> {
-                if (press.isShortcutDown() || press.isAltDown()) {
-                    return false;
-                }
-                buffer.type(buffer.lineEnd());
-            }
-            case TAB -> {
-                if (press.isShiftDown() || press.isControlDown() || press.isAltDown()) {
-                    return false;
-                }
-                buffer.type("\t");
-            }
-            case INSERT -> {
-                if (!press.isShiftDown()) {
-                    return false;
-                }
-                paste();
-            }
-            default -> {
-                return press.isShortcutDown() && !press.isAltDown() && handleEditShortcut(press);
-            }
+            case PASTE -> paste();
+            case NEW_LINE ->
+                buffer.type(buffer.lineEnd() + Indentation.before(buffer.text(), state().from(), allowsTabs()));
+            case INDENT, OUTDENT -> indent(action == TextAction.INDENT);
+            default -> buffer.delete(target(action));
         }
-        return true;
     }
 
-    private boolean handleEditShortcut(KeyEvent press) {
-        switch (press.getCode()) {
-            case X -> cut();
-            case V -> paste();
-            case Z -> {
-                if (press.isShiftDown()) {
-                    buffer.redo();
-                } else {
-                    buffer.undo();
-                }
-            }
-            case Y -> buffer.redo();
-            default -> {
-                return false;
-            }
+    private void indent(boolean isDeeper) {
+        Indentation indentation = Indentation.of(buffer.text(), allowsTabs());
+        if (isDeeper && !hasSelection()) {
+            buffer.type(indentation.unit());
+            return;
         }
-        return true;
+        TextBuffer.State shifted = indentation.shift(state(), isDeeper);
+        buffer.change(shifted.text());
+        buffer.select(shifted.anchor(), shifted.caret());
     }
 
-    private boolean copy() {
-        copy(buffer);
-        return true;
+    private boolean allowsTabs() {
+        return format.get() != Format.YAML;
     }
 
-    private void cut() {
-        cut(buffer);
-    }
-
-    private void paste() {
-        paste(buffer);
-    }
-
-    static void copy(TextBuffer buffer) {
-        String selected = buffer.stateProperty().get().selectedText();
-        if (!selected.isEmpty()) {
+    private void copy() {
+        if (hasSelection()) {
             ClipboardContent content = new ClipboardContent();
-            content.putString(selected);
+            content.putString(state().selectedText());
             Clipboard.getSystemClipboard().setContent(content);
         }
     }
 
-    static void cut(TextBuffer buffer) {
-        copy(buffer);
-        buffer.type("");
-    }
-
-    /** Replaces the selection with the clipboard's text, converted to the buffer's line endings. */
-    static void paste(TextBuffer buffer) {
-        Clipboard clipboard = Clipboard.getSystemClipboard();
-        if (clipboard.hasString()) {
-            TextBuffer.State now = buffer.stateProperty().get();
-            String pasted = clipboard.getString().replace("\r\n", "\n").replace("\n", buffer.lineEnd());
-            buffer.replace(now.from(), now.to(), pasted);
+    /** Replaces the selection with the clipboard's text, converted to the buffer's line endings if it has any. */
+    private void paste() {
+        String pasted = Clipboard.getSystemClipboard().getString();
+        if (pasted != null) {
+            boolean hasLines = buffer.text().contains("\n");
+            replaceSelection(hasLines ? pasted.replace("\r\n", "\n").replace("\n", buffer.lineEnd()) : pasted);
         }
     }
 
-    private void typed(KeyEvent typed) {
-        if (Shortcuts.isText(typed) && view.requestEditing()) {
-            goalColumn = -1;
-            buffer.type(typed.getCharacter());
-            typed.consume();
-        }
+    private void replaceSelection(String text) {
+        buffer.replace(state().from(), state().to(), text);
+    }
+
+    private boolean hasSelection() {
+        return state().from() < state().to();
+    }
+
+    private TextBuffer.State state() {
+        return buffer.stateProperty().get();
     }
 }

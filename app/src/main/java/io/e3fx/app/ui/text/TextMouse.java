@@ -1,10 +1,10 @@
 package io.e3fx.app.ui.text;
 
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.TextAction;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.input.Clipboard;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -27,6 +27,7 @@ final class TextMouse {
 
     private void pressed(MouseEvent press) {
         view.requestFocus();
+        view.cancelComposition();
         int offset = view.offsetAt(press.getX(), press.getY());
         TextBuffer.State now = buffer.stateProperty().get();
         if (press.getButton() != MouseButton.PRIMARY) {
@@ -66,29 +67,23 @@ final class TextMouse {
     }
 
     private void menu(ContextMenuEvent request) {
-        boolean isEditable = view.isEditable();
-        TextBuffer.State now = buffer.stateProperty().get();
-        boolean hasSelection = now.from() < now.to();
-        boolean canPaste = isEditable && Clipboard.getSystemClipboard().hasString();
         new ContextMenu(
-                        item(names.undo(), isEditable, buffer::undo),
-                        item(names.redo(), isEditable, buffer::redo),
+                        item(names.undo(), TextAction.UNDO),
+                        item(names.redo(), TextAction.REDO),
                         new SeparatorMenuItem(),
-                        item(names.cut(), isEditable && hasSelection, () -> TextKeyBindings.cut(buffer)),
-                        item(names.copy(), hasSelection, () -> TextKeyBindings.copy(buffer)),
-                        item(names.paste(), canPaste, () -> TextKeyBindings.paste(buffer)),
+                        item(names.cut(), TextAction.CUT),
+                        item(names.copy(), TextAction.COPY),
+                        item(names.paste(), TextAction.PASTE),
                         new SeparatorMenuItem(),
-                        item(
-                                names.selectAll(),
-                                true,
-                                () -> buffer.select(0, buffer.text().length())))
+                        item(names.selectAll(), TextAction.SELECT_ALL))
                 .show(view.getScene().getWindow(), request.getScreenX(), request.getScreenY());
         request.consume();
     }
 
-    private static MenuItem item(String text, boolean isPossible, Runnable action) {
-        MenuItem item = Nodes.menuItem(text, action);
-        item.setDisable(!isPossible);
+    private MenuItem item(String text, TextAction action) {
+        MenuItem item = Nodes.menuItem(text, () -> view.keys().perform(action));
+        boolean isAllowed = action.kind() != TextAction.Kind.EDIT || view.mayBecomeEditable();
+        item.setDisable(!isAllowed || !view.keys().isPossible(action));
         return item;
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.app.ui.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.layout.Pane;
@@ -112,8 +113,13 @@ final class TextPage extends Pane {
         return bounds == null ? Point2D.ZERO : new Point2D(bounds.getMinX(), bounds.getMaxY());
     }
 
-    /** Renders the visible rows. */
-    void show(Viewport viewport, TextBuffer.State state, Focus focus) {
+    /**
+     * Renders the visible rows.
+     *
+     * @param uncommitted the input method's text, which {@code state} already contains
+     */
+    void show(Viewport viewport, TextBuffer.State state, Optional<Edit> uncommitted, Focus focus) {
+        Spans shownColours = uncommitted.map(colours::after).orElse(colours);
         FontMetrics metrics = viewport.metrics();
         growPool(Math.min(viewport.scroll().pageRows() + 3, viewport.rows().count()));
         pool.forEach(view -> view.setVisible(false));
@@ -124,7 +130,8 @@ final class TextPage extends Pane {
         int work = 0;
         for (int row = viewport.scroll().firstRow(); row <= viewport.scroll().lastRow(); row++) {
             RowView view = row(row);
-            RowContent content = RowContent.of(viewport.rows(), row, colours, styleClasses, firstColumn, columnCount);
+            RowContent content =
+                    RowContent.of(viewport.rows(), row, shownColours, styleClasses, firstColumn, columnCount);
             view.setVisible(true);
             view.resizeRelocate(0, viewport.scroll().y(row), getWidth(), metrics.rowHeight());
             int more = view.layoutCost(content);
@@ -135,7 +142,11 @@ final class TextPage extends Pane {
                 colouring.start();
             }
             view.clearMarks();
-            markFound(view, viewport, row);
+            if (uncommitted.isPresent()) {
+                view.underline(uncommitted.get(), metrics);
+            } else {
+                markFound(view, viewport, row);
+            }
             markSelection(view, viewport, row, state);
         }
         placeCaret(viewport, state, focus);

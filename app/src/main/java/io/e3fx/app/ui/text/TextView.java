@@ -1,8 +1,11 @@
 package io.e3fx.app.ui.text;
 
+import io.e3fx.app.ui.TextInput;
 import java.util.List;
+import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.event.Event;
 import javafx.geometry.Bounds;
 import javafx.geometry.Orientation;
 import javafx.geometry.Point2D;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * A virtualized editor for text of any size: only the visible rows are nodes. Supports wrapping, line numbers,
  * selection and search highlights, and keyboard, mouse and input method events. Confined to the FX thread.
  */
-public final class TextView extends Region implements UndoableText {
+public final class TextView extends Region {
 
     private static final double PAD = TextPage.PAD;
     private static final int MIN_DIGITS = 3;
@@ -33,12 +36,14 @@ public final class TextView extends Region implements UndoableText {
     private final BooleanProperty wraps = new SimpleBooleanProperty(this, "wraps", true);
     private final BooleanProperty editable = new SimpleBooleanProperty(this, "editable", false);
     private final TextAccess access;
+    private final TextKeyBindings keys;
     private final Subscription subscription;
     private Rows rows = Rows.of("", Rows.MAX_COLUMNS);
     private FontMetrics metrics = new FontMetrics(8, 16, 20);
     private Scroll scroll = new Scroll(0, 0, 20, 1);
+    private Composition composition = Composition.NONE;
     private boolean shouldScrollToCaret;
-    private Runnable onTyping = () -> {};
+    private Optional<Runnable> onTyping = Optional.empty();
 
     /**
      * Creates a view of the buffer.
@@ -72,9 +77,8 @@ public final class TextView extends Region implements UndoableText {
         vertical.valueProperty().subscribe((_, now) -> scrollTo(now.doubleValue()));
         horizontal.valueProperty().subscribe((_, _) -> requestLayout());
         addEventHandler(ScrollEvent.SCROLL, this::wheel);
-        new TextKeyBindings(this, buffer);
+        keys = new TextKeyBindings(this, buffer);
         new TextMouse(this, buffer, names);
-        new InputMethods(this, buffer);
     }
 
     /** Whether lines wrap at the edge of the view. */
@@ -86,7 +90,6 @@ public final class TextView extends Region implements UndoableText {
         return editable;
     }
 
-    @Override
     public boolean isEditable() {
         return editable.get();
     }
@@ -96,24 +99,56 @@ public final class TextView extends Region implements UndoableText {
      * the input is applied.
      */
     public void setOnTyping(Runnable action) {
-        onTyping = action;
+        onTyping = Optional.of(action);
+    }
+
+    boolean mayBecomeEditable() {
+        return isEditable() || onTyping.isPresent();
     }
 
     boolean requestEditing() {
         if (!isEditable()) {
-            onTyping.run();
+            onTyping.ifPresent(Runnable::run);
         }
         return isEditable();
     }
 
-    @Override
-    public void undo() {
-        buffer.undo();
+    public TextKeyBindings keys() {
+        return keys;
     }
 
-    @Override
-    public void redo() {
-        buffer.redo();
+    /** Takes the focus unless the view has it, because JavaFX ends a composition with every request. */
+    public void focus() {
+        if (!isFocusOwner()) {
+            requestFocus();
+        }
+    }
+
+    boolean isFocusOwner() {
+        return getScene() != null && equals(getScene().getFocusOwner());
+    }
+
+    void compose(Composition next) {
+        if (!next.equals(composition)) {
+            composition = next;
+            changed();
+        }
+    }
+
+    /** Ends the input method's composition without taking its text. */
+    public void cancelComposition() {
+        if (composition.equals(Composition.NONE)) {
+            return;
+        }
+        compose(Composition.NONE);
+        if (isFocusOwner()) {
+            // Some input methods commit when they are reset.
+            var handler = getOnInputMethodTextChanged();
+            setOnInputMethodTextChanged(Event::consume);
+            requestFocus();
+            TextInput.dropUncommitted(this);
+            setOnInputMethodTextChanged(handler);
+        }
     }
 
     /** Sets the spans for syntax highlighting. */
@@ -134,7 +169,7 @@ public final class TextView extends Region implements UndoableText {
 
     /** Moves the cursor to a 0-based line and column. */
     public void goTo(int line, int column) {
-        int row = rows.rowOfLine(line);
+        int row = currentRows().rowOfLine(line);
         int end = rows.end(row);
         for (int next = row; rows.continues(next); next++) {
             end = rows.end(next + 1);
@@ -212,11 +247,13 @@ public final class TextView extends Region implements UndoableText {
         double barWidth = Math.ceil(vertical.prefWidth(-1));
         double barHeight = Math.ceil(horizontal.prefHeight(-1));
         int columns = columns();
-        if (!rows.matches(buffer.text(), columns)) {
+        TextBuffer.State state = buffer.stateProperty().get();
+        TextBuffer.State shown = composition.shownIn(state);
+        if (!rows.matches(shown.text(), columns)) {
             int offset = rows.start(Math.min(rows.count() - 1, scroll.firstRow()));
             double within = scroll.top() % metrics.rowHeight();
-            boolean isSameText = rows.text().equals(buffer.text());
-            rows = Rows.of(buffer.text(), columns);
+            boolean isSameText = rows.text().equals(shown.text());
+            rows = Rows.of(shown.text(), columns);
             if (isSameText) {
                 scroll = new Scroll(
                         rows.rowAt(offset) * metrics.rowHeight() + within,
@@ -232,20 +269,20 @@ public final class TextView extends Region implements UndoableText {
         scroll = new Scroll(scroll.top(), height, metrics.rowHeight(), rows.count());
         layoutBars(barWidth, barHeight, isWide, Math.max(0, widest - textWidth), textWidth);
         if (shouldScrollToCaret && height >= 2 * metrics.rowHeight()) {
-            showCaret(textWidth);
+            showCaret(shown.caret(), textWidth);
         }
         layoutBars(barWidth, barHeight, isWide, Math.max(0, widest - textWidth), textWidth);
         page.clip(Math.max(0, getWidth() - barWidth), height);
         page.resizeRelocate(0, 0, getWidth(), height);
         gutter.resizeRelocate(0, 0, gutterWidth(), height);
-        page.show(viewport(textWidth), buffer.stateProperty().get(), focus());
+        page.show(viewport(textWidth), shown, composition.editOf(state), focusState());
     }
 
     private TextPage.Viewport viewport(double textWidth) {
         return new TextPage.Viewport(rows, scroll, metrics, gutterWidth(), horizontal.getValue(), textWidth);
     }
 
-    private TextPage.Focus focus() {
+    private TextPage.Focus focusState() {
         if (!isFocused()) {
             return TextPage.Focus.AWAY;
         }
@@ -294,9 +331,8 @@ public final class TextView extends Region implements UndoableText {
     }
 
     /** Scrolls to the cursor. */
-    private void showCaret(double textWidth) {
+    private void showCaret(int offset, double textWidth) {
         shouldScrollToCaret = false;
-        int offset = buffer.stateProperty().get().caret();
         int row = rows.rowAt(offset);
         scroll = scroll.showing(row);
         double x = Columns.between(rows.text(), rows.start(row), offset) * metrics.charWidth();

@@ -55,6 +55,14 @@ final class UndoHistory {
         }
     }
 
+    boolean canUndo() {
+        return !done.isEmpty();
+    }
+
+    boolean canRedo() {
+        return !undone.isEmpty();
+    }
+
     /** Returns the edit that undoes the last change. */
     Optional<Edit> undo() {
         isClosed = true;

@@ -2,6 +2,7 @@ package io.e3fx.app.ui.value;
 
 import io.e3fx.app.format.Base64Content;
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.Gzip;
 import io.e3fx.app.format.HexDump;
 import io.e3fx.app.format.kubernetes.Disclosure;
@@ -26,11 +27,17 @@ sealed interface Conversion {
 
     /** Converts the value for a display mode. May be slow. */
     static Conversion of(
-            Display display, Format format, Charset charset, Bytes value, long modRevision, Disclosure disclosure) {
+            Display display,
+            Format format,
+            Charset charset,
+            EncodedText stored,
+            long modRevision,
+            Disclosure disclosure) {
+        Bytes value = stored.bytes();
         return switch (display) {
-            case AS_IS -> coloured(format, value.text());
-            case FORMATTED -> of(format, Formats.pretty(format, value.text()));
-            case MINIFIED -> of(format, Formats.minify(format, value.text()));
+            case AS_IS -> coloured(format, stored.text());
+            case FORMATTED -> of(format, Formats.pretty(format, stored.text()));
+            case MINIFIED -> of(format, Formats.minify(format, stored.text()));
             case BYTES -> new Text(HexDump.of(value.toArray()), Spans.none());
             case HEX, BASE64 -> new Text(display.encoding().orElseThrow().encode(value), Spans.none());
             case UNPACKED -> Gzip.decompress(value).map(Conversion::unpacked).orElseGet(Conversion::corrupt);
@@ -42,11 +49,11 @@ sealed interface Conversion {
             case PROTOBUF ->
                 Protobuf.yaml(value).map(text -> coloured(Format.YAML, text)).orElseGet(Conversion::corrupt);
             case DECODED_BYTES ->
-                Base64Content.of(value.text())
+                Base64Content.of(stored.text())
                         .<Conversion>map(content -> new Text(content.hex(), Spans.none()))
                         .orElseGet(() -> new Rejected(new ConversionFailure.InvalidBase64()));
             case DECODED ->
-                Base64Content.of(value.text())
+                Base64Content.of(stored.text())
                         .map(content -> decoded(content, charset))
                         .orElseGet(() -> new Rejected(new ConversionFailure.InvalidBase64()));
         };

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
@@ -33,12 +35,23 @@ import javafx.scene.layout.HBox;
 /** The toolbar above a value: its format, its display mode and the reformatting actions. */
 final class FormatBar extends HBox implements AutoCloseable {
 
-    private static final List<Charset> CHARSETS = List.of(
-            StandardCharsets.UTF_8,
-            StandardCharsets.ISO_8859_1,
-            StandardCharsets.UTF_16LE,
-            StandardCharsets.UTF_16BE,
-            StandardCharsets.US_ASCII);
+    private static final List<Charset> CHARSETS = Stream.of(
+                    "UTF-8",
+                    "GB18030",
+                    "GBK",
+                    "Big5",
+                    "Shift_JIS",
+                    "windows-31j",
+                    "EUC-KR",
+                    "windows-1251",
+                    "windows-1252",
+                    "ISO-8859-1",
+                    "UTF-16LE",
+                    "UTF-16BE",
+                    "US-ASCII")
+            .filter(Charset::isSupported)
+            .map(Charset::forName)
+            .toList();
 
     private final ValueViewModel model;
     private final Texts texts;
@@ -85,7 +98,7 @@ final class FormatBar extends HBox implements AutoCloseable {
                         Nodes.spacer(),
                         search,
                         wrap);
-        subscriptions.add(model.stateProperty().subscribe(this::show));
+        subscriptions.onChange(() -> show(model.stateProperty().get()), model.stateProperty(), model.contentProperty());
     }
 
     @Override
@@ -100,7 +113,7 @@ final class FormatBar extends HBox implements AutoCloseable {
         Nodes.show(
                 valid,
                 now.check().filter(check -> check instanceof FormatCheck.Valid).isPresent());
-        Offer offer = new Offer(now.display(), now.charset(), now.selected(), now.facts());
+        Offer offer = new Offer(now.display(), charsetOf(now), now.selected(), now.facts());
         if (shown.filter(offer::equals).isEmpty()) {
             shown = Optional.of(offer);
             offer(now);
@@ -116,9 +129,31 @@ final class FormatBar extends HBox implements AutoCloseable {
         format.getItems().setAll(formats(now));
         display.setText(texts.get("display." + now.display()));
         display.getItems().setAll(displays(now));
-        Nodes.show(charset, now.display() == Display.DECODED);
-        charset.setText(now.charset().name());
+        Menu submenu = new Menu(texts.get("value.charset"));
+        submenu.getItems().setAll(charsets(now));
+        display.getItems().addAll(new SeparatorMenuItem(), submenu);
+        boolean isUnknown = now.facts().bytes() == ByteKind.OTHER;
+        boolean isUsual = now.display() != Display.DECODED && charsetOf(now).equals(StandardCharsets.UTF_8);
+        Nodes.show(charset, isUnknown || !isUsual);
+        charset.setText(isUnknown ? texts.get("value.charset") : charsetOf(now).name());
         charset.getItems().setAll(charsets(now));
+    }
+
+    /** The charset of the text on the screen: that of the value, or of what its base64 holds. */
+    private Charset charsetOf(ValueState now) {
+        return now.display() == Display.DECODED
+                ? now.charset()
+                : model.contentProperty().get().charset();
+    }
+
+    private void select(Charset wanted) {
+        if (model.stateProperty().get().display() == Display.DECODED) {
+            model.decode(wanted);
+        } else {
+            model.selectCharset(wanted);
+        }
+        // JavaFX has moved the check mark, even if the charset was rejected.
+        offer(model.stateProperty().get());
     }
 
     /** The state that the menus depend on. The menus are rebuilt only when it changes, not on every keystroke. */
@@ -127,7 +162,7 @@ final class FormatBar extends HBox implements AutoCloseable {
     private List<RadioMenuItem> charsets(ValueState now) {
         ToggleGroup group = new ToggleGroup();
         return CHARSETS.stream()
-                .map(one -> item(group, one.name(), one.equals(now.charset()), () -> model.decode(one)))
+                .map(one -> item(group, one.name(), one.equals(charsetOf(now)), () -> select(one)))
                 .toList();
     }
 

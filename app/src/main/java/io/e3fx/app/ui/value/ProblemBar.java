@@ -2,6 +2,7 @@ package io.e3fx.app.ui.value;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
@@ -57,7 +58,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
         back = ui.id("as-is", ui.button("back", showAsIs, Styles.FLAT, Styles.ACCENT));
         getChildren().addAll(picture, Nodes.truncating(message), Nodes.spacer(), boxes, jump, back);
         subscriptions.add(model.stateProperty().subscribe(this::show));
-        subscriptions.add(model.valueProperty()
+        subscriptions.add(model.contentProperty()
                 .subscribe((_, _) -> show(model.stateProperty().get())));
         subscriptions.add(model.disclosureProperty().subscribe(boxes::select));
     }
@@ -69,10 +70,13 @@ final class ProblemBar extends HBox implements AutoCloseable {
 
     private void show(ValueState now) {
         syntaxError = Optional.empty();
-        Bytes value = model.valueProperty().get();
+        EncodedText content = model.contentProperty().get();
+        Bytes value = content.bytes();
         Optional<EncryptedValue> encrypted = EncryptedValue.of(value);
         boxes.offerFor(now.display() == Display.OBJECT ? List.of(value) : List.of());
-        if (now.failure().isPresent()) {
+        if (content.missingAt().isPresent()) {
+            showMissing(content, content.missingAt().getAsInt());
+        } else if (now.failure().isPresent()) {
             showFailure(now, now.failure().get());
         } else if (encrypted.isPresent()) {
             showMessage(
@@ -88,6 +92,19 @@ final class ProblemBar extends HBox implements AutoCloseable {
         }
         Nodes.show(jump, syntaxError.isPresent());
         Nodes.show(back, now.display() != Display.AS_IS && now.facts().bytes() == ByteKind.TEXT);
+    }
+
+    private void showMissing(EncodedText content, int offset) {
+        String text = content.text();
+        int character = text.codePointAt(offset);
+        int line = 1 + (int) text.chars().limit(offset).filter(c -> c == '\n').count();
+        String reason = texts.get(
+                "value.rejected.character",
+                content.charset().name(),
+                Character.toString(character),
+                "U+%04X".formatted(character));
+        syntaxError = Optional.of(new FormatCheck.Invalid(line, offset - text.lastIndexOf('\n', offset), reason));
+        showMessage(Icon.ERROR, reason);
     }
 
     private void checked(ValueState now, Optional<FormatCheck> check) {

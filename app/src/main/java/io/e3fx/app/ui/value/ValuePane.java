@@ -1,17 +1,23 @@
 package io.e3fx.app.ui.value;
 
+import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.text.TextKeyBindings;
 import io.e3fx.app.ui.text.TextNames;
 import io.e3fx.app.ui.text.TextView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Formats;
+import java.nio.charset.Charset;
+import java.util.Optional;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
@@ -21,6 +27,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
 
     private final ValueViewModel model;
     private final TextView view;
+    private final FormatBar formatBar;
     private final Finder finder;
     private final GoToLineBar goToBar;
     private final Subscriptions subscriptions = new Subscriptions();
@@ -31,9 +38,10 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         model = new ValueViewModel(context);
         view = new TextView(model.buffer(), Colours.STYLE_CLASSES, TextNames.of(accessibleName, texts::get));
         view.setId("value");
+        view.keys().setFormat(() -> model.stateProperty().get().format());
         finder = new Finder(context, model.buffer(), view::highlightMatches, view::requestFocus);
         goToBar = new GoToLineBar(view, texts);
-        FormatBar formatBar = new FormatBar(model, context.choices().wrapsProperty(), texts, finder::find);
+        formatBar = new FormatBar(model, context.choices().wrapsProperty(), texts, finder::find);
         ProblemBar problems = new ProblemBar(model, texts, this::jump);
         getStyleClass().add("value-pane");
         VBox bars = new VBox();
@@ -63,7 +71,28 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         return model.valueProperty();
     }
 
-    /** Whether the typed text cannot be decoded. If so, {@link #valueProperty} holds the last valid value. */
+    /** The charset in which the value is read and edited. */
+    public ObservableValue<Charset> charsetProperty() {
+        return model.contentProperty().map(EncodedText::charset);
+    }
+
+    /** The warning, if any, before the value is written without a stored one to compare it with. */
+    public Optional<ValueWarning> warningForNewValue() {
+        ValueState now = model.stateProperty().get();
+        return ValueWarning.ofNew(
+                model.contentProperty().get(), now.selected(), now.facts().detected());
+    }
+
+    /** Makes the text a field of a dialog. Tab skips the toolbar on its way in, and Shift+Tab reaches it. */
+    public void useInForm(String id) {
+        view.setId(id);
+        view.keys().useInForm();
+        formatBar.getChildren().stream()
+                .filter(ButtonBase.class::isInstance)
+                .forEach(button -> button.focusTraversableProperty().bind(focusWithinProperty()));
+    }
+
+    /** Whether the typed text cannot be converted to bytes. If so, {@link #valueProperty} must not be stored. */
     public ReadOnlyBooleanProperty invalidInputProperty() {
         return model.invalidInputProperty();
     }
@@ -79,6 +108,9 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
 
     /** Shows a stored value. For a Kubernetes object, the mod revision is shown as its {@code resourceVersion}. */
     public void show(TreePath key, Bytes value, long modRevision) {
+        if (!key.equals(model.key())) {
+            view.cancelComposition();
+        }
         model.show(key, value, modRevision);
     }
 
@@ -92,7 +124,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     }
 
     public void focus() {
-        view.requestFocus();
+        view.focus();
+    }
+
+    public TextKeyBindings keys() {
+        return view.keys();
     }
 
     public Finder finder() {

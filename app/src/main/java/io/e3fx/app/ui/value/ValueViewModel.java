@@ -1,7 +1,7 @@
 package io.e3fx.app.ui.value;
 
-import io.e3fx.app.format.Base64Content;
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.HexDump;
 import io.e3fx.app.format.kubernetes.Disclosure;
 import io.e3fx.app.ui.Latest;
@@ -11,9 +11,8 @@ import io.e3fx.app.ui.value.ValueState.Facts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Format;
-import io.e3fx.keyspace.syntax.FormatCheck;
-import io.e3fx.keyspace.syntax.Formats;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -36,6 +35,8 @@ final class ValueViewModel implements AutoCloseable {
 
     private final ValueChoices choices;
     private final TextBuffer buffer = new TextBuffer();
+    private final KeyCharsets charsets = new KeyCharsets();
+    private final ReadOnlyObjectWrapper<EncodedText> content = new ReadOnlyObjectWrapper<>(EncodedText.of(Bytes.EMPTY));
     private final ReadOnlyObjectWrapper<Bytes> value = new ReadOnlyObjectWrapper<>(Bytes.EMPTY);
     private final ReadOnlyObjectWrapper<ValueState> state = new ReadOnlyObjectWrapper<>(ValueState.initial());
     private final ReadOnlyObjectWrapper<Spans> colours = new ReadOnlyObjectWrapper<>(Spans.none());
@@ -60,6 +61,10 @@ final class ValueViewModel implements AutoCloseable {
         typing = buffer.stateProperty().subscribe((before, now) -> edited(before, now));
     }
 
+    TreePath key() {
+        return key;
+    }
+
     /** The displayed text, which the user edits. */
     TextBuffer buffer() {
         return buffer;
@@ -70,10 +75,12 @@ final class ValueViewModel implements AutoCloseable {
         return value.getReadOnlyProperty();
     }
 
-    /**
-     * Whether the typed text cannot be decoded to bytes. While this is true, {@code valueProperty} keeps the last valid
-     * value.
-     */
+    /** The value with its charset and its text. */
+    ReadOnlyObjectProperty<EncodedText> contentProperty() {
+        return content.getReadOnlyProperty();
+    }
+
+    /** Whether the typed text cannot be converted to bytes. While this is true, the value must not be stored. */
     ReadOnlyBooleanProperty invalidInputProperty() {
         return invalidInput.getReadOnlyProperty();
     }
@@ -119,28 +126,32 @@ final class ValueViewModel implements AutoCloseable {
             }
             return;
         }
-        converting.cancel();
         key = newKey;
-        value.set(newValue);
+        load(charsets.read(key, newValue, mayType), isSameKey);
+    }
+
+    private void load(EncodedText next, boolean isSameKey) {
+        converting.cancel();
+        setContent(next);
         if (!isSameKey) {
             lastDetected = Format.PLAIN;
             disclosure.set(new Disclosure(disclosure.get().managedFields(), false));
         }
-        ByteKind kind = ByteKind.of(newValue);
+        ByteKind kind = next.kind();
         Display natural = Display.of(kind, mayType);
         ValueState now = state.get().withFailure(Optional.empty()).withCheck(Optional.empty());
         boolean isChanged = !isSameKey || kind != now.facts().bytes();
-        ValueState known = isSameKey ? now : now.selected(choices.format(newKey));
+        ValueState known = isSameKey ? now : now.selected(choices.format(key));
         state.set(
                 isChanged
                         ? known.withDisplay(natural, now.charset())
-                                .withFacts(new Facts(guessFormat(newValue, kind), false, kind))
+                                .withFacts(new Facts(guessFormat(next, kind), false, kind))
                         : known);
         if (isChanged && natural != Display.AS_IS) {
             showText("", Spans.none(), false);
         }
         if (state.get().display() == Display.AS_IS) {
-            showText(newValue.text(), Spans.none(), isSameKey);
+            showText(next.text(), Spans.none(), isSameKey);
         } else {
             convert(state.get().display(), state.get().charset());
         }
@@ -152,6 +163,13 @@ final class ValueViewModel implements AutoCloseable {
     void setEditable(boolean isEditable) {
         boolean isChanged = isEditable != mayType;
         mayType = isEditable;
+        if (isChanged) {
+            buffer.endUndoStep();
+            EncodedText wanted = charsets.read(key, value.get(), mayType);
+            if (!wanted.missingAt().equals(content.get().missingAt())) {
+                load(wanted, true);
+            }
+        }
         ByteKind kind = state.get().facts().bytes();
         if (isChanged && (isEditable || kind != ByteKind.TEXT)) {
             Display natural = Display.of(kind, isEditable);
@@ -176,7 +194,7 @@ final class ValueViewModel implements AutoCloseable {
         boolean isReformatted =
                 editable == Display.AS_IS && (display == Display.FORMATTED || display == Display.MINIFIED);
         Optional<TextBuffer.State> place = isReformatted
-                ? shown.mappedTo(value.get().text())
+                ? shown.mappedTo(content.get().text())
                 : Optional.of(shown).filter(_ -> display == editable);
         if (place.isEmpty()) {
             fail(new ConversionFailure.ReadOnlyView());
@@ -200,6 +218,25 @@ final class ValueViewModel implements AutoCloseable {
         }
     }
 
+    /** Reads the same bytes in another charset. Only a text that its present charset cannot store is converted. */
+    void selectCharset(Charset charset) {
+        Optional<EncodedText> next;
+        if (content.get().missingAt().isPresent()) {
+            next = Optional.of(EncodedText.encode(content.get().text(), charset));
+        } else if (charset.equals(StandardCharsets.UTF_8)) {
+            next = Optional.of(EncodedText.of(value.get()));
+        } else {
+            next = EncodedText.decode(value.get(), charset);
+        }
+        if (next.isEmpty()) {
+            fail(new ConversionFailure.InvalidText(charset));
+        } else if (!next.get().equals(content.get())) {
+            charsets.select(key, charset);
+            charsets.edited(key, next.get());
+            load(next.get(), false);
+        }
+    }
+
     /** Shows the base64-decoded value as text in this charset. */
     void decode(Charset charset) {
         convert(Display.DECODED, charset);
@@ -215,7 +252,7 @@ final class ValueViewModel implements AutoCloseable {
         boolean isChanged = state.get().display() != Display.AS_IS;
         state.set(state.get().withDisplay(Display.AS_IS, state.get().charset()));
         if (isChanged) {
-            showText(value.get().text(), Spans.none(), false);
+            showText(content.get().text(), Spans.none(), false);
             analyse(Duration.ZERO);
         }
         updateEditable();
@@ -243,14 +280,14 @@ final class ValueViewModel implements AutoCloseable {
             showAs(state.get().display() == wanted ? Display.AS_IS : wanted);
             return;
         }
-        Bytes text = value.get();
+        EncodedText text = content.get();
         Format format = state.get().format();
         Charset charset = state.get().charset();
         state.set(state.get().withFailure(Optional.empty()));
         converting.run(() -> Conversion.of(wanted, format, charset, text, 0, Disclosure.NONE), result -> {
             switch (result) {
                 case Conversion.Text done -> {
-                    if (state.get().isEditable() && text.equals(value.get())) {
+                    if (state.get().isEditable() && text.equals(content.get())) {
                         buffer.change(done.text());
                     }
                 }
@@ -260,13 +297,13 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void convert(Display wanted, Charset charset) {
-        Bytes text = value.get();
+        EncodedText text = content.get();
         Format format = state.get().format();
         if (wanted.encoding().isPresent()) {
             // Convert synchronously, so that the user cannot type before the encoded text appears.
             converting.cancel();
             state.set(state.get().withDisplay(wanted, charset));
-            showText(wanted.encoding().get().encode(text), Spans.none(), false);
+            showText(wanted.encoding().get().encode(text.bytes()), Spans.none(), false);
             updateEditable();
             return;
         }
@@ -283,7 +320,7 @@ final class ValueViewModel implements AutoCloseable {
                         showAs(Display.AS_IS);
                     } else {
                         state.set(state.get().withDisplay(Display.BYTES, charset));
-                        showText(HexDump.of(text.toArray()), Spans.none(), false);
+                        showText(HexDump.of(text.bytes().toArray()), Spans.none(), false);
                     }
                     fail(rejected.failure());
                 }
@@ -302,38 +339,51 @@ final class ValueViewModel implements AutoCloseable {
         buffer.show(text);
         buffer.select(caret, caret);
         isShowing = false;
-        invalidInput.set(false);
+        invalidInput.set(content.get().missingAt().isPresent());
         colours.set(parts);
     }
 
     private void edited(TextBuffer.State before, TextBuffer.State now) {
-        if (!isShowing && !before.text().equals(now.text())) {
-            Optional<Bytes> typed = state.get()
-                    .display()
-                    .encoding()
-                    .map(encoding -> encoding.decode(now.text()))
-                    .orElseGet(() -> Optional.of(Bytes.of(now.text())));
-            invalidInput.set(typed.isEmpty());
-            state.set(state.get()
-                    .withFailure(
-                            typed.isEmpty() ? Optional.of(new ConversionFailure.InvalidInput()) : Optional.empty()));
-            typed.ifPresent(value::set);
-            analyse(DEBOUNCE);
+        if (isShowing || before.text().equals(now.text())) {
+            return;
         }
+        Optional<EncodedText> typed = state.get()
+                .display()
+                .encoding()
+                .map(encoding -> encoding.decode(now.text()).map(bytes -> charsets.read(key, bytes, false)))
+                .orElseGet(() ->
+                        Optional.of(EncodedText.encode(now.text(), content.get().charset())));
+        if (typed.isPresent()) {
+            state.set(state.get().withFailure(Optional.empty()));
+            charsets.edited(key, typed.get());
+            setContent(typed.get());
+        } else {
+            invalidInput.set(true);
+            fail(new ConversionFailure.InvalidInput());
+        }
+        analyse(DEBOUNCE);
     }
 
-    private static Format guessFormat(Bytes value, ByteKind kind) {
-        return kind.isText() && value.size() <= MAX_SYNC_HIGHLIGHT_BYTES ? Format.guess(value.text()) : Format.PLAIN;
+    private void setContent(EncodedText next) {
+        content.set(next);
+        invalidInput.set(next.missingAt().isPresent());
+        value.set(next.bytes());
+    }
+
+    private static Format guessFormat(EncodedText value, ByteKind kind) {
+        return kind.isText() && value.bytes().size() <= MAX_SYNC_HIGHLIGHT_BYTES
+                ? Format.guess(value.text())
+                : Format.PLAIN;
     }
 
     /**
      * Detects the format, highlights and validates in the background. The previous format applies until that finishes.
      */
     private void analyse(Duration delay) {
-        Bytes shown = value.get();
+        EncodedText shown = content.get();
         Optional<Format> selected = state.get().selected();
         Format before = lastDetected;
-        if (shown.size() <= MAX_SYNC_HIGHLIGHT_BYTES && state.get().display() == Display.AS_IS) {
+        if (shown.bytes().size() <= MAX_SYNC_HIGHLIGHT_BYTES && state.get().display() == Display.AS_IS) {
             colours.set(Colours.of(state.get().format(), shown.text()));
         }
         analysing.run(delay, () -> Analysis.of(shown, selected, before), this::analysed);
@@ -350,20 +400,7 @@ final class ValueViewModel implements AutoCloseable {
     private void updateEditable() {
         Display display = state.get().display();
         // Editing binary data as text would corrupt the bytes that are not valid UTF-8.
-        boolean isLossless = display.encoding().isPresent() || value.get().isText();
+        boolean isLossless = display.encoding().isPresent() || content.get().isText();
         state.set(state.get().withEditable(mayType && display.isEditable() && isLossless));
-    }
-
-    private record Analysis(Facts facts, Spans colours, FormatCheck check) {
-        static Analysis of(Bytes value, Optional<Format> selected, Format before) {
-            ByteKind kind = ByteKind.of(value);
-            String text = value.text();
-            Format detected = kind.isText() ? Format.of(text, before) : Format.PLAIN;
-            boolean isBase64 =
-                    detected == Format.PLAIN && Base64Content.of(text).isPresent();
-            Format format = selected.orElse(detected);
-            return new Analysis(
-                    new Facts(detected, isBase64, kind), Colours.of(format, text), Formats.check(format, text));
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.editor;
 import static io.e3fx.app.keys.tree.KeyNodes.directory;
 import static io.e3fx.app.keys.tree.KeyNodes.expiring;
 import static io.e3fx.app.keys.tree.KeyNodes.key;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.format.ValueWarning;
@@ -46,7 +47,7 @@ class EditStateTest {
             .next(new Input.Selected(Optional.of(TreePath.of("/k"))))
             .next(new Input.Read(BASE));
     private final EditState typed = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("mine")));
-    private final EditState saving = typed.next(new Input.Save());
+    private final EditState saving = typed.next(new Input.Save(UTF_8));
 
     @Test
     void hidesValueIfReadIsDeniedButNotIfClusterIsUnreachable() {
@@ -94,7 +95,7 @@ class EditStateTest {
     @Test
     void doesNotSaveUnchangedDraft() {
         EditState unchanged = viewing.next(new Input.Begin());
-        assertThat(unchanged.next(new Input.Save())).isEqualTo(unchanged);
+        assertThat(unchanged.next(new Input.Save(UTF_8))).isEqualTo(unchanged);
     }
 
     @Test
@@ -185,7 +186,7 @@ class EditStateTest {
         EditState removed = typed.next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED));
         assertThat(removed)
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Removed(9, Removal.DELETED), NONE));
-        assertThat(removed.next(new Input.Save())).isEqualTo(removed);
+        assertThat(removed.next(new Input.Save(UTF_8))).isEqualTo(removed);
         assertThat(removed.next(new Input.Revert())).isEqualTo(new EditState.Gone(TreePath.of("/k"), Removal.DELETED));
     }
 
@@ -201,11 +202,11 @@ class EditStateTest {
     void warnsBeforeSavingReplacementCharacters() {
         EditState lossy = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("a\uFFFD\uFFFD")));
         assertThat(lossy.next(new Input.SaveAnyway())).isEqualTo(lossy);
-        EditState warned = lossy.next(new Input.Save());
+        EditState warned = lossy.next(new Input.Save(UTF_8));
         assertThat(warned)
                 .isEqualTo(new Editing(
                         BASE, Bytes.of("a\uFFFD\uFFFD"), SAME, new Note.Warned(new ValueWarning.LostBytes(2))));
-        assertThat(warned.next(new Input.Save())).isEqualTo(warned);
+        assertThat(warned.next(new Input.Save(UTF_8))).isEqualTo(warned);
         assertThat(warned.next(new Input.SaveAnyway()))
                 .isEqualTo(new EditState.Saving(BASE, Bytes.of("a\uFFFD\uFFFD"), SAME));
     }
@@ -216,13 +217,13 @@ class EditStateTest {
         EditState warned = new EditState.Viewing(json)
                 .next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("{\"a\": 1")))
-                .next(new Input.Save());
+                .next(new Input.Save(UTF_8));
         assertThat(warned)
                 .isInstanceOfSatisfying(
                         Editing.class, editing -> assertThat(editing.note()).isInstanceOf(Note.Warned.class));
         assertThat(warned.next(new Input.SaveAnyway()))
                 .isEqualTo(new EditState.Saving(json, Bytes.of("{\"a\": 1"), SAME));
-        assertThat(warned.next(new Input.Typed(Bytes.of("{\"a\": 2}"))).next(new Input.Save()))
+        assertThat(warned.next(new Input.Typed(Bytes.of("{\"a\": 2}"))).next(new Input.Save(UTF_8)))
                 .isEqualTo(new EditState.Saving(json, Bytes.of("{\"a\": 2}"), SAME));
     }
 
@@ -230,10 +231,10 @@ class EditStateTest {
     void typingClearsWarning() {
         EditState warned = viewing.next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("\uFFFD")))
-                .next(new Input.Save());
+                .next(new Input.Save(UTF_8));
         assertThat(warned.next(new Input.Typed(Bytes.of("\uFFFD2"))))
                 .isEqualTo(new Editing(BASE, Bytes.of("\uFFFD2"), SAME, NONE));
-        assertThat(warned.next(new Input.Typed(Bytes.of("mine"))).next(new Input.Save()))
+        assertThat(warned.next(new Input.Typed(Bytes.of("mine"))).next(new Input.Save(UTF_8)))
                 .isEqualTo(saving);
     }
 
@@ -242,7 +243,7 @@ class EditStateTest {
         EditState removed = viewing.next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("\uFFFD")))
                 .next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED));
-        EditState warned = removed.next(new Input.Recreate());
+        EditState warned = removed.next(new Input.Recreate(UTF_8));
         assertThat(warned)
                 .isEqualTo(new Editing(
                         BASE,
@@ -271,7 +272,8 @@ class EditStateTest {
         KeyRow renewed = key("/k", "old", 8);
         EditState rejected = saving.next(LEASED_CONFLICT).next(new Input.Read(renewed));
         assertThat(rejected).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, new Note.Renewed()));
-        assertThat(rejected.next(new Input.Save())).isEqualTo(new EditState.Saving(renewed, Bytes.of("mine"), SAME));
+        assertThat(rejected.next(new Input.Save(UTF_8)))
+                .isEqualTo(new EditState.Saving(renewed, Bytes.of("mine"), SAME));
     }
 
     @Test
@@ -286,7 +288,7 @@ class EditStateTest {
     void skipsSaveIfServerHasSameValue() {
         KeyRow same = key("/k", "mine", 8);
         EditState shown = new EditState.Viewing(same, ViewNote.UP_TO_DATE);
-        assertThat(typed.next(new Input.ServerChanged(same)).next(new Input.Save()))
+        assertThat(typed.next(new Input.ServerChanged(same)).next(new Input.Save(UTF_8)))
                 .isEqualTo(shown);
         assertThat(saving.next(LEASED_CONFLICT).next(new Input.Read(same))).isEqualTo(shown);
     }
@@ -296,7 +298,7 @@ class EditStateTest {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         EditState merged = conflict.next(new Input.Merged(Bytes.of("both"), NEWER));
         assertThat(merged).isEqualTo(new Editing(NEWER, Bytes.of("both"), SAME, NONE));
-        assertThat(merged.next(new Input.Save())).isEqualTo(new EditState.Saving(NEWER, Bytes.of("both"), SAME));
+        assertThat(merged.next(new Input.Save(UTF_8))).isEqualTo(new EditState.Saving(NEWER, Bytes.of("both"), SAME));
     }
 
     @Test

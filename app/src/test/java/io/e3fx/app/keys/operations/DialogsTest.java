@@ -15,6 +15,7 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -24,21 +25,25 @@ import io.e3fx.keyspace.tree.FileImportPlanner;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
+import javafx.scene.AccessibleAttribute;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
@@ -79,10 +84,28 @@ class DialogsTest {
                         _ -> {})
                 .show());
         robot.clickOn("#new-value").write("a").push(KeyCode.TAB);
-        assertThat(robot.lookup("#new-value").queryAs(TextArea.class).getText()).isEqualTo("a");
+        assertThat(robot.lookup("#new-value").query().queryAccessibleAttribute(AccessibleAttribute.TEXT))
+                .isEqualTo("a");
         assertThat(robot.lookup("#new-from-file").query().isFocused()).isTrue();
         robot.push(KeyCode.SHIFT, KeyCode.TAB);
         assertThat(robot.lookup("#new-value").query().isFocused()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"efbbbf610d0a1b620d", "b1b1bea90d0a", "00ff"})
+    void storesLoadedFileByteForByte(String hex, FxRobot robot, @TempDir Path folder) throws IOException {
+        keys.use(ApiVersion.V3);
+        byte[] bytes = HexFormat.of().parseHex(hex);
+        Path file = Files.write(folder.resolve("value"), bytes);
+        robot.interact(() -> {
+            NewNodeDialog.Place place = new NewNodeDialog.Place(TreePath.ROOT, access().with(ApiVersion.V3));
+            NewNodeDialog dialog = new NewNodeDialog(stage, NewNodeDialog.Kind.KEY, place, keys, context, _ -> {});
+            dialog.show();
+            dialog.load(file);
+            robot.lookup("#new-path").queryTextInputControl().setText("/file");
+        });
+        robot.clickOn("#dialog-action");
+        assertThat(keys.node("/file").flatMap(KeyNode::value)).contains(Bytes.of(bytes));
     }
 
     @Test

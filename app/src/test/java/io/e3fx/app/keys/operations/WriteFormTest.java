@@ -9,6 +9,7 @@ import io.e3fx.app.keys.operations.WriteForm.Method;
 import io.e3fx.app.keys.operations.WriteForm.Parsed;
 import io.e3fx.app.keys.operations.WriteForm.PrevExist;
 import io.e3fx.app.v2.KeyRequests;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
 import java.util.Set;
@@ -55,14 +56,15 @@ class WriteFormTest {
     private static String curl(
             Method method, String ttl, String prevIndex, String prevValue, PrevExist prevExist, Flag... flags) {
         Parsed reading = new WriteForm(
-                        method, TreePath.of("/k"), "v", ttl, prevIndex, prevValue, prevExist, Set.of(flags))
+                        method, TreePath.of("/k"), Bytes.of("v"), ttl, prevIndex, prevValue, prevExist, Set.of(flags))
                 .read();
         return TEXT.curl(KeyRequests.of(((Parsed.Ready) reading).write()));
     }
 
     private static Fault fault(String key, String ttl, String prevIndex, PrevExist prevExist, Flag... flags) {
-        Parsed reading =
-                new WriteForm(Method.PUT, TreePath.of(key), "v", ttl, prevIndex, "", prevExist, Set.of(flags)).read();
+        Parsed reading = new WriteForm(
+                        Method.PUT, TreePath.of(key), Bytes.of("v"), ttl, prevIndex, "", prevExist, Set.of(flags))
+                .read();
         return ((Parsed.Invalid) reading).fault();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Keystrokes;
 import java.util.List;
 import java.util.stream.Collectors;
 import javafx.geometry.Bounds;
@@ -12,11 +13,9 @@ import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ContextMenu;
-import javafx.scene.input.InputMethodEvent;
-import javafx.scene.input.InputMethodHighlight;
-import javafx.scene.input.InputMethodTextRun;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
+import javafx.scene.shape.Path;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 import javafx.stage.Stage;
@@ -218,17 +217,16 @@ class TextViewTest {
         show(robot, "ab");
         robot.push(KeyCode.RIGHT);
         compose(robot, "ni", "");
-        assertThat(buffer.text()).isEqualTo("anib");
+        assertThat(buffer.text()).isEqualTo("ab");
+        assertThat(rows()).containsExactly("anib");
+        assertThat(robot.lookup(".uncommitted").queryAs(Path.class).getElements())
+                .isNotEmpty();
         compose(robot, "", "\u4f60");
         assertThat(buffer.text()).isEqualTo("a\u4f60b");
     }
 
     private void compose(FxRobot robot, String composed, String committed) {
-        List<InputMethodTextRun> runs = composed.isEmpty()
-                ? List.of()
-                : List.of(new InputMethodTextRun(composed, InputMethodHighlight.UNSELECTED_RAW));
-        robot.interact(() ->
-                view.fireEvent(new InputMethodEvent(InputMethodEvent.INPUT_METHOD_TEXT_CHANGED, runs, committed, 0)));
+        robot.interact(() -> view.fireEvent(Keystrokes.composed(committed, composed)));
     }
 
     @Test

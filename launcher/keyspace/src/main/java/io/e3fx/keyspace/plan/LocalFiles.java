@@ -1,10 +1,8 @@
 package io.e3fx.keyspace.plan;
 
+import io.e3fx.client.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -13,13 +11,10 @@ public final class LocalFiles {
 
     /** The result of reading a file. Immutable. */
     public sealed interface Content {
-        record Text(String text) implements Content {}
+        record Data(Bytes bytes) implements Content {}
 
         /** The file exceeds the maximum value size. */
         record TooLarge(int maxBytes) implements Content {}
-
-        /** The file is not valid UTF-8, so it cannot be read as text without loss. */
-        record NotText() implements Content {}
 
         record Unreadable(String details) implements Content {}
     }
@@ -30,14 +25,7 @@ public final class LocalFiles {
     public static Content read(Path file, int maxBytes) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(maxBytes + 1);
-            return bytes.length > maxBytes
-                    ? new Content.TooLarge(maxBytes)
-                    : new Content.Text(StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(bytes))
-                            .toString());
-        } catch (CharacterCodingException _) {
-            return new Content.NotText();
+            return bytes.length > maxBytes ? new Content.TooLarge(maxBytes) : new Content.Data(Bytes.of(bytes));
         } catch (IOException failure) {
             return new Content.Unreadable(String.valueOf(failure.getMessage()));
         }

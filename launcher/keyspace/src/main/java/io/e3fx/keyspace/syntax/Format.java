@@ -97,8 +97,12 @@ public enum Format {
 
     private static boolean isDefinitelyJson(String text) {
         char last = text.charAt(text.length() - 1);
-        return (last == '}' || last == ']')
-                && JSON_START.matcher(text).lookingAt()
+        return (last == '}' || last == ']') && startsLikeJson(text);
+    }
+
+    /** Whether the text is meant to be JSON, although its end may be missing. */
+    public static boolean startsLikeJson(String text) {
+        return JSON_START.matcher(text).lookingAt()
                 && !JSON_DIALECT.matcher(text).find();
     }
 

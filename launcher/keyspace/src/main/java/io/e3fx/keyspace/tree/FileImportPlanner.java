@@ -13,7 +13,6 @@ import io.e3fx.keyspace.plan.LocalFiles;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.os.NativeText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,11 +101,12 @@ public final class FileImportPlanner {
         }
         if (!UserFiles.isFolder(file)) {
             switch (LocalFiles.read(file, limits.maxFileBytes())) {
-                case LocalFiles.Content.Text(String text) -> {
-                    listing.add(new KeyRow(key, Optional.of(Bytes.of(text)), Optional.empty(), Optional.empty(), 0, 0));
-                    bytes += text.getBytes(StandardCharsets.UTF_8).length;
+                case LocalFiles.Content.Data(Bytes value)
+                when value.isText() -> {
+                    listing.add(new KeyRow(key, Optional.of(value), Optional.empty(), Optional.empty(), 0, 0));
+                    bytes += value.size();
                 }
-                case LocalFiles.Content.TooLarge _, LocalFiles.Content.NotText _, LocalFiles.Content.Unreadable _ ->
+                case LocalFiles.Content.TooLarge _, LocalFiles.Content.Data _, LocalFiles.Content.Unreadable _ ->
                     omitted.add(key.bytes().text().substring(1));
             }
             return;

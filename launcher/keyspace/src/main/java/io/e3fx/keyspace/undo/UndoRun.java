@@ -66,6 +66,16 @@ public final class UndoRun implements Job {
                 .toList();
     }
 
+    /** Returns the keys that the undo or redo writes or deletes. */
+    public static List<Key> keys(JournalEntry entry, Direction direction) {
+        return entry.items().stream()
+                .filter(item ->
+                        isPending(item, direction) && item.change().rejection().isEmpty())
+                .map(item -> item.change().key())
+                .distinct()
+                .toList();
+    }
+
     /** Whether the undo or redo only deletes, and so works when the space quota is exceeded. */
     public static boolean onlyDeletes(JournalEntry entry, Direction direction) {
         return entry.items().stream()

@@ -1,0 +1,117 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.format.ValueWarning;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.value.ValueChoices;
+import io.e3fx.app.ui.value.ValueContext;
+import io.e3fx.app.ui.value.ValuePane;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.TreePath;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.control.Button;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.VBox;
+
+/** The value editor as a field of a dialog. The user must confirm a value that has a warning. */
+final class ValueField extends VBox implements AutoCloseable {
+
+    private final Texts texts;
+    private final ValuePane editor;
+    private final Button action;
+    private final String actionText;
+    private final Consumer<String> showError;
+    private boolean hasWarned;
+
+    /**
+     * Creates an empty field.
+     *
+     * @param action the button that writes the value
+     * @param showError shows a message in the dialog, or hides it if it is empty
+     */
+    ValueField(String id, PageContext context, Button action, Consumer<String> showError) {
+        this.action = action;
+        this.showError = showError;
+        actionText = action.getText();
+        texts = context.texts();
+        editor = new ValuePane(
+                texts.get("new.value"), new ValueContext(texts, context.background(), new ValueChoices()));
+        editor.useInForm(id);
+        editor.setEditable(true);
+        editor.valueProperty().subscribe((_, _) -> clearWarning());
+        getStyleClass().addAll("field", "value-field");
+        getChildren().addAll(Nodes.label(texts.get("new.value"), "field-name"), editor);
+        addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
+    }
+
+    ObservableValue<Bytes> valueProperty() {
+        return editor.valueProperty();
+    }
+
+    Bytes get() {
+        return editor.valueProperty().get();
+    }
+
+    void set(Bytes value) {
+        editor.show(TreePath.ROOT, value);
+    }
+
+    /** Whether the value may be written now. If not, says why; a warning is given once for each value. */
+    boolean mayWrite() {
+        if (editor.invalidInputProperty().get()) {
+            editor.focus();
+            return false;
+        }
+        Optional<ValueWarning> warning = hasWarned ? Optional.empty() : editor.warningForNewValue();
+        if (warning.isPresent()) {
+            hasWarned = true;
+            action.setText(texts.get("new.anyway"));
+            showError.accept(describe(warning.get()));
+        }
+        return warning.isEmpty();
+    }
+
+    private String describe(ValueWarning warning) {
+        return switch (warning) {
+            case ValueWarning.LostBytes(int count) -> texts.get("banner.replaced.sentence", count);
+            case ValueWarning.Broken(var format, var error) ->
+                texts.get("new.broken", texts.get("format." + format), error.line(), error.column(), error.message());
+        };
+    }
+
+    private void clearWarning() {
+        if (hasWarned && !action.isDisabled()) {
+            showError.accept("");
+        }
+        hasWarned = false;
+        action.setText(actionText);
+    }
+
+    /** A dialog has no menu bar to handle the editor's shortcuts. */
+    private void pressed(KeyEvent press) {
+        Map<AppCommand, Runnable> commands = Map.of(
+                AppCommand.FIND, editor.finder()::find,
+                AppCommand.REPLACE, editor.finder()::replace,
+                AppCommand.FIND_NEXT, editor.finder()::next,
+                AppCommand.FIND_PREVIOUS, editor.finder()::previous,
+                AppCommand.GO_TO_LINE, editor::goToLine,
+                AppCommand.FORMAT, editor::prettyPrint);
+        commands.forEach((command, run) -> {
+            if (Shortcuts.of(command.shortcut().orElseThrow()).match(press)) {
+                press.consume();
+                run.run();
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        editor.close();
+    }
+}

@@ -1,0 +1,55 @@
+package io.e3fx.app;
+
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
+import java.nio.charset.Charset;
+import java.util.stream.Stream;
+import javafx.event.Event;
+import javafx.scene.AccessibleAttribute;
+import javafx.scene.Node;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuButton;
+
+/** The steps that the window tests of the value editor share. */
+abstract class EditorWindow extends KitWindow {
+
+    final void focusKey(String key) {
+        driver.reveal(key);
+        run(AppCommand.FOCUS_EDITOR);
+    }
+
+    final void run(AppCommand command) {
+        driver.robot().interact(() -> driver.workspace().run(command));
+    }
+
+    /** Sends the events to the focused control, and lets nothing else run between them. */
+    final void send(Event... events) {
+        var scene = Screenshots.windows().getLast().getScene();
+        driver.robot()
+                .interact(() ->
+                        Stream.of(events).forEach(event -> scene.getFocusOwner().fireEvent(event)));
+    }
+
+    final void selectCharset(Charset charset) {
+        MenuButton view = (MenuButton) node("#value-display");
+        driver.robot()
+                .interact(() -> ((Menu) view.getItems().getLast())
+                        .getItems().stream()
+                                .filter(item -> item.getText().equals(charset.name()))
+                                .findFirst()
+                                .orElseThrow()
+                                .fire());
+    }
+
+    final Node node(String query) {
+        return driver.robot().lookup(query).query();
+    }
+
+    final String shownText() {
+        return FxExtension.onFx(() -> (String) node("#value").queryAccessibleAttribute(AccessibleAttribute.TEXT));
+    }
+
+    final byte[] stored(String key) {
+        return cluster.entry(key).orElseThrow().value().unsafeArray();
+    }
+}

@@ -1,0 +1,40 @@
+package io.e3fx.app.ui;
+
+import java.util.List;
+import javafx.scene.input.InputMethodEvent;
+import javafx.scene.input.InputMethodHighlight;
+import javafx.scene.input.InputMethodTextRun;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+
+/** The events of a keyboard and an input method, including those that the robot cannot cause. */
+public final class Keystrokes {
+
+    private Keystrokes() {}
+
+    /** A key press such as {@code Shift+Cmd+Z}. {@code Shortcut} is this system's Ctrl or Cmd. */
+    public static KeyEvent pressed(String keys) {
+        String held = keys.replace("Shortcut", Shortcuts.IS_MAC ? "Cmd" : "Ctrl");
+        KeyCode code = KeyCode.valueOf(keys.substring(keys.lastIndexOf('+') + 1));
+        return new KeyEvent(
+                KeyEvent.KEY_PRESSED,
+                "",
+                "",
+                code,
+                held.contains("Shift"),
+                held.contains("Ctrl"),
+                held.contains("Alt"),
+                held.contains("Cmd"));
+    }
+
+    public static KeyEvent typed(String character) {
+        return new KeyEvent(KeyEvent.KEY_TYPED, character, "", KeyCode.UNDEFINED, false, false, false, false);
+    }
+
+    public static InputMethodEvent composed(String committed, String uncommitted) {
+        List<InputMethodTextRun> runs = uncommitted.isEmpty()
+                ? List.of()
+                : List.of(new InputMethodTextRun(uncommitted, InputMethodHighlight.UNSELECTED_RAW));
+        return new InputMethodEvent(InputMethodEvent.INPUT_METHOD_TEXT_CHANGED, runs, committed, uncommitted.length());
+    }
+}

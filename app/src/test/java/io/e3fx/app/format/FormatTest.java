@@ -144,8 +144,7 @@ class FormatTest {
     void reformattingYamlAddsNoFinalNewlineToBlockScalar() {
         String value = "user: me\npassword: |\n  s3cret";
         assertThat(Format.of(value)).isEqualTo(Format.YAML);
-        assertThat(Formats.pretty(Format.YAML, value))
-                .isEqualTo(new Reformatted.Done("user: me\npassword: |-\n  s3cret"));
+        assertThat(Formats.pretty(Format.YAML, value)).isEqualTo(new Reformatted.Done(value));
         assertThat(Formats.minify(Format.YAML, value))
                 .isEqualTo(new Reformatted.Done("{user: me, password: \"s3cret\"}"));
     }

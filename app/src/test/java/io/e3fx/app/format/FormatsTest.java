@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class FormatsTest {
 
@@ -41,11 +43,37 @@ class FormatsTest {
                 .isEqualTo("{a: 1, b: ['x', {c: d}], t: \"two\\nlines\\n\"}");
     }
 
-    /** The YAML parser fails on this input when comment parsing is enabled. */
-    @Test
-    void doesNotFormatYamlWithUnusuallyPlacedComments() {
-        assertThat(Formats.pretty(Format.YAML, "a:\n  ? # odd\n    b\n  : c\n"))
-                .isEqualTo(new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE));
+    static List<Arguments> layouts() {
+        return List.of(
+                yaml("a:\n    b: 1\n\nc: 2\n", "a:\n  b: 1\n\nc: 2\n"),
+                yaml("\na:\n-   b:  1\n    c:\n  \n\n- - d\n\n", "\na:\n  - b: 1\n    c:\n\n\n  - - d\n\n"),
+                yaml("a:\n    # b\n    b: 1   # c\n    # d\n\n# e\nf:", "a:\n  # b\n  b: 1   # c\n  # d\n\n# e\nf:"),
+                yaml("a:\n ? # odd\n   b\n : c\n", "a:\n  ? # odd\n    b\n  : c\n"),
+                yaml("a: >+\n     b \n      # c\n\n   # d\ne:\n", "a: >+\n  b \n   # c\n\n# d\ne:\n"),
+                yaml("a:\n    b: |1\n       c\n", "a:\n  b: |1\n     c\n"),
+                yaml("a:\n    b: c\n      d", "a:\n  b: c\n    d"),
+                yaml("a:\n    b: [ c ,d, # e\n      f ]\n", "a:\n  b: [c, d, # e\n    f]\n"),
+                yaml("\uD83D\uDE00 :  &a  \"\\x41\"\n*a  : b\n", "\uD83D\uDE00: &a \"\\x41\"\n*a : b\n"),
+                yaml("a: |\n    b\n    ", "a: |\n  b\n"),
+                yaml("%X y\n---\n a: 1\n...\n---\n - b\n", "%X y\n---\na: 1\n...\n---\n- b\n"),
+                Arguments.of(Format.JSON, "[1,\n\n2]\n", "[\n  1,\n\n  2\n]\n"),
+                Arguments.of(Format.XML, "<a><b/>\n \n<!--c\nd--></a>\n", "<a>\n  <b/>\n\n  <!--c\nd-->\n</a>\n"),
+                Arguments.of(Format.XML, "<a><b/>\u3000<c/></a>\n", "<a><b/>\u3000<c/></a>\n"));
+    }
+
+    private static Arguments yaml(String value, String pretty) {
+        return Arguments.of(Format.YAML, value, pretty);
+    }
+
+    @ParameterizedTest
+    @MethodSource("layouts")
+    void formattingKeepsCommentsAndBlankLinesAndIsIdempotent(Format format, String value, String pretty) {
+        for (String ending : List.of("\n", "\r\n")) {
+            String expected = pretty.replace("\n", ending);
+            assertThat(done(Formats.pretty(format, value.replace("\n", ending))))
+                    .isEqualTo(expected);
+            assertThat(done(Formats.pretty(format, expected))).isEqualTo(expected);
+        }
     }
 
     @Test

@@ -13,4 +13,10 @@ interface FormatRules {
 
     /** Whether two valid values are equivalent for every parser and have the same comments. */
     boolean isSame(String value, String other);
+
+    /** Returns a line break for each blank line in the whitespace between two tokens. */
+    static String blankLines(String whitespace) {
+        int breaks = (int) whitespace.chars().filter(c -> c == '\n').count();
+        return "\n".repeat(Math.max(0, breaks - 1));
+    }
 }

@@ -53,7 +53,7 @@ public final class Formats {
         return Yaml.invalid(failure, text);
     }
 
-    /** Pretty-prints the value, preserving comments and the exact spelling of names, strings and numbers. */
+    /** Pretty-prints the value, preserving comments, blank lines and all spelling. A second run changes nothing. */
     public static Reformatted pretty(Format format, String value) {
         return reformat(format, value, FormatRules::pretty);
     }
@@ -108,10 +108,11 @@ public final class Formats {
     /** Returns the reformatted {@code text} with the byte order mark and line endings of the original {@code value}. */
     private static String withOriginalLineEndings(String value, String text) {
         String lines = text.replace("\r\n", "\n");
-        boolean lacksFinalNewline = !value.endsWith("\n");
-        if (lacksFinalNewline && lines.endsWith("\n")) {
+        // If only indentation follows the last line break, that break stays: it may end a YAML block scalar.
+        String lastLine = value.substring(value.lastIndexOf('\n') + 1);
+        if (!lastLine.isBlank() && lines.endsWith("\n")) {
             lines = lines.substring(0, lines.length() - 1);
-        } else if (!lacksFinalNewline && !lines.endsWith("\n")) {
+        } else if (value.endsWith("\n") && !lines.endsWith("\n")) {
             lines += "\n";
         }
         return (value.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "")

@@ -76,16 +76,16 @@ final class Json implements FormatRules {
                         out.append(value.charAt(close));
                         at = close;
                     } else {
-                        newLine(out, ++depth);
+                        newLine(out, value.substring(at + 1, close), ++depth);
                     }
                 }
                 case '}', ']' -> {
-                    newLine(out, --depth);
+                    newLine(out, whitespaceBefore(value, at), --depth);
                     out.append(c);
                 }
                 case ',' -> {
                     out.append(c);
-                    newLine(out, depth);
+                    newLine(out, value.substring(at + 1, nextNonBlank(value, at + 1)), depth);
                 }
                 case ':' -> out.append(": ");
                 case ' ', '\t', '\r', '\n' -> {}
@@ -126,8 +126,16 @@ final class Json implements FormatRules {
         }
     }
 
-    private static void newLine(StringBuilder out, int depth) {
-        out.append('\n').append(INDENT.repeat(depth));
+    private static void newLine(StringBuilder out, String oldWhitespace, int depth) {
+        out.append(FormatRules.blankLines(oldWhitespace)).append('\n').append(INDENT.repeat(depth));
+    }
+
+    private static String whitespaceBefore(String value, int end) {
+        int start = end;
+        while (isBlank(value.charAt(start - 1))) {
+            start--;
+        }
+        return value.substring(start, end);
     }
 
     private static int endOfString(String value, int start) {

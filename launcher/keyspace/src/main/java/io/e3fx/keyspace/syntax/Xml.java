@@ -87,7 +87,7 @@ final class Xml implements FormatRules {
                 text.append(in.getText());
                 continue;
             }
-            hasText |= !text.toString().isBlank();
+            hasText |= !isWhitespace(text);
             parts.add(text.toString());
             text.setLength(0);
             parts.add(
@@ -98,12 +98,17 @@ final class Xml implements FormatRules {
                         default -> List.of(in.hasText() ? String.valueOf(in.getText()) : "");
                     });
         }
-        if (!parts.isEmpty() && !hasText && text.toString().isBlank()) {
+        if (!parts.isEmpty() && !hasText && isWhitespace(text)) {
             parts.removeIf(part -> part instanceof String);
         } else {
             parts.add(text.toString());
         }
         return parts;
+    }
+
+    /** Whether the text is whitespace in XML. Other spaces, such as the ideographic space, are data. */
+    private static boolean isWhitespace(CharSequence text) {
+        return text.chars().allMatch(c -> c == ' ' || c == '\t' || c == '\r' || c == '\n');
     }
 
     private static List<String> tag(XMLStreamReader in) {
@@ -133,8 +138,10 @@ final class Xml implements FormatRules {
         for (int index = 0; index < pieces.size(); index++) {
             Piece piece = pieces.get(index);
             boolean isVerbatim = isMixed[index];
-            boolean isLayout = piece.kind() == Kind.TEXT && piece.text().isBlank();
+            boolean isLayout = piece.kind() == Kind.TEXT && isWhitespace(piece.text());
             if (!isVerbatim && isLayout) {
+                boolean isBetweenTags = index > 0 && index < pieces.size() - 1;
+                out.append(isPretty && isBetweenTags ? FormatRules.blankLines(piece.text()) : "");
                 continue;
             }
             if (piece.kind() == Kind.CLOSE) {
@@ -169,7 +176,7 @@ final class Xml implements FormatRules {
                 continue;
             }
             parent[index] = open.isEmpty() ? -1 : open.peek();
-            boolean isText = piece.kind() == Kind.TEXT && !piece.text().isBlank();
+            boolean isText = piece.kind() == Kind.TEXT && !isWhitespace(piece.text());
             boolean isCounted = isText || piece.text().startsWith("<![CDATA[");
             if (isCounted && parent[index] >= 0) {
                 hasText[parent[index]] = true;

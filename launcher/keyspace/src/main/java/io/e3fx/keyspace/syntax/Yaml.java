@@ -142,15 +142,11 @@ final class Yaml implements FormatRules {
 
     @Override
     public Reformatted pretty(String value) {
-        DumpSettings settings = DumpSettings.builder()
-                .setDumpComments(true)
-                .setIndent(2)
-                .setIndicatorIndent(2)
-                .setIndentWithIndicator(true)
-                .setWidth(WIDTH)
-                .setMaxSimpleKeyLength(MAX_KEY_LENGTH)
-                .build();
-        return emit(events(value, true), settings);
+        try {
+            return new Reformatted.Done(YamlIndenter.format(value, settings(false)));
+        } catch (YamlEngineException _) {
+            return new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE);
+        }
     }
 
     @Override
@@ -235,9 +231,11 @@ final class Yaml implements FormatRules {
 
     @Override
     public boolean isSame(String value, String other) {
+        // The parser fails on some valid values if it reports comments, so ask for them only if they can differ.
+        boolean withComments = !withoutSpaces(value).equals(withoutSpaces(other));
         try {
-            Iterator<Event> events = significantEvents(value);
-            Iterator<Event> others = significantEvents(other);
+            Iterator<Event> events = significantEvents(value, withComments);
+            Iterator<Event> others = significantEvents(other, withComments);
             while (events.hasNext() && others.hasNext()) {
                 if (!isSame(events.next(), others.next())) {
                     return false;
@@ -245,14 +243,18 @@ final class Yaml implements FormatRules {
             }
             return events.hasNext() == others.hasNext();
         } catch (YamlEngineException _) {
-            // Treat values that cannot be parsed as different. The parser fails on comments in unusual positions.
+            // Treat values that cannot be parsed as different.
             return false;
         }
     }
 
+    private static String withoutSpaces(String value) {
+        return value.replaceAll("[ \t\r]+", "").stripTrailing();
+    }
+
     /** Returns all events except blank lines. */
-    private static Iterator<Event> significantEvents(String value) {
-        return events(value, true)
+    private static Iterator<Event> significantEvents(String value, boolean withComments) {
+        return events(value, withComments)
                 .filter(event ->
                         !(event instanceof CommentEvent comment) || comment.getCommentType() != CommentType.BLANK_LINE)
                 .iterator();
@@ -318,11 +320,14 @@ final class Yaml implements FormatRules {
     }
 
     private static Iterable<Event> parse(Reader text, boolean withComments) {
-        LoadSettings settings = LoadSettings.builder()
+        return new Parse(settings(withComments)).parseReader(text);
+    }
+
+    private static LoadSettings settings(boolean withComments) {
+        return LoadSettings.builder()
                 .setLabel("value")
                 .setCodePointLimit(Integer.MAX_VALUE)
                 .setParseComments(withComments)
                 .build();
-        return new Parse(settings).parseReader(text);
     }
 }

@@ -72,6 +72,15 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
+    void wildcardPathCountsOnlyItsRangeAndOffersAllNames() {
+        driver.choose(SearchTool.OPEN);
+        type("/app/*o");
+        assertThat(status()).isEqualTo("1 match in 2 keys.");
+        driver.click("#search-names");
+        assertThat(status()).isEqualTo("1 match in 3 keys.");
+    }
+
+    @Test
     void widensSearchFromDirectoryToAllKeys() {
         driver.reveal("/web");
         driver.choose(SearchTool.BELOW);

@@ -10,7 +10,6 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
-import io.e3fx.client.tree.Walk;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Caches the key names below one directory, so that the next search reads only the names that are not cached. The cache
+ * Caches the key names in one range, so that the next search reads only the names that are not cached. The cache
  * is valid only if every change is passed to {@link #accept}. Thread-safe.
  */
 final class NameCache {
@@ -33,8 +32,7 @@ final class NameCache {
     private static final int HEADER_BYTES = Integer.BYTES + Long.BYTES + 1;
 
     private final KeyAccess keys;
-    private final TreePath directory;
-    private final char separator;
+    private final SearchRange range;
     private final int maxBytes;
     /** The cached names, packed into arrays because an object per name would triple the memory use. */
     private final List<byte[]> pages = new ArrayList<>();
@@ -47,15 +45,14 @@ final class NameCache {
     /** Identifies the latest scan. Only that scan may add pages, since a cancelled scan may still be running. */
     private int generation;
 
-    NameCache(KeyAccess keys, TreePath directory, char separator, int maxBytes) {
+    NameCache(KeyAccess keys, SearchRange range, int maxBytes) {
         this.keys = keys;
-        this.directory = directory;
-        this.separator = separator;
+        this.range = range;
         this.maxBytes = maxBytes;
     }
 
-    TreePath directory() {
-        return directory;
+    SearchRange range() {
+        return range;
     }
 
     /** Records a change. Returns false if the cache must be discarded instead. */
@@ -66,7 +63,7 @@ final class NameCache {
             return false;
         }
         Bytes name = event.node().path().bytes();
-        if (event.node() instanceof KeyRow entry && name.startsWith(directory.prefix())) {
+        if (event.node() instanceof KeyRow entry && range.contains(entry.path())) {
             changes.put(name, event.isDelete() ? 0 : entry.modRevision());
         }
         return changes.size() <= MAX_CHANGES;
@@ -142,9 +139,7 @@ final class NameCache {
             if (known.isPresent()) {
                 return known.get();
             }
-            Scan.Coverage seen = keys.revisions().isPresent()
-                    ? keys.scan(Scan.keysOnly(directory.prefix(), after), compose(entry -> KeyRow.of(entry, separator)))
-                    : keys.walk(Walk.below(directory, false), this);
+            Scan.Coverage seen = range.read(keys, /* wantsValues= */ false, after, this);
             complete(id, seen);
             return seen;
         }
@@ -158,7 +153,7 @@ final class NameCache {
                 long revision = page.get(array).getLong();
                 Bytes name = Bytes.of(array);
                 if (page.get() == 1) {
-                    sink.directory(new DirectoryNode(TreePath.of(name, separator), revision));
+                    sink.directory(new DirectoryNode(TreePath.of(name, range.separator()), revision));
                 } else if (!changed.containsKey(name)) {
                     report(name, revision);
                 }
@@ -168,7 +163,12 @@ final class NameCache {
 
         private void report(Bytes name, long revision) throws EtcdException {
             sink.entry(new KeyRow(
-                    TreePath.of(name, separator), Optional.empty(), Optional.empty(), Optional.empty(), revision, 0));
+                    TreePath.of(name, range.separator()),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    revision,
+                    0));
         }
 
         @Override
@@ -177,6 +177,11 @@ final class NameCache {
             if (!changed.containsKey(entry.path().bytes())) {
                 report(entry.path().bytes(), entry.modRevision());
             }
+        }
+
+        @Override
+        public boolean wantsDirectory(TreePath path) {
+            return range.contains(path);
         }
 
         @Override

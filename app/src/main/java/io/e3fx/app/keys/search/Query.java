@@ -14,11 +14,12 @@ import java.util.Optional;
  * The criteria of a cluster search, all of which must match. Immutable.
  *
  * @param pattern the pattern for names or values; absent to match any
+ * @param glob matches names in addition to the pattern, which takes a star literally
  * @param place whether names, values or both are searched
  * @param separator the path separator in keys
  * @param filter additional criteria
  */
-record Query(Optional<TimedPattern> pattern, Place place, char separator, Filter filter) {
+record Query(Optional<TimedPattern> pattern, Optional<Glob> glob, Place place, char separator, Filter filter) {
 
     /** The parts of a key that the pattern is matched against. */
     enum Place {
@@ -64,6 +65,21 @@ record Query(Optional<TimedPattern> pattern, Place place, char separator, Filter
      */
     boolean wantsValues() {
         return wantsTtl() || filter.minBytes() > 0 || (pattern.isPresent() && place != Place.NAMES);
+    }
+
+    /** Returns this query with a glob that may start at any segment of a name. */
+    Query unanchored() {
+        return new Query(
+                pattern,
+                glob.map(old -> new Glob(old.text(), separator, old.caseRule(), /* isAnchored= */ false)),
+                place,
+                separator,
+                filter);
+    }
+
+    /** Returns the prefix of every key that can match; empty if any key can. */
+    Bytes prefix() {
+        return Bytes.of(glob.filter(_ -> place == Place.NAMES).map(Glob::prefix).orElse(""));
     }
 
     /** Whether TTLs have to be read. */
@@ -117,7 +133,11 @@ record Query(Optional<TimedPattern> pattern, Place place, char separator, Filter
      * every key below a matching directory would match too.
      */
     private boolean isInName(KeyNode node) {
-        return isInName(node, node.path().bytes().text())
+        String name = node.path().bytes().text();
+        if (glob.isPresent() && glob.get().matches(name, node instanceof DirectoryNode)) {
+            return true;
+        }
+        return isInName(node, name)
                 || (node instanceof DirectoryNode
                         && isInName(node, node.path().prefix().text()));
     }

@@ -16,7 +16,6 @@ import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
-import io.e3fx.client.tree.Walk;
 import io.e3fx.client.v3.range.PageSize;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -76,6 +75,7 @@ final class Search implements TreeSink {
     private final Query query;
     private final TreePath directory;
     private final Optional<Bytes> prefix;
+    private final SearchRange range;
     private final Runnable progressed;
     private final NavigableMap<TreePath, Hit> found = new ConcurrentSkipListMap<>();
     private final Set<TreePath> directories = ConcurrentHashMap.newKeySet();
@@ -100,6 +100,17 @@ final class Search implements TreeSink {
         this.directory = directory;
         this.prefix = prefix;
         this.progressed = progressed;
+        Bytes start = prefix.orElse(query.prefix());
+        range = new SearchRange(start.startsWith(directory.prefix()) ? start : directory.prefix(), query.separator());
+    }
+
+    SearchRange range() {
+        return range;
+    }
+
+    /** Whether the text was matched only from the start of each name. */
+    boolean isAnchored() {
+        return isByPrefix() || !query.prefix().isEmpty();
     }
 
     /**
@@ -146,13 +157,19 @@ final class Search implements TreeSink {
     }
 
     /**
-     * Scans all keys of the directory. Uses the name cache if the query needs no values. Blocks; interruption cancels
+     * Scans all keys of the range. Uses the name cache if the query needs no values. Blocks; interruption cancels
      * it.
      */
     End run(KeyAccess keys, NameCache names) throws EtcdException, InterruptedException {
+        if (!range.prefix().startsWith(query.prefix())) {
+            // The pattern lies outside the searched directory.
+            return new End.Done(0);
+        }
         return read(
                 keys,
-                () -> (query.wantsValues() ? keys.walk(Walk.below(directory, true), this) : names.scan(this))
+                () -> (query.wantsValues()
+                                ? range.read(keys, /* wantsValues= */ true, Bytes.EMPTY, this)
+                                : names.scan(this))
                         .unreadable()
                         .size());
     }
@@ -227,6 +244,9 @@ final class Search implements TreeSink {
 
     @Override
     public void entry(KeyRow entry) {
+        if (!range.contains(entry.path())) {
+            return;
+        }
         if (openDirectory.isPresent()) {
             // Match the key's parent prefixes too, because the tree shows them as directories.
             TreePath parent = entry.path().parent();
@@ -238,6 +258,11 @@ final class Search implements TreeSink {
         match(entry);
         last = entry.path().bytes();
         scanned.incrementAndGet();
+    }
+
+    @Override
+    public boolean wantsDirectory(TreePath path) {
+        return range.contains(path);
     }
 
     @Override
@@ -335,17 +360,30 @@ final class Search implements TreeSink {
             return openDirectory.isEmpty()
                     || key.ancestors().stream().filter(found::containsKey).allMatch(this::hasHitsBelow);
         }
-        if (!key.bytes().startsWith(prefix.orElse(directory.prefix()))) {
+        if (!range.contains(key)) {
             return true;
         }
         if (addsHits && found.size() < MAX_HITS) {
             match(event.node().withPath(listed));
-            return true;
+            return query.glob().isEmpty() || matchParents(key);
         }
         if (query.wantsTtl()) {
             found.computeIfPresent(listed, (_, hit) -> hit.after(event.node()).orElse(null));
         }
         return !query.wantsValues() && query.filter().changedAfter() == 0 && event.isUpdate();
+    }
+
+    /** Matches the directories that a new key may have created. Returns false if the list of hits is full. */
+    private boolean matchParents(TreePath key) {
+        for (TreePath above = key.parent(); !directory.isAtOrBelow(above); above = above.parent()) {
+            if (found.size() >= MAX_HITS) {
+                return false;
+            }
+            if (!found.containsKey(above)) {
+                match(new DirectoryNode(above));
+            }
+        }
+        return true;
     }
 
     private boolean hasHitsBelow(TreePath parent) {
@@ -364,13 +402,12 @@ final class Search implements TreeSink {
 
         /** Reads the remaining completions of the typed path. Returns false if a limit stopped the read early. */
         boolean readAll(KeyAccess keys) throws EtcdException, InterruptedException {
-            KeyRange range = KeyRange.withPrefix(prefix.orElseThrow());
             for (int skips = 0; skips < MAX_SKIPS && walkedKeys < MAX_WALKED_KEYS; skips++) {
                 after = lastSubdirectory()
                         .map(skipped -> skipped.prefix().concat(HIGHEST_BYTE))
                         .filter(end -> end.compareTo(last) > 0)
                         .orElse(last);
-                Scan rest = new Scan(range, /* wantsValues= */ false, after);
+                Scan rest = new Scan(KeyRange.withPrefix(range.prefix()), /* wantsValues= */ false, after);
                 End end = read(keys, () -> keys.scan(rest, this).unreadable().size());
                 if (!(end instanceof End.FirstPage)) {
                     return end instanceof End.Done;

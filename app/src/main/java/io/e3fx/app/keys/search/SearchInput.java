@@ -73,13 +73,18 @@ record SearchInput(
         return text.indexOf(separator) == 0 || text.startsWith("\"");
     }
 
+    /** Whether the text has a wildcard. In a quoted path, a star is literal. */
+    private boolean isGlob() {
+        return kind == TimedPattern.Kind.WORDS && text.contains("*") && !text.startsWith("\"");
+    }
+
     /**
      * Returns the key prefix to look up, if the search needs nothing more than a prefix lookup. That requires the
      * search text to be a path inside the searched directory, and no option to need a scan.
      */
     Optional<Bytes> prefix(char separator) {
         boolean isPlain = kind == TimedPattern.Kind.WORDS && place == Query.Place.NAMES && choices.equals(Choices.ANY);
-        if (!isPlain || (text.indexOf(separator) < 0 && !isAbsolute(separator))) {
+        if (!isPlain || isGlob() || (text.indexOf(separator) < 0 && !isAbsolute(separator))) {
             return Optional.empty();
         }
         Bytes typed = Bytes.parse(text);
@@ -97,6 +102,7 @@ record SearchInput(
     Query query(char separator, long openedRevision) {
         return new Query(
                 text.isEmpty() ? Optional.empty() : Optional.of(TimedPattern.of(text, caseRule, kind)),
+                isGlob() ? Optional.of(new Glob(text, separator, caseRule, isAbsolute(separator))) : Optional.empty(),
                 place,
                 separator,
                 new Query.Filter(

@@ -58,7 +58,7 @@ final class SearchStatus extends VBox {
                         () -> model.search(form.input(), Trigger.MORE)),
                 link(
                         "names",
-                        now -> now.isByPrefix() && now.state() instanceof State.Ended(End.Done _),
+                        now -> model.isAnchored() && now.state() instanceof State.Ended(End.Done _),
                         () -> model.search(form.input(), Trigger.ALL_NAMES)));
         // Keep these links in a fixed row: they are clicked during a search, so progress updates must not move them.
         HBox fixed = new HBox(

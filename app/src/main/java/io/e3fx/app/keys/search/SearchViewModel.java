@@ -101,7 +101,7 @@ final class SearchViewModel implements AutoCloseable {
     private boolean isOutdated;
     private List<Long> shownLeases = List.of();
     private boolean hasTtlFilter;
-    private boolean isLiteralName;
+    private boolean isCheapToMatch;
 
     SearchViewModel(Supplier<KeySource> source, Supplier<KeyTree> tree, char separator, Background background) {
         this.source = source;
@@ -127,6 +127,11 @@ final class SearchViewModel implements AutoCloseable {
         return search.filter(_ -> !isOutdated).flatMap(Search::completion).map(Bytes::toString);
     }
 
+    /** Whether {@link Trigger#ALL_NAMES} may find more than the current search. */
+    boolean isAnchored() {
+        return search.filter(Search::isAnchored).isPresent();
+    }
+
     /** Starts a search, cancelling the previous one. */
     void search(SearchInput input, Trigger trigger) {
         reset();
@@ -147,22 +152,27 @@ final class SearchViewModel implements AutoCloseable {
         }
         repeat = () -> search(input, trigger);
         hasTtlFilter = query.wantsTtl();
-        isLiteralName = !query.wantsValues() && input.kind() == TimedPattern.Kind.WORDS;
-        start(input, query, input.prefix(separator).filter(_ -> trigger != Trigger.ALL_NAMES), trigger);
+        isCheapToMatch = !query.wantsValues() && input.kind() == TimedPattern.Kind.WORDS;
+        if (trigger == Trigger.ALL_NAMES) {
+            start(input, query.unanchored(), Optional.empty(), trigger);
+        } else {
+            start(input, query, input.prefix(separator), trigger);
+        }
     }
 
     private void start(SearchInput input, Query query, Optional<Bytes> prefix, Trigger trigger) {
         Search next = new Search(query, input.directory(), prefix, () -> progress.add(true));
         KeyAccess keys = source.get().keys();
         KeyTree known = isNarrowed && !source.get().isPast() ? KeyTree.empty(Optional.empty()) : tree.get();
-        NameCache cache = cache(input.directory());
+        // Path completion does not use the cache, so it must not replace it.
+        Optional<NameCache> cache = prefix.isPresent() ? Optional.empty() : Optional.of(cache(next.range()));
         long maxKeys = trigger == Trigger.MORE ? Long.MAX_VALUE : Search.FIRST_KEYS;
         Duration debounce = prefix.isPresent() ? PATH_DEBOUNCE : SCAN_DEBOUNCE;
         search = Optional.of(next);
         show(new State.Running());
         reads.request(
                 trigger == Trigger.TYPING ? debounce : Duration.ZERO,
-                () -> prefix.isPresent() ? next.complete(keys, known, maxKeys) : next.run(keys, cache),
+                () -> cache.isPresent() ? next.run(keys, cache.get()) : next.complete(keys, known, maxKeys),
                 end -> {
                     if (prefix.isPresent()
                             && !input.isAbsolute(separator)
@@ -175,9 +185,9 @@ final class SearchViewModel implements AutoCloseable {
                 failure -> show(new State.Failed(failure)));
     }
 
-    private NameCache cache(TreePath directory) {
-        NameCache cache = names.filter(old -> old.directory().equals(directory))
-                .orElseGet(() -> new NameCache(source.get().keys(), directory, separator, NameCache.MAX_BYTES));
+    private NameCache cache(SearchRange range) {
+        NameCache cache = names.filter(old -> old.range().equals(range))
+                .orElseGet(() -> new NameCache(source.get().keys(), range, NameCache.MAX_BYTES));
         names = Optional.of(cache).filter(_ -> isWatching || source.get().isPast());
         release.run(CACHE_RETENTION, () -> true, _ -> names = Optional.empty());
         return cache;
@@ -288,7 +298,7 @@ final class SearchViewModel implements AutoCloseable {
 
     private void show(State state) {
         if (!(state instanceof State.Running)) {
-            boolean addsHits = isLiteralName && state instanceof State.Ended(End.Done _);
+            boolean addsHits = isCheapToMatch && state instanceof State.Ended(End.Done _);
             pending.forEach(event -> isOutdated |= !search.orElseThrow().apply(event, addsHits));
             pending.clear();
         }

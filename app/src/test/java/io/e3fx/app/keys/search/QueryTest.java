@@ -19,7 +19,10 @@ import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class QueryTest {
 
@@ -64,6 +67,46 @@ class QueryTest {
         assertThat(expression("^/app/.*l$", Place.NAMES).hit(key("/app/config/url", "")))
                 .isPresent();
         assertThat(expression("CONFIG", Place.NAMES).hit(directory("/app/config")))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "*.yaml, /a/b.YAML, true",
+        "*.yaml, b.yaml, true",
+        "*.yaml, /a/b.yaml.old, false",
+        "*.yaml, /a.yaml/b, false",
+        "*.yaml, /a/byaml, false",
+        "db*, /a/db, true",
+        "db*, /a/mydb, false",
+        "*db*, /a/mydb1, true",
+        "ab*ba, /aba, false",
+        "a/*/c, /x/a/b/c, true",
+        "/a/*/c, /x/a/b/c, false",
+        "/a/*/c, /a/b/b/c, false",
+        "/a/*/c, /a/c, false",
+        "/a/**/c, /a/b/b/c, true",
+        "/a/**/c, /a/c, true",
+        "/a/**/c, /a/bc, false",
+        "/a/**/*.c, /a/b.c, true",
+        "/a/*/, /a/*/b, true",
+        "[a]?*, /[a]?b, true",
+        "[a]?*, /ab, false"
+    })
+    void matchesWildcardsInNames(String pattern, String name, boolean isMatch) {
+        assertThat(words(pattern, Place.NAMES).hit(key(name, "")).isPresent()).isEqualTo(isMatch);
+    }
+
+    @Test
+    void wildcardUsesSeparatorAndCaseRule() {
+        Glob glob = new Glob("a:*:c", ':', Case.EXACT, /* isAnchored= */ false);
+        assertThat(Stream.of("a:b/b:c", "a:b:b:c", "a:b:C").filter(name -> glob.matches(name, false)))
+                .containsExactly("a:b/b:c");
+    }
+
+    @Test
+    void manyWildcardsDoNotBacktrack() {
+        assertThat(words("*a".repeat(50) + "b*", Place.NAMES).hit(key("/" + "a".repeat(1_000), "")))
                 .isEmpty();
     }
 

@@ -30,7 +30,7 @@ public record SearchDriver(List<TreePath> keys, boolean hasUnreadable) {
                 new SearchInput(TreePath.ROOT, words, TimedPattern.Case.EXACT, TimedPattern.Kind.WORDS, place, choices);
         Search search = new Search(input.query(TreePath.SLASH, 0), TreePath.ROOT, Optional.empty(), () -> {});
         var end = ReportedFailure.require(
-                Search.End.Done.class, search.run(store, new NameCache(store, TreePath.ROOT, TreePath.SLASH, 0)));
+                Search.End.Done.class, search.run(store, new NameCache(store, search.range(), 0)));
         return new SearchDriver(search.hits().stream().map(Hit::key).toList(), end.deniedCount() > 0);
     }
 }

@@ -15,6 +15,7 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.text.TimedPattern.Case;
 import io.e3fx.app.ui.text.TimedPattern.Kind;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
@@ -138,6 +139,76 @@ class SearchViewModelTest {
         assertThat(type("/gone/x")).isEmpty();
     }
 
+    private void putServices(ApiVersion api) {
+        use(api);
+        List.of("/service/a/leader", "/service/a/old/leader", "/service/b/leader", "/x/service/c/leader", "/app.yaml")
+                .forEach(key -> keys.put(key, ""));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void findsNamesByWildcard(ApiVersion api) {
+        putServices(api);
+        assertThat(type("*.yaml")).containsExactly("/app.yaml");
+        assertThat(type("/*")).containsExactly("/app.yaml", "/service", "/x");
+        assertThat(type("/*/")).containsExactly("/service", "/x");
+        assertThat(type("/service/*/leader")).containsExactly("/service/a/leader", "/service/b/leader");
+        assertThat(model.resultsProperty().get().isByPrefix()).isFalse();
+        assertThat(model.completion()).isEmpty();
+        assertThat(model.isAnchored()).isTrue();
+        model.search(names("/service/*/leader"), Trigger.ALL_NAMES);
+        deliverHits();
+        assertThat(found()).hasSize(3).contains("/x/service/c/leader");
+        for (String missing : List.of("/gone/*", "/app.yaml/*", "//*", "/service//*", "/../*", "/SERVICE/*")) {
+            assertThat(type(missing)).isEmpty();
+            assertThat(model.state()).as(missing).isEqualTo(new State.Ended(new End.Done(0)));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void wildcardReadsOnlyItsLiteralPrefix(ApiVersion api) {
+        putServices(api);
+        keys.putMany(2 * Search.FIRST_KEYS, number -> "/other/" + number, "");
+        AtomicInteger reads = countReads();
+        assertThat(type("/serv*/b/leader")).containsExactly("/service/b/leader");
+        assertThat(model.resultsProperty().get().scannedKeys()).isEqualTo(3);
+        assertThat(reads.getAndSet(0)).isEqualTo(api == ApiVersion.V2 ? 5 : 1);
+        assertThat(type("/serv*/**/leader")).hasSize(3);
+        search(new SearchInput(TreePath.of("/x"), "/service/*", Case.EXACT, Kind.WORDS, Place.NAMES, Choices.ANY));
+        deliverHits();
+        assertThat(found()).isEmpty();
+        assertThat(reads).hasValue(0);
+        assertThat(type("leader")).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void wildcardCombinesWithFiltersAndWatchEvents(ApiVersion api) {
+        putServices(api);
+        type("/service/*");
+        watch(keys.put("/service/new/leader", "", Duration.ofMinutes(5)));
+        assertThat(found()).containsExactly("/service/a", "/service/b", "/service/new");
+        Choices hour = new Choices(SearchInput.Lifetime.HOUR, SearchInput.Size.ANY, SearchInput.Change.ANY);
+        search(new SearchInput(TreePath.ROOT, "/s*/*/leader", Case.EXACT, Kind.WORDS, Place.NAMES, hour));
+        deliverHits();
+        assertThat(found()).containsExactly("/service/new/leader");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void findsLiteralStars(ApiVersion api) {
+        use(api);
+        keys.putAll(Map.of("/dns/*.example.com", "", "/dns/www.example.com", "/dns/x", "/route", "/dns/*"));
+        assertThat(type("*.exam")).containsExactly("/dns/*.example.com");
+        assertThat(type("/dns/*.exam")).containsExactly("/dns/*.example.com");
+        assertThat(type("/dns/*.example.com")).hasSize(2);
+        assertThat(type("\"/dns/*.example.com\"")).containsExactly("/dns/*.example.com");
+        search(form("/", "/dns/*"));
+        deliverHits();
+        assertThat(found()).hasSize(3).contains("/route");
+    }
+
     @Test
     void findsSiblingDirectoriesEvenIfOneDirectoryFillsFirstPage() {
         keys.putMany(Search.FIRST_KEYS + 50, number -> "/tenants/t430/" + number, "");
@@ -228,7 +299,7 @@ class SearchViewModelTest {
     @Test
     void rereadsOnlyNamesThatDoNotFitInCache() throws Exception {
         keys.putMany(100, number -> "/k" + (1_000 + number), "");
-        NameCache cache = new NameCache(keys, TreePath.ROOT, '/', 1_500);
+        NameCache cache = new NameCache(keys, new SearchRange(Bytes.EMPTY, '/'), 1_500);
         var _ = cache.scan(_ -> {});
         AtomicInteger reads = countReads();
         List<TreePath> names = new ArrayList<>();

@@ -19,6 +19,11 @@ public interface TreeSink extends Scan.Sink<KeyRow> {
      */
     default void directory(DirectoryNode directory) throws EtcdException {}
 
+    /** Whether to report this v2 subdirectory and read its contents. */
+    default boolean wantsDirectory(TreePath path) {
+        return true;
+    }
+
     /**
      * Receives information about a directory that cannot be derived from the scanned keys, for example that the
      * directory is empty.

@@ -155,7 +155,8 @@ public final class DirectoryWalk {
             try {
                 if (child instanceof KeyRow entry) {
                     sink.entry(entry);
-                } else if (child instanceof DirectoryNode directory) {
+                } else if (child instanceof DirectoryNode directory
+                        && forDirectories(sink).wantsDirectory(directory.path())) {
                     directories.add(directory.path());
                     forDirectories(sink).directory(directory);
                 }

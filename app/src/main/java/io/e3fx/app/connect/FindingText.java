@@ -30,6 +30,7 @@ final class FindingText {
             case ConnectionFinding.NotForwarded f -> texts.get("check.notForwarded", f.address());
             case ConnectionFinding.UnknownHost f -> texts.get("check.unknownHost", f.host());
             case ConnectionFinding.Refused f -> texts.get("check.refused", f.address());
+            case ConnectionFinding.NotConnected f -> texts.get("check.notConnected", f.address(), f.reason());
             case ConnectionFinding.NoResponse f -> texts.get("check.silent", f.address());
             case ConnectionFinding.PlainServer f -> texts.get("check.plainServer", f.address());
             case ConnectionFinding.TlsServer f -> texts.get("check.tlsServer", f.address());

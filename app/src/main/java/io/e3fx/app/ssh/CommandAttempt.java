@@ -1,9 +1,9 @@
 package io.e3fx.app.ssh;
 
+import io.e3fx.os.Sockets;
 import io.e3fx.app.ssh.TunnelFailure.Kind;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Collections;
@@ -102,7 +102,7 @@ final class CommandAttempt implements Attempt {
     }
 
     private static boolean isListening(InetSocketAddress address) {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+        try (Socket socket = Sockets.direct()) {
             socket.connect(address, 10 * POLL_MILLIS);
             return true;
         } catch (IOException _) {

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.os.Sockets;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.logs.NodeLog;
@@ -14,7 +15,6 @@ import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
@@ -379,7 +379,7 @@ final class NodeProcess {
     private boolean responds() throws EtcdException, InterruptedException {
         // Try a plain connection first. Its failure costs much less CPU than a failed HTTP request, and the starting
         // members need the CPU.
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+        try (Socket socket = Sockets.direct()) {
             socket.connect(
                     new InetSocketAddress(
                             member.endpoint().host(), member.ports().clientPort()),

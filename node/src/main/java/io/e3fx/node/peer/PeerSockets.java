@@ -1,5 +1,6 @@
 package io.e3fx.node.peer;
 
+import io.e3fx.os.Sockets;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.tls.PeerTls;
@@ -7,7 +8,6 @@ import io.e3fx.node.tls.TlsCredentials;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -75,7 +75,7 @@ final class PeerSockets {
     PeerConnection connect(MemberUrl url, InetSocketAddress address, Optional<MemberId> self) throws IOException {
         // Use a Socket rather than a SocketChannel. Several threads share the connection, and a channel would close if
         // one of them were interrupted while writing.
-        Socket plain = new Socket(Proxy.NO_PROXY);
+        Socket plain = Sockets.direct();
         try {
             prepare(plain);
             plain.connect(address, (int) TIMEOUT.toMillis());

@@ -1,5 +1,6 @@
 package io.e3fx.app.session.check;
 
+import io.e3fx.os.SystemError;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -170,17 +171,21 @@ public final class ConnectionCheck {
         String authority = address + ":" + endpoint.port();
         try (var _ = probe.handshake().connect(endpoint)) {
             return passed(CheckStep.TCP, authority);
-        } catch (SocketTimeoutException _) {
-            return failed(CheckStep.TCP, new ConnectionFinding.NoResponse(authority));
-        } catch (ConnectException _) {
-            return failed(
-                    CheckStep.TCP,
-                    access.sshHost().isPresent()
-                            ? new ConnectionFinding.NotForwarded(authority)
-                            : new ConnectionFinding.Refused(authority));
-        } catch (IOException _) {
-            return failed(CheckStep.TCP, new ConnectionFinding.NoResponse(authority));
+        } catch (IOException failure) {
+            return failed(CheckStep.TCP, connectFinding(authority, failure));
         }
+    }
+
+    private ConnectionFinding connectFinding(String authority, IOException failure) {
+        if (failure instanceof SocketTimeoutException) {
+            return new ConnectionFinding.NoResponse(authority);
+        }
+        if (failure instanceof ConnectException && access.sshHost().isPresent()) {
+            return new ConnectionFinding.NotForwarded(authority);
+        }
+        return SystemError.of(SystemError.Step.CONNECT, failure).equals(Optional.of(SystemError.CONNECTION_REFUSED))
+                ? new ConnectionFinding.Refused(authority)
+                : new ConnectionFinding.NotConnected(authority, SystemError.describe(SystemError.Step.CONNECT, failure));
     }
 
     private boolean handshake() throws InterruptedException {

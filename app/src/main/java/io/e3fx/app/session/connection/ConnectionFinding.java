@@ -23,6 +23,9 @@ public sealed interface ConnectionFinding {
     /** The host refused the connection: nothing listens there, or a firewall is in the way. */
     record Refused(String address) implements ConnectionFinding {}
 
+    /** The connection failed for another reason, such as a missing route. */
+    record NotConnected(String address, String reason) implements ConnectionFinding {}
+
     /** No response arrived in time: the host is down or behind a firewall. */
     record NoResponse(String address) implements ConnectionFinding {}
 

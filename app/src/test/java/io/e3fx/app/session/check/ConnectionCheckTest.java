@@ -1,5 +1,8 @@
 package io.e3fx.app.session.check;
 
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.net.NoRouteToHostException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -76,6 +79,28 @@ class ConnectionCheckTest {
         int port = FreePorts.next();
         CheckResult result = check(ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:" + port)));
         assertThat(result.failure()).contains(new ConnectionFinding.Refused("127.0.0.1:" + port));
+    }
+
+    @Test
+    void reportsOnlyATimeoutAsATimeout() throws Exception {
+        assertThat(findingOf(new SocketTimeoutException())).contains(new ConnectionFinding.NoResponse("127.0.0.1:1"));
+        for (IOException failure : List.of(
+                new NoRouteToHostException("No route to host"),
+                new SocketException("Operation not permitted"),
+                new ConnectException("Network is unreachable"))) {
+            assertThat(findingOf(failure)).contains(new ConnectionFinding.NotConnected("127.0.0.1:1", failure.getMessage()));
+        }
+    }
+
+    private Optional<ConnectionFinding> findingOf(IOException failure) throws Exception {
+        Environment.Network failing = new SlowNetwork() {
+            @Override
+            public Socket connect(Endpoint member, Duration timeout) throws IOException {
+                throw failure;
+            }
+        };
+        return check(ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1"))
+                .withEnvironment(new Environment(Scheduler.SYSTEM, Optional.of(failing)))).failure();
     }
 
     @Test
@@ -245,7 +270,7 @@ class ConnectionCheckTest {
      * Simulates a 500 ms round trip without actually waiting. A read whose timeout is below 500 ms times out at once.
      * After such a timeout, writes are dropped, as if the server had rejected the connection before they arrived.
      */
-    private static final class SlowNetwork implements Environment.Network {
+    private static class SlowNetwork implements Environment.Network {
         @Override
         public Socket connect(Endpoint member, Duration timeout) throws IOException {
             return new Socket(member.host(), member.port()) {

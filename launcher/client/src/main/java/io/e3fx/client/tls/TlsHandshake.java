@@ -1,5 +1,6 @@
 package io.e3fx.client.tls;
 
+import io.e3fx.os.Sockets;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Dialer;
 import io.e3fx.client.transport.Endpoint;
@@ -96,7 +97,7 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Dialer> dialer
         if (dialer.isPresent()) {
             return dialer.get().connect(endpoint, timeout);
         }
-        Socket socket = new Socket();
+        Socket socket = Sockets.direct();
         try {
             socket.connect(new InetSocketAddress(host(endpoint), endpoint.port()), Math.toIntExact(timeout.toMillis()));
             return socket;

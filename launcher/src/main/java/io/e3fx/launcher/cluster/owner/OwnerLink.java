@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster.owner;
 
+import io.e3fx.os.Sockets;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -90,7 +91,7 @@ public record OwnerLink(int port, String secret, boolean speaksHttp) {
     }
 
     private Optional<OwnerLink> greet(BooleanSupplier processExists) {
-        try (Socket socket = new Socket()) {
+        try (Socket socket = Sockets.direct()) {
             connect(socket, GREETING_DEADLINE);
             String response = exchange(socket, secret + " " + OwnerPort.GREETING + "\n");
             return response.startsWith(OwnerPort.OK)
@@ -112,7 +113,7 @@ public record OwnerLink(int port, String secret, boolean speaksHttp) {
      * @throws ClusterException with the owner's error message if the command fails
      */
     public Optional<String> send(ClusterCommand command) throws ClusterException {
-        try (Socket socket = new Socket()) {
+        try (Socket socket = Sockets.direct()) {
             connect(socket, RESPONSE_DEADLINE);
             CommandWords words = CommandCodec.format(command);
             return Optional.of(speaksHttp ? post(socket, words) : sendLine(socket, words));

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster.ports;
 
+import io.e3fx.os.Sockets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ListenAddress;
@@ -60,7 +61,7 @@ public interface PortProbe {
      */
     private static boolean acceptsConnections(int port) {
         final int timeoutMillis = 200;
-        try (Socket socket = new Socket()) {
+        try (Socket socket = Sockets.direct()) {
             socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), timeoutMillis);
             return true;
         } catch (IOException e) {

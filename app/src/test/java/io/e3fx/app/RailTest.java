@@ -12,6 +12,7 @@ import io.e3fx.client.Bytes;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,22 @@ class RailTest extends KitWindow {
                             .filter(row -> Driver.isShown(row) && bounds(row).getMaxY() <= bottom)
                             .count()
                     >= 14;
+        });
+    }
+
+    /** This is what a task bar and a title bar leave of 1920x1080 at 200%. */
+    @Test
+    void railAndDrawerButtonsFitAShortWindow() {
+        driver.robot().interact(() -> {
+            Stage window = (Stage) wiring.window().window();
+            window.setMinHeight(0);
+            window.setHeight(460);
+        });
+        driver.expect("both are above the status line", () -> {
+            double bottom = bounds(".status-line").getMinY() + 1;
+            return bottom < 460
+                    && bounds("#page-activity").getMaxY() <= bottom
+                    && bounds("#tool-changes").getMaxY() <= bottom;
         });
     }
 

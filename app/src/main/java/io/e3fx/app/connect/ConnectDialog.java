@@ -200,5 +200,8 @@ public final class ConnectDialog extends RequestDialog {
         showError(error.map(wrong -> texts.get("connect.wrong." + wrong.field(), wrong.details()))
                 .orElse(""));
         action().setDisable(isChecking);
+        if (list.isVisible()) {
+            scrollToEnd();
+        }
     }
 }

@@ -65,6 +65,7 @@ final class FittedDialogPane extends DialogPane {
         stage.setMinHeight(height);
         if (stage.getHeight() < height - 1
                 || stage.getHeight() > screen.getHeight() + 1
+                || stage.getWidth() > screen.getWidth() + 1
                 || (height != before && !isEnlarged)) {
             stage.setHeight(height);
             Screens.keepInside(stage);

@@ -228,8 +228,14 @@ public abstract class RequestDialog {
         action.setDisable(false);
         problem.setText(message);
         Nodes.show(problem, !message.isEmpty());
-        if (problem.isVisible() && dialog.getDialogPane().getContent() instanceof ScrollPane scroll) {
-            // Scroll to the message, which may be out of view on a short screen.
+        if (problem.isVisible()) {
+            scrollToEnd();
+        }
+    }
+
+    /** Reveals a result at the end of the content, which may be out of view on a short screen. */
+    protected final void scrollToEnd() {
+        if (dialog.getDialogPane().getContent() instanceof ScrollPane scroll) {
             scroll.applyCss();
             scroll.layout();
             scroll.setVvalue(scroll.getVmax());

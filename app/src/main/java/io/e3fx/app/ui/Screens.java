@@ -2,10 +2,14 @@ package io.e3fx.app.ui;
 
 import javafx.geometry.Rectangle2D;
 import javafx.stage.Screen;
+import javafx.stage.Stage;
 import javafx.stage.Window;
 
 /** Keeps windows on screen. */
 public final class Screens {
+
+    /** On GTK, the frame may be added to a minimum size that was set before the window was shown. */
+    private static final double MAX_FRAME_PIXELS = 60;
 
     private Screens() {}
 
@@ -16,6 +20,13 @@ public final class Screens {
         window.setHeight(Math.min(window.getHeight(), screen.getHeight()));
         window.setX(Math.max(screen.getMinX(), Math.min(window.getX(), screen.getMaxX() - window.getWidth())));
         window.setY(Math.max(screen.getMinY(), Math.min(window.getY(), screen.getMaxY() - window.getHeight())));
+    }
+
+    /** Lowers a window's minimum size to fit its screen. At 200%, a screen of 1920x1080 has only 960x540. */
+    public static void limitMinimumSize(Stage window) {
+        Rectangle2D screen = boundsOf(window);
+        window.setMinWidth(Math.min(window.getMinWidth(), screen.getWidth() - MAX_FRAME_PIXELS));
+        window.setMinHeight(Math.min(window.getMinHeight(), screen.getHeight() - MAX_FRAME_PIXELS));
     }
 
     static Rectangle2D boundsOf(Window window) {

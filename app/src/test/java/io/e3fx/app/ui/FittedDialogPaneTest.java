@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
@@ -24,6 +25,21 @@ class FittedDialogPaneTest {
         owner = stage;
         stage.setScene(new Scene(new Region(), 500, 300));
         stage.show();
+    }
+
+    @Test
+    void screenTakesPrecedenceOverMinimumSize(FxRobot robot) {
+        robot.interact(() -> {
+            Rectangle2D screen = Screens.boundsOf(owner);
+            Stage window = new Stage();
+            window.setMinWidth(screen.getWidth() + 20);
+            window.setMinHeight(screen.getHeight() + 20);
+
+            Screens.limitMinimumSize(window);
+
+            assertThat(window.getMinWidth()).isLessThan(screen.getWidth());
+            assertThat(window.getMinHeight()).isLessThan(screen.getHeight());
+        });
     }
 
     @Test

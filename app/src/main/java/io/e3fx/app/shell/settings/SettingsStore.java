@@ -198,6 +198,7 @@ public final class SettingsStore {
                     stage.setWidth(Math.min(WIDTH, screen.getWidth()));
                     stage.setHeight(Math.min(HEIGHT, screen.getHeight()));
                 });
+        Screens.limitMinimumSize(stage);
         // Fit the window to the screen again after it is shown, because the size of its frame is unknown until then.
         stage.sceneProperty()
                 .flatMap(Scene::yProperty)

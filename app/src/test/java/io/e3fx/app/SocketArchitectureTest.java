@@ -30,7 +30,9 @@ class SocketArchitectureTest {
             .should()
             .accessTargetWhere(DescribedPredicate.<JavaAccess<?>>describe(
                     "it follows Java's proxy settings, unlike Sockets.direct()",
-                    access -> USES_PROXY_SETTINGS.matcher(access.getTarget().getFullName()).lookingAt()));
+                    access -> USES_PROXY_SETTINGS
+                            .matcher(access.getTarget().getFullName())
+                            .lookingAt()));
 
     @ArchTest
     static final ArchRule onlyTunnelsSelectAProxy = noClasses()

@@ -1,7 +1,7 @@
 package io.e3fx.app.ssh;
 
-import io.e3fx.os.Sockets;
 import io.e3fx.app.ssh.TunnelFailure.Kind;
+import io.e3fx.os.Sockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

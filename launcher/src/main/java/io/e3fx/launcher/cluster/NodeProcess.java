@@ -1,6 +1,5 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.os.Sockets;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.logs.NodeLog;
@@ -12,6 +11,7 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.os.Sockets;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,10 +1,10 @@
 package io.e3fx.node.peer;
 
-import io.e3fx.os.Sockets;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.tls.PeerTls;
 import io.e3fx.node.tls.TlsCredentials;
+import io.e3fx.os.Sockets;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,5 @@
 package io.e3fx.app.session.check;
 
-import io.e3fx.os.SystemError;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -25,6 +24,7 @@ import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.os.SystemError;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -185,7 +185,8 @@ public final class ConnectionCheck {
         }
         return SystemError.of(SystemError.Step.CONNECT, failure).equals(Optional.of(SystemError.CONNECTION_REFUSED))
                 ? new ConnectionFinding.Refused(authority)
-                : new ConnectionFinding.NotConnected(authority, SystemError.describe(SystemError.Step.CONNECT, failure));
+                : new ConnectionFinding.NotConnected(
+                        authority, SystemError.describe(SystemError.Step.CONNECT, failure));
     }
 
     private boolean handshake() throws InterruptedException {

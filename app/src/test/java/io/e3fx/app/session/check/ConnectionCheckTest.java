@@ -1,8 +1,5 @@
 package io.e3fx.app.session.check;
 
-import java.net.ConnectException;
-import java.net.SocketException;
-import java.net.NoRouteToHostException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -26,9 +23,12 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -88,7 +88,8 @@ class ConnectionCheckTest {
                 new NoRouteToHostException("No route to host"),
                 new SocketException("Operation not permitted"),
                 new ConnectException("Network is unreachable"))) {
-            assertThat(findingOf(failure)).contains(new ConnectionFinding.NotConnected("127.0.0.1:1", failure.getMessage()));
+            assertThat(findingOf(failure))
+                    .contains(new ConnectionFinding.NotConnected("127.0.0.1:1", failure.getMessage()));
         }
     }
 
@@ -100,7 +101,8 @@ class ConnectionCheckTest {
             }
         };
         return check(ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1"))
-                .withEnvironment(new Environment(Scheduler.SYSTEM, Optional.of(failing)))).failure();
+                        .withEnvironment(new Environment(Scheduler.SYSTEM, Optional.of(failing))))
+                .failure();
     }
 
     @Test

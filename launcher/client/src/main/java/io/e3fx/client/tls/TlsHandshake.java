@@ -1,9 +1,9 @@
 package io.e3fx.client.tls;
 
-import io.e3fx.os.Sockets;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Dialer;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.os.Sockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

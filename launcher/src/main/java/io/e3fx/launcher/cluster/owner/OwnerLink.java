@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cluster.owner;
 
-import io.e3fx.os.Sockets;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.os.Sockets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cluster.ports;
 
-import io.e3fx.os.Sockets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ListenAddress;
+import io.e3fx.os.Sockets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

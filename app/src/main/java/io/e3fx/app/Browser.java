@@ -1,17 +1,20 @@
 package io.e3fx.app;
 
 import io.e3fx.app.diagnostics.AppLog;
+import io.e3fx.app.shell.settings.Languages;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsFile;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import javafx.application.Application;
 import javafx.application.Platform;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 
 /**
  * The desktop application. Each command-line argument is a snapshot file to open. The system property {@code e3fx.home}
@@ -43,7 +46,7 @@ public final class Browser extends Application {
     @Override
     public void start(Stage stage) {
         Platform.setImplicitExit(false);
-        setLanguage(loaded.settings().preferences().language());
+        boolean hasFont = Languages.apply(loaded.settings().preferences().language(), Languages::hasChineseFont);
         Wiring wiring = new Wiring(stage, home, loaded.settings());
         // Main has logged the errors so far. From now on, the window also shows them.
         if (Thread.getDefaultUncaughtExceptionHandler() instanceof AppLog) {
@@ -66,22 +69,30 @@ public final class Browser extends Application {
         // package is exported to the app, as it is in the application bundle.
         if (OperatingSystem.current() == OperatingSystem.MAC
                 && Application.class.getModule().isExported("com.sun.glass.ui", Browser.class.getModule())) {
-            FinderEvents.install(files, file -> {
-                stage.setIconified(false);
-                wiring.window().openSnapshot(file);
-            });
+            FinderEvents.install(files, file -> activate(stage, wiring, List.of(file)));
         }
         newerSettings.ifPresent(wiring::warnOfNewerSettings);
+        if (!hasFont) {
+            wiring.window().warn(Texts.load().get("language.noFont"));
+        }
+        Thread launches =
+                Wiring.singleInstance(home).serve(FxMailbox.onPulse()::post, more -> activate(stage, wiring, more));
+        // While the app quits, a launch waits for the lock instead.
+        stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> launches.interrupt());
     }
 
-    /** Sets the language of all text, including JavaFX's own. Number and time formats still follow the system. */
-    private static void setLanguage(Settings.Language language) {
-        Locale formats = Locale.getDefault(Locale.Category.FORMAT);
-        switch (language) {
-            case SYSTEM -> {}
-            case ENGLISH -> Locale.setDefault(Locale.ENGLISH);
-            case CHINESE -> Locale.setDefault(Locale.SIMPLIFIED_CHINESE);
+    /** Brings the window and its dialogs to the front, and opens the files. */
+    private static void activate(Stage stage, Wiring wiring, List<Path> files) {
+        if (!stage.isShowing()) {
+            return;
         }
-        Locale.setDefault(Locale.Category.FORMAT, formats);
+        stage.setIconified(false);
+        for (Window window : List.copyOf(Window.getWindows())) {
+            if (window instanceof Stage shown) {
+                shown.toFront();
+                shown.requestFocus();
+            }
+        }
+        files.forEach(wiring.window()::openSnapshot);
     }
 }

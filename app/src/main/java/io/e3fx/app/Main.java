@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.app.SingleInstance.Claim;
 import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Scheduler;
@@ -11,7 +12,10 @@ import io.e3fx.os.ProcessArguments;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.application.Application;
 
 /**
@@ -22,8 +26,8 @@ public final class Main {
 
     private Main() {}
 
-    /** Opens the window and returns when it is closed. */
-    public static void main(String[] arguments) {
+    /** Opens the window and returns when it is closed, or passes the arguments to an app that is already running. */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         try {
             launch(ProcessArguments.of(Main.class, arguments));
         } catch (InvalidPathException e) {
@@ -36,12 +40,31 @@ public final class Main {
         System.exit(1);
     }
 
-    private static void launch(String[] files) {
+    private static void launch(String[] files) throws IOException, InterruptedException {
         // Reject names here, because JavaFX would report the exception as a crash.
         var _ = ClusterHome.ofUser();
-        for (String file : files) {
-            var _ = NativeText.path(file);
+        List<Path> paths = Stream.of(files).map(NativeText::path).toList();
+        switch (Wiring.singleInstance(Browser.home()).claim(paths)) {
+            case Claim.Acquired acquired -> {
+                try (var _ = acquired.lock()) {
+                    run(files);
+                }
+            }
+            case Claim.Unlockable(IOException cause) -> {
+                System.err.println(
+                        "e3fx: cannot lock the settings folder, so do not start a second app: " + cause.getMessage());
+                run(files);
+            }
+            case Claim.Forwarded _ -> System.err.println("e3fx: the app is already running; using its window");
+            case Claim.Blocked _ -> {
+                System.err.println(Texts.load().get("app.alreadyRunning"));
+                show(AlreadyRunning.class);
+                System.exit(1);
+            }
         }
+    }
+
+    private static void run(String[] files) {
         AppLog log = Wiring.newLog(Browser.home(), Scheduler.SYSTEM);
         Thread.setDefaultUncaughtExceptionHandler(log);
         Scheduler.SYSTEM.start("preload", () -> {
@@ -49,8 +72,12 @@ public final class Main {
             log.started();
         });
         UserCaches.fillInBackground();
+        show(Browser.class, files);
+    }
+
+    private static void show(Class<? extends Application> application, String... arguments) {
         try {
-            Application.launch(Browser.class, files);
+            Application.launch(application, arguments);
         } catch (RuntimeException e) {
             // The log omits the messages of exceptions, and these have the only hint.
             Throwable cause = toolkitFailure(e).orElseThrow(() -> e);

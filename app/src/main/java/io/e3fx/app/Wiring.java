@@ -18,6 +18,7 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.transport.Environment;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
@@ -84,6 +85,10 @@ public final class Wiring {
 
     static AppLog newLog(Optional<Path> home, InstantSource clock) {
         return new AppLog(home.orElseGet(Wiring::userSettings), clock);
+    }
+
+    static SingleInstance singleInstance(Optional<Path> home) {
+        return new SingleInstance(home.orElseGet(Wiring::userSettings), Scheduler.SYSTEM);
     }
 
     /** The log whose errors the window shows. */

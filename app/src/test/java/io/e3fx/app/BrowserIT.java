@@ -7,6 +7,10 @@ import io.e3fx.app.ui.FxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javafx.scene.Node;
+import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
@@ -37,7 +41,7 @@ class BrowserIT {
             String notice = "Could not read the settings";
             WaitForAsyncUtils.waitFor(
                     10,
-                    java.util.concurrent.TimeUnit.SECONDS,
+                    TimeUnit.SECONDS,
                     () -> robot.lookup((javafx.scene.text.Text text) ->
                                     text.getText().contains(notice)
                                             && text.getText().contains(".damaged"))
@@ -51,9 +55,42 @@ class BrowserIT {
     }
 
     @Test
+    @Timeout(60)
+    void secondProcessOpensItsFileInTheFirstWindow(FxRobot robot) throws Exception {
+        var first = (SingleInstance.Claim.Acquired)
+                Wiring.singleInstance(Optional.of(home)).claim(List.of());
+        System.setProperty(Browser.HOME_PROPERTY, home.toString());
+        Process second = app("backup.db").directory(home.toFile()).start();
+        try (var _ = first.lock()) {
+            robot.interact(() -> new Browser().start(new Stage()));
+
+            assertThat(second.waitFor()).isZero();
+            String file = home.toRealPath().resolve("backup.db").toString();
+            WaitForAsyncUtils.waitFor(
+                    30,
+                    TimeUnit.SECONDS,
+                    () -> FxExtension.onFx(() -> robot.lookup(
+                                    (Node node) -> node instanceof TextField field && file.equals(field.getText()))
+                            .tryQuery()
+                            .isPresent()));
+        } finally {
+            second.destroy();
+            System.clearProperty(Browser.HOME_PROPERTY);
+            robot.interact(() -> List.copyOf(Window.getWindows()).reversed().forEach(Window::hide));
+        }
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     @Timeout(60)
     void reportsUnusableDisplay() throws Exception {
+        Process app = app().start();
+
+        assertThat(app.inputReader(UTF_8).lines().toList().getLast()).startsWith("e3fx: cannot open a window (");
+        assertThat(app.waitFor()).isEqualTo(1);
+    }
+
+    private ProcessBuilder app(String... arguments) {
         ProcessBuilder builder = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
                         "-XX:TieredStopAtLevel=1",
@@ -63,10 +100,7 @@ class BrowserIT {
                         Main.class.getName())
                 .redirectErrorStream(true);
         builder.environment().put("DISPLAY", "none");
-
-        Process app = builder.start();
-
-        assertThat(app.inputReader(UTF_8).lines().toList().getLast()).startsWith("e3fx: cannot open a window (");
-        assertThat(app.waitFor()).isEqualTo(1);
+        builder.command().addAll(List.of(arguments));
+        return builder;
     }
 }

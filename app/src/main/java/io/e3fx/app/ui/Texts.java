@@ -75,6 +75,10 @@ public final class Texts implements Messages {
                 : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT)).format(arguments);
     }
 
+    public boolean isChinese() {
+        return bundle.getLocale().getLanguage().equals("zh");
+    }
+
     boolean has(String name) {
         return bundles.stream().anyMatch(each -> each.containsKey(name));
     }

@@ -26,6 +26,7 @@ public final class PreferencesDialog {
         Controls ui = new Controls(texts, "preferences");
         List<Settings.Appearance> appearances = List.of(Settings.Appearance.values());
         List<Settings.Language> languages = List.of(Settings.Language.values());
+        Texts languageNames = Languages.hasChineseFont() ? texts : texts.variant("noFont");
         List<Character> separators =
                 TreePath.SEPARATORS.chars().mapToObj(each -> (char) each).toList();
         ComboBox<Integer> zoom = ui.choice("zoom", Theme.ZOOMS, value -> ui.text("percent", value));
@@ -40,7 +41,7 @@ public final class PreferencesDialog {
                         theme.appearanceProperty()),
                 field(zoom, theme.zoomPercentProperty()),
                 field(
-                        ui.choice("language", languages, value -> texts.get("language." + value)),
+                        ui.choice("language", languages, value -> languageNames.get("language." + value)),
                         settingsStore.languageProperty(),
                         Nodes.label(ui.text("language.remark"), "remark")),
                 field(

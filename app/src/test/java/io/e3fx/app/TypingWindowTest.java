@@ -121,6 +121,16 @@ class TypingWindowTest extends EditorWindow {
     }
 
     @Test
+    void focusStaysInTheEditorWhileAnotherKeyLoads() {
+        put("/app/other", "1");
+        connect();
+        focusValue("old");
+        driver.reveal("/app/other");
+        driver.type("x");
+        assertThat(draft()).contains("x1");
+    }
+
+    @Test
     void editMenuActsOnTheFocusedText() {
         connect();
         focusValue("old");

@@ -218,6 +218,9 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                     case Page.TheirChange _ -> comparedWithTheirs(state, base, text);
                     case Page.Merging merging -> merged(merging);
                 });
+        if (isFocused()) {
+            focus();
+        }
     }
 
     private Node compared(KeyNode base, Bytes text) {
@@ -287,6 +290,10 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                         Nodes.button(Icon.REFRESH, texts.get("retry"), model::reload, Styles.ACCENT));
             case EditState.Loading _ -> empty.display(Icon.STARTING, texts.get("editor.loading"), "");
             default -> empty.display(Icon.KEY, texts.get("editor.nothing.title"), texts.get("editor.nothing.sentence"));
+        }
+        if (value.isFocusWithin()) {
+            // Hold the focus until a value returns, or the user's keys would go to whichever control is next.
+            requestFocus();
         }
         setCenter(empty);
     }

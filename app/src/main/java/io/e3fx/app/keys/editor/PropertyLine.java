@@ -11,6 +11,7 @@ class PropertyLine extends HBox {
 
     PropertyLine(String name, Labeled value) {
         Label heading = Nodes.paragraph(name, "property-name");
+        heading.setMinWidth(name.contains(" ") ? USE_COMPUTED_SIZE : USE_PREF_SIZE);
         value.setMinWidth(USE_PREF_SIZE);
         getChildren().addAll(heading, Nodes.spacer(), value);
         setAlignment(Pos.BASELINE_LEFT);

@@ -144,7 +144,8 @@ final class TreePane extends BorderPane implements AutoCloseable {
         subscriptions.add(model.treeProperty().subscribe(this::showEmpty));
         tree.control().addEventHandler(KeyEvent.KEY_TYPED, this::typed);
         InputMethods.enable(tree.control(), () -> tree.localToScreen(0, 0), this::composed);
-        ChangesTool.bindShortcuts(this, commands);
+        ChangesTool.bindShortcuts(keys, commands);
+        ChangesTool.bindShortcuts(search.results(), commands);
     }
 
     /**

@@ -43,6 +43,8 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     /** The height needed to show one changed line of each version, plus the buttons. */
     private static final double MIN_HEIGHT = 140;
 
+    private static final double MIN_RESULT_HEIGHT = 80;
+
     private final Texts texts;
     private final Consumer<String> onAccept;
     private final Label count = Nodes.unshrinkable(Nodes.label("", "comparison-title"));
@@ -61,6 +63,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     private final TextView resultView;
     private final VBox resultSide;
     private final SplitPane parts = new SplitPane();
+    private final Node scrollingParts = Nodes.scrolling(parts);
     private final EmptyState working = new EmptyState();
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<MergeViewModel> model = Optional.empty();
@@ -106,7 +109,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         resultView.editableProperty().set(true);
         VBox.setVgrow(resultView, Priority.ALWAYS);
         resultSide = new VBox(Nodes.label(texts.get("merge.result"), "side-title"), resultView);
-        resultSide.setMinHeight(0);
+        resultSide.setMinHeight(MIN_RESULT_HEIGHT);
         parts.setOrientation(Orientation.VERTICAL);
         working.display(Icon.STARTING, texts.get("compare.working"), "");
         setTop(bar);
@@ -226,7 +229,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
             parts.getItems().setAll(wanted);
             parts.setDividerPositions(0.5);
         }
-        setCenter(parts);
+        setCenter(scrollingParts);
         setUsable(hasConflicts, ready.isResolved());
         showResult(text.text());
         mark(text.ranges(), ready.current());

@@ -171,8 +171,9 @@ class BusyClusterWindowTest extends KitWindow {
         seconds(20);
         assertThat(received).isEmpty();
         setIconified(false);
-        seconds(1);
-        driver.expect("the missed key", () -> driver.shows("Live") && driver.isInTree("/app/new"));
+        driver.expect("the missed key", () -> driver.isInTree("/app/new"));
+        seconds(3);
+        driver.expect("live again", () -> driver.shows("Live") && driver.isInTree("/app/new"));
     }
 
     @Test

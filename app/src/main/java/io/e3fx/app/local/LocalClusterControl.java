@@ -338,6 +338,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
         if (cluster == null) {
             ClusterSpec requested = new KnownCluster(folder).exists() ? ClusterSpec.ANY : spec;
             cluster = LocalCluster.open(folder, requested, NodeRuntime.find(), events::accept);
+            cluster.reportFirstLeaderOnly();
             var _ = readLogin(); // open() has just read the credentials, and the start finishes the setup.
         }
         return cluster;

@@ -160,7 +160,8 @@ public final class Session implements KeyspaceSession, RawRequests {
         this.health = new HealthProbe(probeClient, facts, clock, HealthProbe.INTERVAL);
         Consumer<ObservedCluster> probing = view -> {
             probes.refresh(view);
-            health.refresh(view, executor);
+            health.setSparing(watch.pace().isHidden());
+            health.refresh(view, round -> executor.execute(() -> checkHealth(round)));
             cluster.diverged(health.evidence().survey().divergedRevisions().keySet());
         };
         this.poll = new MemberPollLoop(
@@ -178,6 +179,20 @@ public final class Session implements KeyspaceSession, RawRequests {
                 () -> Polling.supervise(
                         clock, poll, problem -> members.accept(new ObservedCluster(List.of(), Optional.of(problem)))));
         this.tunnel = access.hold();
+    }
+
+    /** Runs a round of the health probe. Only a poll reports its result or repeats it, so news must not wait for one. */
+    private void checkHealth(Runnable round) {
+        Evidence before = health.evidence();
+        round.run();
+        if (watch.pace().isHidden() && health.evidence().hasNewsSince(before)) {
+            try {
+                access.scheduler().sleep(HealthProbe.WHILE_UNDECIDED);
+                watch.pace().wake();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     @Override

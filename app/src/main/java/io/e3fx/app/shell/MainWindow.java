@@ -18,6 +18,7 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.session.members.PollPace;
 import io.e3fx.app.shell.settings.PreferencesDialog;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.shell.settings.Theme;
@@ -27,6 +28,7 @@ import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.StrayCarets;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.TextInput;
 import io.e3fx.app.ui.Ticker;
@@ -131,6 +133,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         scene.addEventHandler(KeyEvent.KEY_PRESSED, menu::explainDisabledShortcut);
         TextInput.install(scene);
         SnapshotDrop.install(scene, this::openSnapshot);
+        subscriptions.add(StrayCarets.install());
         theme.applyTo(scene);
         stage.setScene(scene);
         stage.setTitle(context.texts().get("app.name"));
@@ -159,8 +162,12 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             workspace().ifPresent(Workspace::recover);
             showStatus();
         });
-        ticking.play();
-        subscriptions.add(ticking::stop);
+        subscriptions.add(ticking.playWhileOnScreen(root));
+        // Notifications stop after a rollback until the page has recovered, so a minimized window recovers too.
+        Ticker recovering =
+                new Ticker(context.clock(), PollPace.HIDDEN, () -> workspace().ifPresent(Workspace::recover));
+        subscriptions.add(
+                stage.iconifiedProperty().subscribe(recovering::setPlaying).and(recovering::stop));
     }
 
     /** Shows the window, reopens the previous tabs, and adopts local clusters that were left running. */

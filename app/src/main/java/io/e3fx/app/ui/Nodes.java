@@ -8,6 +8,7 @@ import javafx.beans.property.Property;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
@@ -29,6 +30,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.stage.Stage;
 import org.controlsfx.control.SegmentedButton;
 
 /** Factories for the small controls that all pages use, with their accessible names. */
@@ -268,10 +270,23 @@ public final class Nodes {
         node.setManaged(isShown);
     }
 
-    /** Whether the node is in a scene, and neither it nor an ancestor, such as the content of a tab, is invisible. */
+    /**
+     * Whether the node is in a scene whose window is not minimized, and neither it nor an ancestor, such as the content
+     * of a tab, is invisible.
+     */
     public static ObservableValue<Boolean> onScreen(Node node) {
+        ObservableValue<Boolean> visible = visibleInScene(node);
+        return node.sceneProperty()
+                .flatMap(Scene::windowProperty)
+                .flatMap(window -> window instanceof Stage stage ? stage.iconifiedProperty() : null)
+                .orElse(false)
+                .flatMap(isMinimized -> isMinimized ? null : visible)
+                .orElse(false);
+    }
+
+    private static ObservableValue<Boolean> visibleInScene(Node node) {
         ObservableValue<Boolean> above =
-                node.parentProperty().flatMap(Nodes::onScreen).orElse(true);
+                node.parentProperty().flatMap(Nodes::visibleInScene).orElse(true);
         return node.sceneProperty()
                 .flatMap(_ -> node.visibleProperty())
                 .flatMap(isVisible -> isVisible ? above : null)

@@ -4,6 +4,9 @@ import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import javafx.application.Platform;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.util.Subscription;
 
 /**
  * Runs an action periodically and lets JavaFX idle in between. A JavaFX animation is not used, because it renders sixty
@@ -38,9 +41,28 @@ public final class Ticker {
         }
     }
 
+    /** Plays while the node is {@linkplain Nodes#onScreen on screen}, and also runs the action when the node returns. */
+    public Subscription playWhileOnScreen(Node node) {
+        ObservableValue<Boolean> onScreen = Nodes.onScreen(node);
+        setPlaying(onScreen.getValue());
+        return onScreen.subscribe((_, isShown) -> {
+                    setPlaying(isShown);
+                    thread.ifPresent(this::post);
+                })
+                .and(this::stop);
+    }
+
     public void stop() {
         thread.ifPresent(Thread::interrupt);
         thread = Optional.empty();
+    }
+
+    private void post(Thread own) {
+        Platform.runLater(() -> {
+            if (thread.filter(own::equals).isPresent()) {
+                action.run();
+            }
+        });
     }
 
     private void tick() {
@@ -48,11 +70,7 @@ public final class Ticker {
         try {
             while (true) {
                 scheduler.sleep(interval);
-                Platform.runLater(() -> {
-                    if (thread.filter(own::equals).isPresent()) {
-                        action.run();
-                    }
-                });
+                post(own);
             }
         } catch (InterruptedException _) {
             // Interrupted by stop().

@@ -74,6 +74,8 @@ public final class LocalCluster implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicReference<CountDownLatch> nextChange = new AtomicReference<>(new CountDownLatch(1));
     private volatile boolean stopsEvenIfDetached;
+    private volatile boolean followsLeader = true;
+    private volatile boolean hasReportedLeader;
     private volatile Optional<SpooledFile> seed = Optional.empty();
 
     // These three fields are guarded by synchronized (members). The layout may also be read without the lock.
@@ -493,6 +495,18 @@ public final class LocalCluster implements AutoCloseable {
         return client;
     }
 
+    /** Stops polling for the leader once one has been reported, for an owner that polls the members itself. */
+    public void reportFirstLeaderOnly() {
+        followsLeader = false;
+        stopLeaderWatchIfDone();
+    }
+
+    private void stopLeaderWatchIfDone() {
+        if (!followsLeader && hasReportedLeader) {
+            leaderWatch.interrupt();
+        }
+    }
+
     private void watchLeader() {
         new MemberPoller(client, Scheduler.SYSTEM).watchLeader(this::servingEndpoints, this::leaderFound);
     }
@@ -508,6 +522,8 @@ public final class LocalCluster implements AutoCloseable {
         layout.members().stream()
                 .filter(member -> member.endpoint().equals(leader))
                 .forEach(member -> emit(new ClusterEvent.LeaderKnown(member.name())));
+        hasReportedLeader = true;
+        stopLeaderWatchIfDone();
     }
 
     private void portsAssigned(MemberLayout member) {

@@ -5,6 +5,7 @@ import io.e3fx.client.members.AddressSurvey;
 import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,6 +56,19 @@ public record Evidence(
     /** Whether a request has failed, and further rounds must show whether the failure persists. */
     boolean isUndecided() {
         return failures().anyMatch(failure -> !failure.isPersistent());
+    }
+
+    /** Whether a failure needs another round, or this round has found other problems than the earlier one. */
+    public boolean hasNewsSince(Evidence before) {
+        return isUndecided() || !problems().equals(before.problems());
+    }
+
+    private List<?> problems() {
+        return List.of(
+                failures().filter(Failure::isFinding).count(),
+                survey.isSplit(),
+                survey.divergedRevisions().keySet(),
+                errors.orElse(Maintenance.Errors.NONE));
     }
 
     Stream<Failure> failures() {

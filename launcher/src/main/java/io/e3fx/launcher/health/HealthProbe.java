@@ -41,7 +41,10 @@ public final class HealthProbe {
 
     static final int ROUNDS_PER_PROPOSAL = 3;
 
-    private static final Duration WHILE_UNDECIDED = Duration.ofSeconds(1);
+    /** The pause before a failed request is first repeated. */
+    public static final Duration WHILE_UNDECIDED = Duration.ofSeconds(1);
+
+    private static final Duration SPARING_SURVEY_AGE = Duration.ofSeconds(50);
     private static final Duration WHILE_FAILING = Duration.ofSeconds(5);
 
     private final List<Endpoint> entered;
@@ -51,6 +54,8 @@ public final class HealthProbe {
     private final Scheduler clock;
     private final Duration interval;
     private volatile Evidence evidence = Evidence.NONE;
+    private volatile Instant surveyedAt = Instant.MIN;
+    private volatile boolean isSparing;
 
     /** The members' states when the last round began. This field and the next two are guarded by {@code this}. */
     private List<?> probedStates = List.of();
@@ -75,6 +80,17 @@ public final class HealthProbe {
 
     public Evidence evidence() {
         return evidence;
+    }
+
+    /**
+     * Sets whether to save requests, for a caller that refreshes rarely. Then every round sends a proposal, but while
+     * nothing fails or changes, the addresses are surveyed only about once a minute.
+     */
+    public synchronized void setSparing(boolean shouldSpare) {
+        if (isSparing && !shouldSpare && clock.instant().isAfter(surveyedAt.plus(interval))) {
+            due = Instant.MIN;
+        }
+        isSparing = shouldSpare;
     }
 
     /** Starts a round on the executor if one is due, or if a member's role or term has changed. Does not block. */
@@ -120,15 +136,15 @@ public final class HealthProbe {
         boolean hasRecentCommit = before.committedAt()
                 .filter(at -> start.isBefore(at.plus(interval.multipliedBy(ROUNDS_PER_PROPOSAL))))
                 .isPresent();
-        boolean proposes = hasChanged
-                || needsAlarms
-                || !hasRecentCommit
-                || before.failures().findAny().isPresent();
+        boolean isInDoubt = hasChanged || before.failures().findAny().isPresent();
+        boolean proposes = isInDoubt || needsAlarms || !hasRecentCommit || isSparing;
+        boolean surveys = isInDoubt || !isSparing || start.isAfter(surveyedAt.plus(SPARING_SURVEY_AGE));
         try (ExecutorService threads = clock.executor("health-probe")) {
             Future<Proposal> proposal = threads.submit(() -> proposer.isPresent() && proposes
                     ? propose(proposer.get(), before, start)
                     : new Proposal(before.committedAt().filter(_ -> proposer.isPresent())));
-            AddressSurvey survey = surveyor.run(addresses(cluster));
+            AddressSurvey survey = surveys ? surveyor.run(addresses(cluster)) : before.survey();
+            surveyedAt = surveys ? start : surveyedAt;
             Proposal sent = proposal.get();
             evidence = new Evidence(
                     start,

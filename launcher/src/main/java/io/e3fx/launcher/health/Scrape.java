@@ -40,13 +40,17 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
 
     /** Parses Prometheus' text format, skipping malformed lines. */
     public static Scrape parse(String text, Instant at) {
-        Map<Series, Double> samples = text.lines()
+        // Most of the text is about gRPC and Go. Drop that first, because an idle app spends much of its time here.
+        String relevant = text.lines()
+                .filter(line -> line.startsWith("etcd_") || line.startsWith(START_TIME))
+                .collect(Collectors.joining("\n", "\n", ""));
+        Map<Series, Double> samples = relevant.lines()
                 .filter(line -> NAMES.stream().anyMatch(line::startsWith))
                 .map(SAMPLE::matcher)
                 .filter(Matcher::matches)
                 .collect(Collectors.toUnmodifiableMap(
                         Scrape::series, line -> Double.valueOf(line.group(3)), Double::sum));
-        return new Scrape(at, find(ID, text), Space.parseQuota(text), samples);
+        return new Scrape(at, find(ID, relevant), Space.parseQuota(relevant), samples);
     }
 
     OptionalDouble value(String name, String peerId) {

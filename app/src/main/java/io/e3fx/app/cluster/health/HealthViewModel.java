@@ -38,6 +38,7 @@ public final class HealthViewModel {
     private final ReadOnlyObjectWrapper<Verdict> verdict = new ReadOnlyObjectWrapper<>();
     private Optional<Badge> badge = Optional.empty();
     private HealthHistory history = HealthHistory.EMPTY;
+    private Instant polledAt = Instant.EPOCH;
     private Optional<Finding.Compared> mismatch = Optional.empty();
 
     /** Creates a model whose health is unknown until the first poll. */
@@ -109,8 +110,17 @@ public final class HealthViewModel {
 
     /** Updates the findings from a poll of the members and the current connection status. */
     public void accept(ObservedCluster cluster, Map<String, KnownCause> causes, ConnectionStatus status) {
-        Instant now = clock.instant();
-        history = history.withObservation(cluster, now);
+        polledAt = clock.instant();
+        history = history.withObservation(cluster, polledAt);
+        reassess(cluster, causes, status);
+    }
+
+    /**
+     * Updates the findings between two polls. The last poll is judged at its own time: taken as a new one, it would show
+     * members that have made no progress since.
+     */
+    public void reassess(ObservedCluster cluster, Map<String, KnownCause> causes, ConnectionStatus status) {
+        Instant now = polledAt;
         Map<String, MemberFacts> facts = new HashMap<>();
         cluster.members().forEach(member -> session.facts(member).ifPresent(known -> facts.put(member.id(), known)));
         Verdict observed = new Observations(

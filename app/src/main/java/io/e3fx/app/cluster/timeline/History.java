@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.timeline;
 import io.e3fx.app.cluster.members.MembersViewModel.Card;
 import io.e3fx.app.cluster.timeline.TimelineEvent.Elected;
 import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
+import io.e3fx.app.session.members.PollPace;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
@@ -40,6 +41,9 @@ final class History {
     /** The longest gap between polls that is drawn as continuous. Timeouts can delay a poll by a few seconds. */
     static final Duration MAX_SILENCE = Duration.ofSeconds(6);
 
+    /** A hidden tab's polls are marked as sparse if they are further apart than this. */
+    private static final Duration MAX_DENSE_GAP = Duration.ofSeconds(2);
+
     /** The longest gap between two acknowledged write probes that still counts as continuous availability. */
     private static final Duration MAX_WRITE_SILENCE = Duration.ofMillis(700);
 
@@ -64,10 +68,20 @@ final class History {
     private Optional<Instant> lastPollBeforeElection = Optional.empty();
     private Instant nextLatency = Instant.MIN;
     private Duration slowestWrite = Duration.ZERO;
+    private final Track<Boolean> sparse = new Track<>(RETENTION);
+    private Duration maxSilence = MAX_SILENCE;
+    private boolean isHidden;
+    private boolean wasHiddenSincePoll;
+
+    /** The time of the previous poll, if the current one is sparse. */
+    private Optional<Instant> sparseSince = Optional.empty();
+
+    /** The same for faults, which are read after one poll and reported with the next. */
+    private Optional<Instant> faultsSince = Optional.empty();
 
     History() {
         for (Metric metric : Metric.values()) {
-            metrics.put(metric, new Track<>(MAX_SILENCE));
+            metrics.put(metric, new Track<>(() -> maxSilence));
         }
     }
 
@@ -75,10 +89,14 @@ final class History {
     boolean record(Observation now) {
         Optional<TimelineEvent> newest = Optional.ofNullable(events.peekLast());
         dropBefore(now.at().minus(RETENTION));
+        if (!now.cards().isEmpty()) {
+            recordPace(now.at());
+        }
         recordAbsent(now);
         now.faults().stream()
                 .filter(fault -> !fault.hasDuration())
-                .map(fault -> new TimelineEvent.FaultInjected(fault.endsAt(), fault.member(), Fault.of(fault)))
+                .map(fault -> new TimelineEvent.FaultInjected(
+                        fault.endsAt(), fault.endsAt(), fault.member(), Fault.of(fault)))
                 .filter(event -> !events.contains(event))
                 .forEach(this::add);
         now.cards().forEach(card -> recordMember(now, card));
@@ -95,6 +113,34 @@ final class History {
             }
         }
         return !events.isEmpty() && !newest.equals(Optional.of(events.getLast()));
+    }
+
+    /** Sets whether the tab is hidden, so that long gaps between polls are expected. */
+    void setHidden(boolean isNowHidden) {
+        isHidden = isNowHidden;
+        wasHiddenSincePoll |= isHidden;
+    }
+
+    /** The periods in which the tab was hidden and polled rarely. */
+    Track<Boolean> sparse() {
+        return sparse;
+    }
+
+    private void recordPace(Instant now) {
+        maxSilence = wasHiddenSincePoll ? PollPace.HIDDEN.plus(MAX_SILENCE) : MAX_SILENCE;
+        Optional<Instant> before = sparseSince;
+        sparseSince = lastPoll.filter(last -> wasHiddenSincePoll && now.isAfter(last.plus(MAX_DENSE_GAP)));
+        faultsSince = before.or(() -> sparseSince);
+        wasHiddenSincePoll = isHidden;
+        // A longer gap, as when the computer has slept, was not sampled at all.
+        sparseSince
+                .filter(last -> !now.isAfter(last.plus(maxSilence)))
+                .ifPresentOrElse(
+                        last -> {
+                            sparse.observe(last, true);
+                            sparse.observe(now, true);
+                        },
+                        sparse::interrupt);
     }
 
     /** Records the current metrics. {@code windows} is keyed by member name. */
@@ -151,7 +197,7 @@ final class History {
 
     /** Tracks the name of the member that has the highest value of the metric. */
     Track<String> highest(Metric metric) {
-        return highest.computeIfAbsent(metric, _ -> new Track<>(MAX_SILENCE));
+        return highest.computeIfAbsent(metric, _ -> new Track<>(() -> maxSilence));
     }
 
     /** The periods in which write probes were acknowledged. */
@@ -197,7 +243,7 @@ final class History {
         lanes.forEach((id, lane) -> {
             if (now.cards().stream().noneMatch(card -> card.member().id().equals(id))) {
                 if (!now.cards().isEmpty() && lane.roles().current().isPresent()) {
-                    add(new TimelineEvent.Removed(now.at(), lane.name()));
+                    add(new TimelineEvent.Removed(sparseSince.orElse(now.at()), now.at(), lane.name()));
                 }
                 lane.roles().interrupt();
                 lane.faults().interrupt();
@@ -215,7 +261,7 @@ final class History {
         }
         // Rebuild the lane with the current name, because a member gets its name only when it first starts.
         Lane lane = known == null
-                ? new Lane(name, new Track<>(MAX_SILENCE), new Track<>(MAX_SILENCE))
+                ? new Lane(name, new Track<>(() -> maxSilence), new Track<>(() -> maxSilence))
                 : new Lane(name, known.roles(), known.faults());
         lanes.put(card.member().id(), lane);
 
@@ -262,14 +308,15 @@ final class History {
         List<Fault> faults = now.faultsOf(name);
         before.stream()
                 .filter(fault -> !faults.contains(fault))
-                .forEach(fault -> add(new TimelineEvent.FaultCleared(now.at(), name, fault)));
+                .forEach(fault ->
+                        add(new TimelineEvent.FaultCleared(faultsSince.orElse(now.at()), now.at(), name, fault)));
         faults.stream().filter(fault -> !before.contains(fault)).forEach(fault -> {
-            Instant at = now.lastFault()
+            Optional<Instant> knownTime = now.lastFault()
                     .apply(name)
                     .filter(issued -> fault.isCausedBy(issued, now.at()))
-                    .map(IssuedCommand::at)
-                    .orElse(now.at());
-            add(new TimelineEvent.FaultInjected(at, name, fault));
+                    .map(IssuedCommand::at);
+            Instant at = knownTime.orElse(now.at());
+            add(new TimelineEvent.FaultInjected(knownTime.or(() -> faultsSince).orElse(at), at, name, fault));
             lane.faults().backdate(at, faults);
         });
         lane.faults().observe(now.at(), faults);
@@ -318,7 +365,11 @@ final class History {
     private void recordMetrics(Observation now) {
         ObservedCluster cluster = now.cluster();
         List<ObservedMember> members = cluster.members();
-        observe(Metric.REVISIONS, now, revisionsPerSecond(now));
+        OptionalDouble rate = revisionsPerSecond(now);
+        // The rate is the mean since the previous poll, so draw it there if that was long ago.
+        sparseSince.ifPresent(
+                since -> rate.ifPresent(mean -> metric(Metric.REVISIONS).backdate(since, mean)));
+        observe(Metric.REVISIONS, now, rate);
         observe(
                 Metric.STATUS_LATENCY,
                 now,
@@ -357,7 +408,7 @@ final class History {
                 || to.isEmpty()
                 || to.getAsLong() < from.getAsLong()
                 || millis <= 0
-                || millis > MAX_SILENCE.toMillis()) {
+                || millis > maxSilence.toMillis()) {
             return OptionalDouble.empty();
         }
         return OptionalDouble.of((to.getAsLong() - from.getAsLong()) * 1000.0 / millis);
@@ -390,6 +441,7 @@ final class History {
         metrics.values().forEach(track -> track.dropBefore(oldest));
         highest.values().forEach(track -> track.dropBefore(oldest));
         writes.dropBefore(oldest);
+        sparse.dropBefore(oldest);
         faultTimes.headSet(oldest).clear();
         events.removeIf(event -> (event instanceof WriteGap gap ? gap.until() : event.at()).isBefore(oldest));
     }

@@ -40,6 +40,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
             instantFaults(lanes.get(i), top(i));
         }
         background(texts.get("writes"), top(lanes.size()));
+        sparse(top(lanes.size()));
         writes(top(lanes.size()));
         double top = top(lanes.size() + 1);
         for (Instant tick : axis.ticks(7 * em)) {
@@ -49,6 +50,25 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
             if (left + pen.width(label) <= axis.right()) {
                 pen.text(Ink.MUTED, label, left, top + 0.7 * em);
             }
+        }
+    }
+
+    /** Marks the periods with few samples by dashes above each lane. The label uses the lane of the paused write probe. */
+    private void sparse(double writesTop) {
+        double em = pen.em();
+        for (Span<Boolean> span : history.sparse().since(axis.from())) {
+            double right = axis.x(span.to());
+            for (double x = axis.x(span.from()); x < right; x += 0.6 * em) {
+                dashes(x, Math.min(0.3 * em, right - x));
+            }
+            label(Ink.SURFACE, texts.sparse(), span, writesTop);
+        }
+    }
+
+    private void dashes(double left, double width) {
+        int laneCount = history.lanes().size();
+        for (int lane = 0; lane <= laneCount; lane++) {
+            pen.fill(Ink.MUTED, left, top(lane) - 0.25 * pen.em(), width, 2);
         }
     }
 
@@ -101,7 +121,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
      */
     private void instantFaults(Lane lane, double top) {
         for (TimelineEvent event : history.events()) {
-            if (event instanceof TimelineEvent.FaultInjected(Instant at, String member, Fault fault)
+            if (event instanceof TimelineEvent.FaultInjected(Instant _, Instant at, String member, Fault fault)
                     && member.equals(lane.name())
                     && at.isAfter(axis.from())
                     && fault.client()

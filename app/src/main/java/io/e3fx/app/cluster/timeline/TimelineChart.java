@@ -17,7 +17,6 @@ import javafx.scene.Scene;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Region;
-import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.util.Subscription;
 
@@ -213,6 +212,7 @@ public final class TimelineChart extends Region {
     private List<String> readout(Instant time) {
         History history = model.history();
         List<String> lines = new ArrayList<>(List.of(TimelineTexts.time(time)));
+        history.sparse().at(time).ifPresent(_ -> lines.add(texts.sparse()));
         for (History.Lane lane : history.lanes()) {
             String role = lane.roles().at(time).map(texts::role).orElse(texts.get("unobserved"));
             String faults = texts.faults(lane.faults().at(time).orElse(List.of()));
@@ -237,13 +237,10 @@ public final class TimelineChart extends Region {
 
     /** Whether the node and its ancestors are visible, in a window that is showing and not minimized. */
     private static ObservableValue<Boolean> onScreen(Node node) {
-        ObservableValue<Window> window = node.sceneProperty().flatMap(Scene::windowProperty);
-        ObservableValue<Boolean> isRestored = window.flatMap(shown ->
-                shown instanceof Stage stage ? stage.iconifiedProperty().not() : shown.showingProperty());
-        return and(window.flatMap(Window::showingProperty), and(isRestored, Nodes.onScreen(node)));
-    }
-
-    private static ObservableValue<Boolean> and(ObservableValue<Boolean> first, ObservableValue<Boolean> second) {
-        return first.flatMap(isTrue -> isTrue ? second : first).orElse(false);
+        return node.sceneProperty()
+                .flatMap(Scene::windowProperty)
+                .flatMap(Window::showingProperty)
+                .flatMap(isShowing -> isShowing ? Nodes.onScreen(node) : null)
+                .orElse(false);
     }
 }

@@ -22,11 +22,11 @@ sealed interface TimelineEvent {
 
     record RoleChanged(Instant earliest, Instant at, String member, Role role) implements TimelineEvent {}
 
-    record Removed(Instant at, String member) implements TimelineEvent {}
+    record Removed(Instant earliest, Instant at, String member) implements TimelineEvent {}
 
-    record FaultInjected(Instant at, String member, Fault fault) implements TimelineEvent {}
+    record FaultInjected(Instant earliest, Instant at, String member, Fault fault) implements TimelineEvent {}
 
-    record FaultCleared(Instant at, String member, Fault fault) implements TimelineEvent {}
+    record FaultCleared(Instant earliest, Instant at, String member, Fault fault) implements TimelineEvent {}
 
     /**
      * A period in which no write probe was acknowledged. Only a lower and an upper bound of its length are known.

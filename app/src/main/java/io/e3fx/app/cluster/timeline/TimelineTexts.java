@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
+import io.e3fx.app.session.members.PollPace;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.text.Sizes;
 import java.time.Instant;
@@ -29,6 +30,10 @@ record TimelineTexts(Texts texts) {
 
     String get(String name, Object... arguments) {
         return texts.get("timeline." + name, arguments);
+    }
+
+    String sparse() {
+        return get("sparse", PollPace.HIDDEN.toSeconds());
     }
 
     String role(Role role) {

@@ -33,6 +33,7 @@ public final class TimelineViewModel implements AutoCloseable {
     private Optional<ProbeLoop> loop = Optional.empty();
     private Subscription polls = Subscription.EMPTY;
     private int shownViewCount;
+    private boolean isHidden;
 
     /**
      * Creates a model that records nothing until {@link #follow} is called.
@@ -59,6 +60,18 @@ public final class TimelineViewModel implements AutoCloseable {
         var _ = members.cardsProperty().get();
         polls = members.cardsProperty().subscribe(() -> record(members));
         restartProbe();
+    }
+
+    /** Sets whether the tab is hidden or its window is minimized. Polls are then rare, and the write probe pauses. */
+    public void setHidden(boolean isNowHidden) {
+        if (isHidden == isNowHidden) {
+            return;
+        }
+        isHidden = isNowHidden;
+        history.setHidden(isHidden);
+        if (loop.flatMap(ProbeLoop::rejection).isEmpty()) {
+            restartProbe();
+        }
     }
 
     @Override
@@ -130,7 +143,8 @@ public final class TimelineViewModel implements AutoCloseable {
             probes.drain().forEach(history::record);
         });
         rejection.set(Optional.empty());
-        loop = session.filter(open -> probing.get() && open.writeRule().allowsWrites())
+        loop = session.filter(
+                        open -> probing.get() && !isHidden && open.writeRule().allowsWrites())
                 .flatMap(KeyspaceSession::writeProbe)
                 .map(probe -> new ProbeLoop(probe, clock));
         countShown(0);

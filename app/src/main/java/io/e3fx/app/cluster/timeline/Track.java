@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A value over time, as a bounded sequence of spans. The value is unknown wherever there is no span. */
 final class Track<T> {
@@ -16,11 +17,16 @@ final class Track<T> {
     record Span<T>(Instant from, Instant to, T value) {}
 
     private final Deque<Span<T>> spans = new ArrayDeque<>();
-    private final Duration maxSilence;
+    private final Supplier<Duration> maxSilence;
     private boolean isOpen;
 
     /** Creates a track. The value is unknown between two observations that are more than {@code maxSilence} apart. */
     Track(Duration maxSilence) {
+        this(() -> maxSilence);
+    }
+
+    /** Creates a track whose sampling interval varies. */
+    Track(Supplier<Duration> maxSilence) {
         this.maxSilence = maxSilence;
     }
 
@@ -30,7 +36,7 @@ final class Track<T> {
         if (last != null && at.isBefore(last.to())) {
             // The clock was set back, so drop the spans that now end in the future.
             spans.removeIf(span -> span.to().isAfter(at));
-        } else if (last != null && isOpen && !at.isAfter(last.to().plus(maxSilence))) {
+        } else if (last != null && isOpen && !at.isAfter(last.to().plus(maxSilence.get()))) {
             spans.removeLast();
             spans.addLast(new Span<>(last.from(), at, last.value()));
             if (last.value().equals(value)) {

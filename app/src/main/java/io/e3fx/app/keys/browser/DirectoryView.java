@@ -105,8 +105,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         setCenter(new StackPane(children, empty));
         setBottom(footer);
         Ticker ticking = new Ticker(clock, TICK, table::tick);
-        ticking.play();
-        subscriptions.add(ticking::stop);
+        subscriptions.add(ticking.playWhileOnScreen(this));
         subscriptions.add(model.subscribe((_, _) -> refresh()));
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.browser;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.RowPreviews;
 import io.e3fx.app.keys.tree.TreeLine;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
@@ -166,6 +167,8 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     /** Updates the TTL countdowns. */
     private void tick() {
         model.tick(clock.instant());
-        list.cells().stream().filter(KeyCell::hasTtl).forEach(KeyCell::refresh);
+        if (Nodes.onScreen(this).getValue()) {
+            list.cells().stream().filter(KeyCell::hasTtl).forEach(KeyCell::refresh);
+        }
     }
 }

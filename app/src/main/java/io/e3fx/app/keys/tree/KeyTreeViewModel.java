@@ -269,8 +269,10 @@ public final class KeyTreeViewModel {
 
     /** Refreshes entries that may have changed without an event. Call about once a second. */
     public void tick(Instant now) {
-        loader.rereads().tick(now);
-        previews.tick();
+        if (!isHidden) {
+            loader.rereads().tick(now);
+            previews.tick();
+        }
         counts.update();
     }
 
@@ -282,6 +284,7 @@ public final class KeyTreeViewModel {
     /** Sets whether the page is hidden. The rows of a hidden page are not polled. */
     public void setHidden(boolean isNowHidden) {
         isHidden = isNowHidden;
+        previews.setHidden(isNowHidden);
         refreshVisible();
     }
 

@@ -70,6 +70,7 @@ public final class RowPreviews {
     private int generation;
     private boolean isScheduled;
     private boolean isReading;
+    private boolean isHidden;
 
     /**
      * Creates a cache that loads nothing until a viewport is added.
@@ -120,6 +121,15 @@ public final class RowPreviews {
      */
     private long lease(TreeEntry entry) {
         return entry.lease() != 0 ? entry.lease() : preview(entry).orElse(entry).lease();
+    }
+
+    /** Stops loading while the page is hidden, and catches up when it is shown. */
+    void setHidden(boolean isNowHidden) {
+        boolean isRestored = isHidden && !isNowHidden;
+        isHidden = isNowHidden;
+        if (isRestored) {
+            responded();
+        }
     }
 
     /** Loads the previews and TTLs that are due. Call about once a second. */
@@ -181,6 +191,9 @@ public final class RowPreviews {
     }
 
     private void load() {
+        if (isHidden) {
+            return;
+        }
         List<TreeEntry> visible = visible();
         lastVisible = visible;
         visible.stream()

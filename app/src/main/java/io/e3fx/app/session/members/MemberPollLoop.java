@@ -7,13 +7,10 @@ import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.cluster.MemberPoller.Response;
 import io.e3fx.client.members.MemberObserver;
 import io.e3fx.client.members.ObservedCluster;
-import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.members.PeerConnections;
 import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.transport.Endpoint;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -27,18 +24,9 @@ import java.util.function.Consumer;
  */
 public final class MemberPollLoop implements Runnable {
 
-    private static final Duration PAUSE = Duration.ofMillis(500);
-
-    /**
-     * The polling interval after the members have been unchanged for a while. It is longer than normal, so that an idle
-     * app causes little load.
-     */
-    private static final Duration QUIET_PAUSE = Duration.ofSeconds(1);
-
-    private static final int QUIET_ROUNDS = 20;
-
     private final ConnectionSettings access;
     private final WatchLoop watch;
+    private final PollPace pace;
     private final ExecutorService executor;
     private final Consumer<? super ObservedCluster> sink;
     private final Consumer<? super Map<Endpoint, ObservedState>> stateListener;
@@ -70,6 +58,7 @@ public final class MemberPollLoop implements Runnable {
 
         this.access = access;
         this.watch = watch;
+        this.pace = watch.pace();
         this.stateListener = stateListener;
         this.executor = executor;
         this.sink = sink;
@@ -80,11 +69,11 @@ public final class MemberPollLoop implements Runnable {
     @Override
     public void run() {
         try {
-            List<?> before = List.of();
-            int quietRounds = 0;
+
             ObservedCluster view = ObservedCluster.NOTHING;
             while (!Thread.currentThread().isInterrupted()) {
                 awaitResumed();
+                long startNanos = access.scheduler().nanoTime();
                 boolean wasDenied = isDenied;
                 // Skip polling if the credentials were rejected and not even the member list could be read. Polling
                 // resumes when the user reconnects.
@@ -97,10 +86,7 @@ public final class MemberPollLoop implements Runnable {
                 }
                 watch.polled(view.etcdIndex().orElse(0));
                 sink.accept(view);
-                List<?> now = List.of(view.etcdIndex(), observedStates(view));
-                quietRounds = now.equals(before) ? quietRounds + 1 : 0;
-                before = now;
-                access.scheduler().sleep(quietRounds < QUIET_ROUNDS ? PAUSE : QUIET_PAUSE);
+                pace.awaitNext(view, access.scheduler().since(startNanos));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -119,10 +105,6 @@ public final class MemberPollLoop implements Runnable {
         while (isPaused) {
             wait();
         }
-    }
-
-    private static List<ObservedState> observedStates(ObservedCluster view) {
-        return view.members().stream().map(ObservedMember::observedState).toList();
     }
 
     /** Polls on the calling thread, without any cached state. */

@@ -58,7 +58,10 @@ final class NarrowWatch {
     /** The revision of the latest progress notification. */
     private long progress;
 
-    private Instant nextRefresh = Instant.MIN;
+    /** The ticks that it takes to request the progress and to trust it, after the tab was hidden. */
+    private int ticksUntilCurrent;
+
+    private Instant lastRefresh = Instant.MIN;
     private Optional<Thread> trial = Optional.empty();
 
     NarrowWatch(
@@ -89,7 +92,7 @@ final class NarrowWatch {
 
     /** Makes the next stream report itself at once. Call it after reporting an outage. */
     void interrupted() {
-        nextRefresh = Instant.MIN;
+        lastRefresh = Instant.MIN;
         trial.ifPresent(Thread::interrupt);
     }
 
@@ -122,16 +125,22 @@ final class NarrowWatch {
     private End supervise(V3Tree member, ChangeStream stream, FutureTask<?> reader, Map<KeyRange, Long> ranges)
             throws EtcdException, InterruptedException {
         progress = Math.max(progress, position);
-        while (!budget.allowsFullWatch()) {
-            if (!clock.instant().isBefore(nextRefresh)) {
-                nextRefresh = clock.instant().plus(REFRESH_INTERVAL);
+        // The full watch must not start at a hidden tab's old position, or it would replay the flood since then.
+        while (!budget.allowsFullWatch() || ticksUntilCurrent > 0) {
+            boolean isHidden = budget.isHidden();
+            boolean isDue = !clock.instant().isBefore(lastRefresh.plus(isHidden ? PollPace.HIDDEN : REFRESH_INTERVAL));
+            if (isDue) {
+                lastRefresh = clock.instant();
                 refresh.accept(new WatchUpdate.Narrowed(stream.start().endpoint(), progress, Set.copyOf(dropped)));
             }
             if (budget.isTrialDue(clock.instant())
                     && trial.filter(Thread::isAlive).isEmpty()) {
                 trial = Optional.of(clock.start("watch-trial", () -> runTrial(member)));
             }
-            stream.requestProgress();
+            if (isDue || !isHidden) {
+                stream.requestProgress();
+            }
+            ticksUntilCurrent = isHidden ? 2 : Math.max(0, ticksUntilCurrent - 1);
             if (clock.awaitDone(TICK, reader)) {
                 return End.DISCONNECTED;
             }
@@ -171,7 +180,7 @@ final class NarrowWatch {
                 dropped.add(range);
             }
         });
-        nextRefresh = Instant.MIN;
+        lastRefresh = Instant.MIN;
     }
 
     /** Watches all keys for a short time, only to measure the traffic. */

@@ -53,6 +53,10 @@ public final class WatchBudget {
         hiddenBytes = isHidden ? hiddenBytes : 0;
     }
 
+    synchronized boolean isHidden() {
+        return isHidden;
+    }
+
     /** Records the cluster's revision. */
     synchronized void polled(Instant now, long revision) {
         polledRevisions.put(now, revision);

@@ -47,11 +47,16 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private final Semaphore retries = new Semaphore(0);
     private final Consumer<? super WatchUpdate> sink;
     private final Scheduler clock;
+    private final PollPace pace;
     private volatile @Nullable WatchStream current;
     private volatile Optional<EtcdException> reasonToLeave = Optional.empty();
     private volatile boolean isLeaderless;
     private volatile boolean isSuspended;
     private volatile boolean closed;
+
+    /** Whether the loop is in its longest pause between attempts, which a hidden tab extends. */
+    private volatile boolean isLongPause;
+
     private volatile long nextIndex;
     private boolean wasOpen;
     private final WatchBudget budget = new WatchBudget();
@@ -96,6 +101,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         this.cluster = cluster;
         this.sink = sink;
         this.clock = clock;
+        this.pace = new PollPace(clock);
         this.meter = budget.full(clock.instant());
     }
 
@@ -103,9 +109,19 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         return interests;
     }
 
-    /** Sets whether the tab is hidden, which makes its budget much smaller. */
+    /** The pace of the session's polls, which a failure of this watch interrupts. */
+    public PollPace pace() {
+        return pace;
+    }
+
+    /** Sets whether the tab is hidden, which makes its budget much smaller and its pace slower. */
     public void setHidden(boolean isHidden) {
+        boolean isRestored = pace.isHidden() && !isHidden;
         budget.setHidden(isHidden);
+        pace.setHidden(isHidden);
+        if (isRestored && isLongPause) {
+            retryNow();
+        }
     }
 
     @Override
@@ -131,6 +147,9 @@ public final class WatchLoop implements Runnable, AutoCloseable {
                 if (wasOpen || isSuspended || !reported.equals(kind)) {
                     sink.accept(new WatchUpdate.Stale(failure, clock.instant()));
                     reported = kind.filter(_ -> !isSuspended);
+                    if (wasOpen) {
+                        pace.wake();
+                    }
                 }
                 if (failure.is(Reason.ROLLED_BACK)) {
                     return;
@@ -139,16 +158,21 @@ public final class WatchLoop implements Runnable, AutoCloseable {
                     restarts.acquire();
                     isSuspended = false;
                 } else {
-                    var _ = clock.await(
-                            pause,
-                            nanos -> retries.tryAcquire(nanos, TimeUnit.NANOSECONDS)
-                                    ? Optional.of(true)
-                                    : Optional.empty());
+                    awaitRetry(pause);
                 }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void awaitRetry(Duration pause) throws InterruptedException {
+        // Set before the pace is read, so that a tab that is being shown cannot miss the long pause.
+        isLongPause = pause.equals(MAX_PAUSE);
+        var _ = clock.await(
+                pause.equals(MAX_PAUSE) && pace.isHidden() ? PollPace.HIDDEN : pause,
+                nanos -> retries.tryAcquire(nanos, TimeUnit.NANOSECONDS) ? Optional.of(true) : Optional.empty());
+        isLongPause = false;
     }
 
     /**

@@ -28,10 +28,8 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
-import javafx.stage.Stage;
 
 /**
  * The content of a cluster's tab: a page for each keyspace, of which one is shown. A page is created when it is first needed
@@ -52,11 +50,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     private final ObjectProperty<KeyCounts> counts = new SimpleObjectProperty<>(KeyCounts.NONE);
     private final Optional<SnapshotSession> snapshot;
     private final Label total = Nodes.label("", "badge");
-    private final ObservableValue<Boolean> isOnScreen = sceneProperty()
-            .flatMap(Scene::windowProperty)
-            .flatMap(window -> window instanceof Stage stage ? stage.iconifiedProperty() : null)
-            .flatMap(isIconified -> isIconified ? null : Nodes.onScreen(this))
-            .orElse(false);
+    private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private KeyCounts detected = KeyCounts.NONE;
     private boolean isClosed;
 
@@ -192,6 +186,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     private void countIfVisible() {
         boolean isCounting = !isClosed && isOnScreen.getValue();
         keyspaces.setHidden(!isCounting);
+        timeline.setHidden(!isCounting);
         for (Workspace page : pages.values()) {
             page.keys().counts().setActive(isCounting && !page.isWaiting());
             page.cluster().setHidden(!isCounting || !page.equals(shown.get()));

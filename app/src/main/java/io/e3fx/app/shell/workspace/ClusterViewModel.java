@@ -98,7 +98,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         Runnable checkHealth =
                 () -> health.accept(members.clusterProperty().get(), members.knownCauses(), status.get());
         subscriptions.add(members.cardsProperty().subscribe(checkHealth));
-        subscriptions.add(status.map(ConnectionStatus::state).subscribe((_, _) -> checkHealth.run()));
+        subscriptions.add(status.map(ConnectionStatus::state)
+                .subscribe((_, _) ->
+                        health.reassess(members.clusterProperty().get(), members.knownCauses(), status.get())));
         leaseClock = session.isSnapshot() ? InstantSource.fixed(context.clock().instant()) : context.clock();
 
         tasks = new TasksViewModel(context.background());

@@ -50,6 +50,32 @@ class HistoryTest {
     }
 
     @Test
+    void marksSparsePollsAndDrawsTheirRateWhereItWasMeasured() {
+        poll(0, 2, 1, LEADER, FOLLOWER);
+        history.setHidden(true);
+        poll(20_000, 2, 201, LEADER, FOLLOWER);
+        history.setHidden(false);
+        poll(30_000, 2, 201, LEADER);
+        poll(31_000, 2, 201, LEADER);
+
+        assertThat(history.sparse().since(at(0))).containsExactly(new Track.Span<>(at(0), at(30_000), true));
+        assertThat(roleAt(0, 25_000)).contains(Role.LEADER);
+        assertThat(history.metric(Metric.REVISIONS).at(at(10_000))).contains(10.0);
+        assertThat(history.metric(Metric.REVISIONS).at(at(25_000))).contains(0.0);
+        assertThat(history.events()).containsExactly(new TimelineEvent.Removed(at(20_000), at(30_000), "m1"));
+    }
+
+    @Test
+    void sleepOfTheComputerIsNotObservedInAHiddenTabEither() {
+        history.setHidden(true);
+        poll(0, 2, 1, LEADER);
+        poll(60_000, 2, 2, LEADER);
+
+        assertThat(history.sparse().isEmpty()).isTrue();
+        assertThat(roleAt(0, 30_000)).isEmpty();
+    }
+
+    @Test
     void unreachableMemberIsNotDrawnAsDown() {
         poll(0, 2, 1, LEADER, FOLLOWER, FOLLOWER);
         poll(1_000, 2, 1, LEADER, ObservedState.UNREACHABLE, DOWN);

@@ -28,6 +28,7 @@ import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PulseTimer;
 import io.e3fx.app.ui.StrayCarets;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.TextInput;
@@ -134,6 +135,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         TextInput.install(scene);
         SnapshotDrop.install(scene, this::openSnapshot);
         subscriptions.add(StrayCarets.install());
+        subscriptions.add(PulseTimer.slowWhileMinimized(stage));
         theme.applyTo(scene);
         stage.setScene(scene);
         stage.setTitle(context.texts().get("app.name"));

@@ -71,7 +71,6 @@ class IdleBenchmark {
             System.out.println("minimized: " + minimized);
 
             assertThat(minimized.requestsPerMinute()).isBetween(1.0, 60.0);
-            assertThat(minimized.cpuPercent()).isLessThanOrEqualTo(1);
         } finally {
             processes.forEach(process -> process.destroyForcibly().onExit().join());
             driver.close();

@@ -122,8 +122,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
             leaseRow.ifPresent(LeaseRow::tick);
             showTimeLeft();
         });
-        ticking.play();
-        subscriptions.add(ticking::stop);
+        subscriptions.add(ticking.playWhileOnScreen(this));
         subscriptions.add(model.stateProperty().subscribe(this::showState));
     }
 

@@ -263,6 +263,9 @@ final class SearchView extends BorderPane {
     }
 
     private void tick() {
+        if (!Nodes.onScreen(this).getValue()) {
+            return;
+        }
         model.tick(list.lookupAll(".list-cell").stream()
                 .flatMap(node -> node instanceof HitCell cell && cell.isVisible()
                         ? Stream.ofNullable(cell.getItem())

@@ -73,7 +73,7 @@ public final class Browser extends Application {
         }
         newerSettings.ifPresent(wiring::warnOfNewerSettings);
         if (!hasFont) {
-            wiring.window().warn(Texts.load().get("language.noFont"));
+            wiring.window().warnUntilClosed(Texts.load().get("language.noFont"));
         }
         Thread launches =
                 Wiring.singleInstance(home).serve(FxMailbox.onPulse()::post, more -> activate(stage, wiring, more));

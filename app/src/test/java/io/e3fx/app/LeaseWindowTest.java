@@ -153,6 +153,8 @@ class LeaseWindowTest extends KitWindow {
         driver.expect(
                 "saved", () -> driver.isUsable("#edit") && get("/session/one").equals("other"));
         driver.robot().interact(() -> driver.workspace().run(ChangesTool.UNDO));
+        driver.type("production");
+        driver.click("#dialog-action");
         driver.expect("undone", () -> get("/session/one").equals("held"));
         driver.open("leases");
         assertThat(leaseKeys()).as("attached to its lease throughout").containsExactly("/session/one");

@@ -144,7 +144,7 @@ class ShellWindowTest extends KitWindow {
     }
 
     private void expectBadge(String text) {
-        driver.advance(Duration.ofSeconds(10));
+        driver.advance(Duration.ofSeconds(30));
         assertThat(driver.robot().lookup(".tab-problem").queryLabeled().getText())
                 .isEqualTo(text);
     }

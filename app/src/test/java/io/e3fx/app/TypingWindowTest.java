@@ -131,6 +131,18 @@ class TypingWindowTest extends EditorWindow {
     }
 
     @Test
+    void restoredDraftShowsTheVersionOfItsKey() throws Throwable {
+        connect();
+        focusValue("old");
+        driver.type("x");
+        restart(() -> {});
+        connect();
+        focusKey("/app/key");
+        driver.expect("the version", () -> driver.shows("Version 1, revision 2"));
+        assertThat(draft()).contains("xold");
+    }
+
+    @Test
     void editMenuActsOnTheFocusedText() {
         connect();
         focusValue("old");

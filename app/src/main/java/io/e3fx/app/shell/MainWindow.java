@@ -257,6 +257,11 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         toasts.warn(message, action, run);
     }
 
+    /** Shows a warning that the user could miss while the app starts. */
+    public void warnUntilClosed(String message) {
+        toasts.warnUntilClosed(message);
+    }
+
     @Override
     public void notice(ShownCluster cluster, Optional<Notice> notice) {
         statusLine.notice(cluster.session().clusterId(), notice, () -> tabs.show(cluster));

@@ -155,12 +155,14 @@ final class MenuModel {
                         item(AppCommand.COPY_PATH),
                         item(AppCommand.COPY_VALUE),
                         menu("copyAs", MenuItems.copyAs(this::item))),
-                items(
-                        AppCommand.FIND,
-                        AppCommand.REPLACE,
-                        AppCommand.FIND_NEXT,
-                        AppCommand.FIND_PREVIOUS,
-                        AppCommand.GO_TO_LINE),
+                List.of(menu(
+                        "findMenu",
+                        items(
+                                AppCommand.FIND,
+                                AppCommand.REPLACE,
+                                AppCommand.FIND_NEXT,
+                                AppCommand.FIND_PREVIOUS,
+                                AppCommand.GO_TO_LINE))),
                 items(Place.FIND));
     }
 

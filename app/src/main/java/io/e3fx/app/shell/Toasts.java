@@ -47,6 +47,10 @@ final class Toasts extends VBox {
         addAction(show(message, Icon.ERROR, Styles.DANGER, LONG), action, run);
     }
 
+    void warnUntilClosed(String message) {
+        add(message, Icon.WARNING, Styles.WARNING);
+    }
+
     private void addAction(Notification toast, String action, Runnable run) {
         Button button = new Button(action);
         button.setId("toast-action");
@@ -58,7 +62,7 @@ final class Toasts extends VBox {
         toast.getPrimaryActions().add(button);
     }
 
-    private Notification show(String message, Icon icon, String tone, Duration duration) {
+    private Notification add(String message, Icon icon, String tone) {
         // Remove any identical warning first. Without this, typing in a read-only value would add one toast per
         // keystroke.
         getChildren()
@@ -72,6 +76,11 @@ final class Toasts extends VBox {
         while (getChildren().size() > MAX_TOASTS) {
             getChildren().removeFirst();
         }
+        return toast;
+    }
+
+    private Notification show(String message, Icon icon, String tone, Duration duration) {
+        Notification toast = add(message, icon, tone);
         Ticker end = new Ticker(scheduler, duration, () -> getChildren().remove(toast));
         Runnable update = () -> {
             if (toast.isHover() || toast.getParent() == null) {

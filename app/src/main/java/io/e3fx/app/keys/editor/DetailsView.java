@@ -8,6 +8,7 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
@@ -109,10 +110,11 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         expiring.ifPresent(ttl::show);
         include(ttl, expiring.isPresent() && !isPast);
         history.ifPresent(pane -> {
-            if (expiring.orElse(null) instanceof KeyRow entry) {
-                pane.show(entry.entry());
-            }
-            include(pane, expiring.isPresent());
+            // A restored draft does not know its key's version until the key has been read.
+            Optional<KeyEntry> versioned = expiring.map(now -> now instanceof KeyRow row ? row.entry() : null)
+                    .filter(entry -> entry.version() > 0);
+            versioned.ifPresent(pane::show);
+            include(pane, versioned.isPresent());
         });
     }
 

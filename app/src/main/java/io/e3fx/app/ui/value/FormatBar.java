@@ -209,6 +209,7 @@ final class FormatBar extends HBox implements AutoCloseable {
 
     private static RadioMenuItem item(ToggleGroup group, String text, boolean isSelected, Runnable action) {
         RadioMenuItem item = new RadioMenuItem(text);
+        item.setMnemonicParsing(false);
         item.setToggleGroup(group);
         item.setSelected(isSelected);
         item.setOnAction(_ -> action.run());
@@ -217,6 +218,7 @@ final class FormatBar extends HBox implements AutoCloseable {
 
     private void menu(MenuButton menu, String id, String name) {
         menu.setId(id);
+        menu.setMnemonicParsing(false);
         menu.getStyleClass().addAll(Styles.SMALL, Styles.FLAT);
 
         menu.setTooltip(new Tooltip(texts.get(name)));

@@ -382,11 +382,16 @@ final class ValueViewModel implements AutoCloseable {
     private void analyse(Duration delay) {
         EncodedText shown = content.get();
         Optional<Format> selected = state.get().selected();
-        Format before = lastDetected;
+        Format before = mayType && lastDetected == Format.PLAIN && isSmallJson(shown) ? Format.JSON : lastDetected;
         if (shown.bytes().size() <= MAX_SYNC_HIGHLIGHT_BYTES && state.get().display() == Display.AS_IS) {
             colours.set(Colours.of(state.get().format(), shown.text()));
         }
         analysing.run(delay, () -> Analysis.of(shown, selected, before), this::analysed);
+    }
+
+    /** Recognizes JSON that is being typed, before its closing brace. */
+    private static boolean isSmallJson(EncodedText value) {
+        return value.bytes().size() <= MAX_SYNC_HIGHLIGHT_BYTES && Format.startsLikeJson(value.text());
     }
 
     private void analysed(Analysis analyse) {

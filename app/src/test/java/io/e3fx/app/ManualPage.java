@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import javafx.scene.AccessibleAction;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 
 /**
@@ -79,7 +79,9 @@ final class ManualPage {
     void enter(String label, String typed) {
         next(label);
         driver.await(label, () -> field(label).isPresent());
-        driver.robot().interact(() -> field(label).orElseThrow().setText(input(typed)));
+        driver.robot()
+                .interact(() ->
+                        field(label).orElseThrow().executeAccessibleAction(AccessibleAction.SET_TEXT, input(typed)));
     }
 
     /** Selects a menu item, such as "File > Quit". */
@@ -106,14 +108,14 @@ final class ManualPage {
         assertThat(steps.poll()).as("the page's next step").isEqualTo("**" + label + "**");
     }
 
-    private Optional<TextInputControl> field(String name) {
+    private Optional<Node> field(String name) {
         return driver.robot()
                 .lookup((Node node) -> node instanceof Label label
                         && name.equals(label.getText())
-                        && label.getLabelFor() instanceof TextInputControl
+                        && label.getLabelFor() != null
                         && Driver.isShown(label))
                 .tryQueryAs(Label.class)
-                .map(label -> (TextInputControl) label.getLabelFor());
+                .map(Label::getLabelFor);
     }
 
     private MenuItem menuItem(String path) {

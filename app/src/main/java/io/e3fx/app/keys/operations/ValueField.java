@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
 
@@ -46,7 +47,9 @@ final class ValueField extends VBox implements AutoCloseable {
         editor.setEditable(true);
         editor.valueProperty().subscribe((_, _) -> clearWarning());
         getStyleClass().addAll("field", "value-field");
-        getChildren().addAll(Nodes.label(texts.get("new.value"), "field-name"), editor);
+        Label name = Nodes.label(texts.get("new.value"), "field-name");
+        name.setLabelFor(editor.getCenter());
+        getChildren().addAll(name, editor);
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
 

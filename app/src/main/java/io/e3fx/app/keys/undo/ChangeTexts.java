@@ -66,10 +66,12 @@ public final class ChangeTexts {
     /** Summarizes the result of a task. */
     public String report(TaskReport report) {
         int failedCount = report.failedCount();
+        int unknownCount = report.unknownCount();
+        boolean isOnlyUnknown = report.end() == TaskReport.End.UNKNOWN
+                || (unknownCount > 0 && report.applied().equals(KeyTally.NONE));
         return texts.join(
-                report.end() == TaskReport.End.UNKNOWN
-                        ? ""
-                        : texts.get("report.done", report.applied().doneText(texts)),
+                isOnlyUnknown ? "" : texts.get("report.done", report.applied().doneText(texts)),
+                unknownCount == 0 ? "" : texts.get("report.unconfirmed", unknownCount),
                 failedCount == 0 ? "" : texts.get("report.left", failedCount),
                 switch (report.end()) {
                     case COMPLETE -> "";
@@ -80,12 +82,12 @@ public final class ChangeTexts {
     }
 
     /**
-     * Appends one of the task's failures to the summary. Uses the failure that stopped the task if there is one, and
-     * otherwise the first failure.
+     * Appends one of the task's failures to the summary. Prefers an unknown outcome, then the failure that stopped the
+     * task, and then the first failure.
      */
     public String withReason(String summary, TaskReport report) {
         return report.failures().stream()
-                .max(Comparator.comparing(TaskFailure::isFatal))
+                .max(Comparator.comparing(TaskFailure::isUnknown).thenComparing(TaskFailure::isFatal))
                 .map(failure ->
                         summary + "\n" + texts.get("changes.notApplied", key(failure.key()), describeFailure(failure)))
                 .orElse(summary);

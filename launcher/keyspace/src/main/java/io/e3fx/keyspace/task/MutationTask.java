@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -148,10 +149,21 @@ public final class MutationTask {
         TaskReport.End end = isStopped
                 ? TaskReport.End.STOPPED
                 : monitor.isCancelled() && doneCount < totalCount ? TaskReport.End.CANCELLED : TaskReport.End.COMPLETE;
-        int failedCount = failures.stream()
+        return new TaskReport(
+                doneCount,
+                totalCount,
+                tally,
+                failures,
+                keyCount(failure -> !failure.isUnknown()),
+                keyCount(TaskFailure::isUnknown),
+                end);
+    }
+
+    private synchronized int keyCount(Predicate<TaskFailure> isCounted) {
+        return failures.stream()
+                .filter(isCounted)
                 .mapToInt(failure -> Math.max(1, keyCounts.getOrDefault(failure.key(), 1)))
                 .sum();
-        return new TaskReport(doneCount, totalCount, tally, failures, failedCount, end);
     }
 
     /**

@@ -97,6 +97,11 @@ public sealed interface TaskFailure {
         return new Unsuccessful(key, new WriteOutcome.Rejected(failure), Optional.empty());
     }
 
+    /** Whether the write was sent and may have been applied. */
+    default boolean isUnknown() {
+        return this instanceof Unsuccessful(var _, WriteOutcome.Unknown _, var _);
+    }
+
     /** Whether the key was modified or deleted after it was read. */
     default boolean isConflict() {
         return this instanceof Unsuccessful(var _, WriteOutcome.Conflict _, var _);

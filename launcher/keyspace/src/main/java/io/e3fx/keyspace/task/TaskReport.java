@@ -8,11 +8,18 @@ import java.util.List;
  * @param doneCount the number of completed steps
  * @param totalCount the number of planned steps
  * @param applied the effects of the completed steps
- * @param failures the steps that were processed but not applied
- * @param failedCount the number of keys in the failures, including the keys of a directory that was not deleted
+ * @param failures the steps that were processed, but are not known to be applied
+ * @param failedCount the number of keys that are known to be unchanged, including those of a directory
+ * @param unknownCount the number of keys that may have been changed, counted in the same way
  */
 public record TaskReport(
-        int doneCount, int totalCount, KeyTally applied, List<TaskFailure> failures, int failedCount, End end) {
+        int doneCount,
+        int totalCount,
+        KeyTally applied,
+        List<TaskFailure> failures,
+        int failedCount,
+        int unknownCount,
+        End end) {
 
     public enum End {
         /** Every step was processed, although some may have failed. */
@@ -33,7 +40,14 @@ public record TaskReport(
 
     /** A report in which each failure is about one key. */
     public TaskReport(int doneCount, int totalCount, KeyTally applied, List<TaskFailure> failures, End end) {
-        this(doneCount, totalCount, applied, failures, failures.size(), end);
+        this(
+                doneCount,
+                totalCount,
+                applied,
+                failures,
+                (int) failures.stream().filter(failure -> !failure.isUnknown()).count(),
+                (int) failures.stream().filter(TaskFailure::isUnknown).count(),
+                end);
     }
 
     public boolean isAllDone() {

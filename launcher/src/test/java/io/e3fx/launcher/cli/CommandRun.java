@@ -30,6 +30,11 @@ public record CommandRun(int status, String out, String err) {
         return run(true, typed, environment, arguments);
     }
 
+    /** Runs a command with this text on its standard input. */
+    public static CommandRun piped(Path home, String input, String... arguments) {
+        return run(false, input, Map.of("E3FX_HOME", home.toString()), arguments);
+    }
+
     private static CommandRun run(
             boolean isTerminal, String typed, Map<String, String> environment, String... arguments) {
         ByteArrayInputStream in = new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8));

@@ -40,6 +40,7 @@ class ImportExportIT {
             confirmsReplacements();
             exportsAllOrNothing();
             reportsChangedNames();
+            copiesThroughAPipe();
 
             String pod = file(
                     "pod.env", "/registry/p='{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{\"uid\":\"1\"}}'");
@@ -54,6 +55,30 @@ class ImportExportIT {
         expect(0, "Created 2 keys", "import", file("n.env", "/n/a=1\n/n/a/b=2"));
         expect(1, "renamed", "export", folder.resolve("n.yaml").toString(), "--prefix=/n");
         expect(0, "whole keys", "export", folder.resolve("n.json").toString(), "--prefix=/n/a");
+    }
+
+    private void copiesThroughAPipe() {
+        String binary = "{\"kvs\": [{\"key\": \"L3Av/wA=\", \"value\": \"AP8=\"}], \"count\": 1}";
+        expectPiped(0, "Created 1 key", binary);
+        CommandRun export = CommandRun.of(folder, "export", "-", "--prefix=/p", "--endpoints", url);
+        assertThat(export.out()).isEqualToIgnoringWhitespace(binary);
+        assertThat(export.err()).startsWith("Exported 1 key");
+        expectPiped(0, "1 unchanged", export.out());
+        expectPiped(1, "is empty", "");
+        expectPiped(1, "--format", "piped: 1");
+        expectPiped(2, "ETCDCTL_PASSWORD", binary, "--user=u");
+        expectPiped(0, "Created 1 key", "piped: 1", "--format=yaml");
+    }
+
+    private void expectPiped(int status, String message, String input, String... options) {
+        CommandRun run = CommandRun.piped(
+                folder,
+                input,
+                Stream.concat(Stream.of("import", "-", "--endpoints", url), Stream.of(options))
+                        .toArray(String[]::new));
+        assertThat(run.err()).contains(message);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.status()).isEqualTo(status);
     }
 
     private void respectsPermissions() throws IOException {

@@ -5,6 +5,7 @@ import io.e3fx.files.Folders;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.StringWriter;
 import java.io.Writer;
@@ -64,6 +65,15 @@ public record Export(FileFormat format, char separator, Spool entries, int keyCo
         } catch (ClosedChannelException e) {
             checkInterruption();
             throw e;
+        }
+    }
+
+    /** Writes any format but a folder to a stream, and closes it. After a failure, JSON is left unfinished. */
+    public void write(OutputStream stream) throws IOException {
+        try (Writer out = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8.newEncoder()))) {
+            write(out, () -> false, _ -> {});
+        } catch (JacksonIOException e) {
+            throw e.getCause();
         }
     }
 

@@ -40,6 +40,17 @@ public enum FileFormat {
                 .or(() -> name.startsWith(".env") ? Optional.of(ENV) : Optional.empty());
     }
 
+    /** The value of {@code --format}. */
+    public String optionName() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public static Optional<FileFormat> ofOption(String name) {
+        return Stream.of(values())
+                .filter(format -> format.optionName().equalsIgnoreCase(name))
+                .findFirst();
+    }
+
     public boolean supportsTtl() {
         return this == CSV;
     }

@@ -15,6 +15,10 @@ public final class InvalidFileException extends Exception {
         DENIED,
         /** The file was modified while it was being read. Message argument: the path. */
         MODIFIED,
+        /** Standard input has no bytes. */
+        EMPTY_INPUT,
+        /** Standard input is not JSON, and no format was given. */
+        UNKNOWN_INPUT,
         /** The file cannot be read. Message arguments: the path and the system's error message. */
         UNREADABLE,
         /** The file is too large. Message arguments: the path and the limit in bytes. */

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
@@ -15,7 +16,9 @@ import tools.jackson.core.util.Separators;
 /** Writes keys as nested JSON, flat JSON, or the output of {@code etcdctl get -w json}. Stateless. */
 final class JsonFile {
 
-    private static final JsonFactory FACTORY = new JsonFactory();
+    /** After a failure, Jackson must not close the open brackets, or a part of the keys would look complete. */
+    private static final JsonFactory FACTORY =
+            JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_CONTENT).build();
 
     private JsonFile() {}
 

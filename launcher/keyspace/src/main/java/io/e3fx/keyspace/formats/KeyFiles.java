@@ -8,6 +8,8 @@ import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,21 +81,50 @@ public final class KeyFiles {
         try {
             rejectEtcdctlOutput(source);
             TextFile text = new TextFile(source);
-            entries.beginFile(text.length());
-            switch (format(file.getFileName().toString(), text)) {
-                case YAML -> YamlReader.read(checked(text, entries), separator, entries);
-                case PROPERTIES -> PropertiesFile.read(text, entries);
-                case CSV -> CsvFile.read(text, entries);
-                case ENV -> {
-                    try (BufferedReader in = text.open()) {
-                        EnvFile.read(in, entries);
-                    }
-                }
-                case NESTED_JSON, FLAT_JSON, ETCDCTL, FOLDER ->
-                    JsonReader.read(checked(text, entries), separator, entries);
-            }
+            parse(text, format(file.getFileName().toString(), text), separator, entries);
         } catch (IOException e) {
             throw UserFiles.unreadable(file, e);
+        }
+    }
+
+    /**
+     * Reads a stream of any size to its end. An empty one is rejected, because that is what a failed command pipes.
+     *
+     * @param format absent for JSON, whose truncation is always noticed
+     */
+    static void read(InputStream in, Optional<FileFormat> format, char separator, EntryCollector entries)
+            throws InvalidFileException {
+        try (TemporaryFile copy = new TemporaryFile()) {
+            OutputStream out = copy.append();
+            if (in.transferTo(out) == 0) {
+                throw new InvalidFileException(Fault.EMPTY_INPUT);
+            }
+            out.flush();
+            TextFile.Source source = () -> copy.readFrom(0);
+            rejectEtcdctlOutput(source);
+            TextFile text = new TextFile(source);
+            if (format.isEmpty() && !text.startsWith('{') && !startsWithArrayOfObjects(text)) {
+                throw new InvalidFileException(Fault.UNKNOWN_INPUT);
+            }
+            parse(text, format.orElse(FileFormat.NESTED_JSON), separator, entries);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void parse(TextFile text, FileFormat format, char separator, EntryCollector entries)
+            throws IOException, InvalidFileException {
+        entries.beginFile(text.length());
+        switch (format) {
+            case YAML -> YamlReader.read(checked(text, entries), separator, entries);
+            case PROPERTIES -> PropertiesFile.read(text, entries);
+            case CSV -> CsvFile.read(text, entries);
+            case ENV -> {
+                try (BufferedReader in = text.open()) {
+                    EnvFile.read(in, entries);
+                }
+            }
+            case NESTED_JSON, FLAT_JSON, ETCDCTL, FOLDER -> JsonReader.read(checked(text, entries), separator, entries);
         }
     }
 

@@ -1,18 +1,10 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InterruptedIOException;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,13 +36,8 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
     private final List<Run> runs = new ArrayList<>();
     private long bufferedBytes;
 
-    /**
-     * The temporary file; null until the first spill. It is not a {@code FileChannel}, because interrupting one reader
-     * would close a channel for all readers.
-     */
-    private @Nullable RandomAccessFile file;
-
-    private @Nullable Path undeleted;
+    /** Null until the first spill. */
+    private @Nullable TemporaryFile file;
 
     synchronized void add(Bytes sortKey, long rank, FileEntry entry) {
         buffer.add(new Item(sortKey, rank, entry));
@@ -68,12 +55,11 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
     }
 
     private void spill() throws IOException {
-        RandomAccessFile target = file == null ? open() : file;
+        TemporaryFile target = file == null ? new TemporaryFile() : file;
         file = target;
         buffer.sort(ORDER);
-        runs.add(new Run(target.getFilePointer(), buffer.size()));
-        // Do not close this stream, because that would close the file.
-        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(target.getFD())));
+        runs.add(new Run(target.size(), buffer.size()));
+        DataOutputStream out = new DataOutputStream(target.append());
         for (Item item : buffer) {
             write(out, item.sortKey());
             out.writeLong(item.rank());
@@ -84,20 +70,6 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         out.flush();
         buffer.clear();
         bufferedBytes = 0;
-    }
-
-    /**
-     * Opens the temporary file. Where the operating system allows it, the file is unlinked at once, so that a crash
-     * leaves no values on disk.
-     */
-    private RandomAccessFile open() throws IOException {
-        Path path = Files.createTempFile("e3fx-export", ".tmp");
-        RandomAccessFile opened = new RandomAccessFile(path.toFile(), "rw");
-        if (!path.toFile().delete()) {
-            undeleted = path;
-            path.toFile().deleteOnExit();
-        }
-        return opened;
     }
 
     private static void write(DataOutputStream out, Bytes bytes) throws IOException {
@@ -120,15 +92,8 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
 
     @Override
     public synchronized void close() {
-        try {
-            if (file != null) {
-                file.close();
-            }
-            if (undeleted != null) {
-                Files.deleteIfExists(undeleted);
-            }
-        } catch (IOException _) {
-            // Safe to ignore: the file is deleted when the JVM exits, at the latest.
+        if (file != null) {
+            file.close();
         }
     }
 
@@ -136,7 +101,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         private final PriorityQueue<Cursor> cursors = new PriorityQueue<>(
                 Comparator.comparing((Cursor cursor) -> cursor.sortKey).thenComparingLong(cursor -> cursor.rank));
 
-        Merge(RandomAccessFile file, List<Run> runs) throws IOException {
+        Merge(TemporaryFile file, List<Run> runs) throws IOException {
             for (Run run : runs) {
                 advance(new Cursor(file, run));
             }
@@ -175,8 +140,8 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         private Bytes sortKey = Bytes.EMPTY;
         private long rank;
 
-        Cursor(RandomAccessFile file, Run run) {
-            in = new DataInputStream(new BufferedInputStream(new Section(file, run.offset())));
+        Cursor(TemporaryFile file, Run run) {
+            in = new DataInputStream(file.readFrom(run.offset()));
             remaining = run.count();
         }
 
@@ -192,36 +157,6 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
             byte[] bytes = new byte[in.readInt()];
             in.readFully(bytes);
             return Bytes.of(bytes);
-        }
-    }
-
-    /** A stream over the shared file that keeps its own read position. */
-    private static final class Section extends InputStream {
-        private final RandomAccessFile file;
-        private long offset;
-
-        Section(RandomAccessFile file, long offset) {
-            this.file = file;
-            this.offset = offset;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-        }
-
-        @Override
-        public int read(byte[] into, int from, int length) throws IOException {
-            if (Thread.currentThread().isInterrupted()) {
-                throw new InterruptedIOException();
-            }
-            synchronized (file) {
-                file.seek(offset);
-                int count = file.read(into, from, length);
-                offset += Math.max(0, count);
-                return count;
-            }
         }
     }
 }

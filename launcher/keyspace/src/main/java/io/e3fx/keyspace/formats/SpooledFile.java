@@ -8,6 +8,7 @@ import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.io.File;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -35,6 +36,11 @@ public final class SpooledFile implements AutoCloseable {
     private final List<Key> listEnds;
     private long keyCount;
 
+    @FunctionalInterface
+    private interface Source {
+        void readInto(EntryCollector found) throws InvalidFileException;
+    }
+
     /** Reads a file or a folder, and treats each name in it as a complete key. Blocks. */
     public SpooledFile(Path path) throws InvalidFileException {
         this(path, "", TreePath.SLASH);
@@ -47,11 +53,22 @@ public final class SpooledFile implements AutoCloseable {
 
     /** Reads a file or a folder, with a choice of what its lists become. Blocks. */
     public SpooledFile(Path path, String directory, char separator, ListMode lists) throws InvalidFileException {
+        this(path.toString(), found -> read(path, separator, found), directory, separator, lists);
+    }
+
+    /** Reads standard input to its end. Without a format, it must be JSON. Blocks. */
+    public SpooledFile(InputStream in, Optional<FileFormat> format, String directory, char separator, ListMode lists)
+            throws InvalidFileException {
+        this("standard input", found -> KeyFiles.read(in, format, separator, found), directory, separator, lists);
+    }
+
+    private SpooledFile(String name, Source source, String directory, char separator, ListMode lists)
+            throws InvalidFileException {
         this.separator = separator;
         Losses.Collector warnings = new Losses.Collector();
         try (Spool named = new Spool()) {
             EntryCollector found = new EntryCollector(Optional.of(named), lists);
-            read(path, found);
+            source.readInto(found);
             Placement placement = Placement.of(
                     found.contents().naming(),
                     () -> StreamSupport.stream(named.spliterator(), false)
@@ -69,14 +86,14 @@ public final class SpooledFile implements AutoCloseable {
             losses = found.contents().losses().plus(warnings.losses());
         } catch (UncheckedIOException e) {
             close();
-            throw new InvalidFileException(Fault.UNREADABLE, path, String.valueOf(e.getMessage()));
+            throw new InvalidFileException(Fault.UNREADABLE, name, String.valueOf(e.getMessage()));
         } catch (InvalidFileException e) {
             close();
             throw e;
         }
     }
 
-    private void read(Path path, EntryCollector found) throws InvalidFileException {
+    private static void read(Path path, char separator, EntryCollector found) throws InvalidFileException {
         List<Long> before = version(path.toFile());
         try {
             KeyFiles.read(path, separator, found);

@@ -47,6 +47,8 @@ public final class ConnectionFlags {
     private CommandSpec command = CommandSpec.create();
     private @Nullable String typedPassword;
 
+    private boolean mayPrompt = true;
+
     /** Creates the options of a command whose requests time out after {@code defaultTimeout}. */
     public ConnectionFlags(CommandContext context, Duration defaultTimeout) {
         this.context = context;
@@ -190,8 +192,15 @@ public final class ConnectionFlags {
         }
     }
 
+    void forbidPrompt() {
+        mayPrompt = false;
+    }
+
     private Optional<Credentials> credentials() throws IOException {
         return settings.credentials(() -> {
+            if (!mayPrompt) {
+                throw invalid("cannot prompt for a password while standard input has the data: set ETCDCTL_PASSWORD");
+            }
             if (typedPassword == null) {
                 typedPassword = context.console()
                         .readPassword("Password: ", context.console().err());

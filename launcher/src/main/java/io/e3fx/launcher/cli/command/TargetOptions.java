@@ -44,6 +44,11 @@ public final class TargetOptions {
         return separator;
     }
 
+    /** Keeps a password prompt from reading standard input, which holds the command's data. */
+    public void forbidPrompt() {
+        connection.forbidPrompt();
+    }
+
     public void validate() {
         if (TreePath.SEPARATORS.indexOf(separator) < 0) {
             throw invalid("--separator must be one of " + TreePath.SEPARATORS);

@@ -87,6 +87,24 @@ public final class Console {
         return reply.equals("y") || reply.equals("yes");
     }
 
+    /** Standard output for data. Unlike {@link #out}, it throws if a write fails, and closing it has no effect. */
+    public OutputStream checkedOut() {
+        return new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                write(new byte[] {(byte) b});
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                out.write(bytes, offset, length);
+                if (isOutputClosed()) {
+                    throw new IOException("cannot write to standard output");
+                }
+            }
+        };
+    }
+
     /** Returns whether writing the output has failed, as it does on a broken pipe. */
     public boolean isOutputClosed() {
         return out.checkError();

@@ -28,6 +28,7 @@ import io.e3fx.launcher.recovery.Backup;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -36,7 +37,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,6 +54,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  e3fx export config.yaml --prefix /app",
             "  e3fx export keys.json --endpoints 10.0.0.1:2379 --user root",
+            "  e3fx export - --prefix /app --endpoints 10.0.0.1:2379 | e3fx import -",
             "  e3fx export config.yaml --file backup.db --prefix /app"
         })
 public final class ExportCommand implements Callable<Integer> {
@@ -64,7 +65,10 @@ public final class ExportCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "Output file; prompts before overwriting.")
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            description = "Output file, or - for standard output; prompts before overwriting.")
     private Path file = Path.of("");
 
     @Mixin
@@ -93,7 +97,8 @@ public final class ExportCommand implements Callable<Integer> {
             paramLabel = "FORMAT",
             description = {
                 "One of " + FORMATS + ".",
-                "The default follows the file's name; for .json, it is the first that keeps every key."
+                "The default follows the file's name; for .json, it is the first that keeps every key.",
+                "For standard output, it is etcdctl."
             })
     private Optional<String> format = Optional.empty();
 
@@ -125,7 +130,7 @@ public final class ExportCommand implements Callable<Integer> {
             throw options.invalid("specify only one of a local cluster, --endpoints and --file");
         }
         options.validate();
-        if (Backup.isChangedBy(path, file)) {
+        if (!isPiped() && Backup.isChangedBy(path, file)) {
             throw failed(file + " is the backup, or part of it: specify another output file");
         }
         try (BackupFile source = new BackupFile(context)) {
@@ -152,15 +157,17 @@ public final class ExportCommand implements Callable<Integer> {
                     ? ExportAdapter.adaptKeepingAllKeys(source, separator, FileFormat.FLAT_JSON)
                     : ExportAdapter.adapt(source, wanted, separator)) {
                 write(export);
-                context.print(List.of(String.format(
+                PrintStream messages =
+                        isPiped() ? context.console().err() : context.console().out();
+                messages.println(String.format(
                         Locale.ROOT,
                         "Exported %,d %s of %s at revision %d to %s (%s)",
                         export.keyCount(),
                         export.keyCount() == 1 ? "key" : "keys",
                         origin,
                         revision,
-                        file,
-                        name(export.format()))));
+                        isPiped() ? "standard output" : file,
+                        export.format().optionName()));
             }
         } catch (EtcdException e) {
             throw failed(e.is(EtcdException.Reason.NOT_FOUND) ? "no key starts with " + start : FailureText.of(e));
@@ -172,23 +179,24 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     private FileFormat wantedFormat() {
-        Optional<FileFormat> found = format.isEmpty()
-                ? FileFormat.ofName(String.valueOf(file.getFileName()))
-                : Stream.of(FileFormat.values())
-                        .filter(each -> name(each).equalsIgnoreCase(format.get()))
-                        .findFirst();
+        Optional<FileFormat> usual =
+                isPiped() ? Optional.of(FileFormat.ETCDCTL) : FileFormat.ofName(String.valueOf(file.getFileName()));
+        Optional<FileFormat> found = format.map(FileFormat::ofOption).orElse(usual);
         return found.orElseThrow(() -> options.invalid("unknown format: pass --format with one of " + FORMATS));
     }
 
-    private static String name(FileFormat format) {
-        return format.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    private boolean isPiped() {
+        return file.toString().equals("-");
     }
 
     private void checkFile(FileFormat wanted) throws CommandFailure, IOException {
-        if (wanted != FileFormat.FOLDER && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+        if (isPiped()) {
+            if (wanted == FileFormat.FOLDER) {
+                throw failed("cannot write a folder to standard output");
+            }
+        } else if (wanted != FileFormat.FOLDER && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             yes.confirm(context, "the contents of " + file);
-        } else if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
-                || file.toString().equals("-")) {
+        } else if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw failed("cannot replace " + file + ": specify a regular file or a new folder");
         } else if (!Files.isDirectory(file.resolveSibling("."))) {
             throw failed("the directory of " + file + " does not exist");
@@ -197,7 +205,8 @@ public final class ExportCommand implements Callable<Integer> {
 
     private void write(Export export) throws CommandFailure, IOException {
         export.losses().describe(ENGLISH).forEach(context::warn);
-        if (format.isEmpty() && export.format() == FileFormat.ETCDCTL && !prefix.isEmpty()) {
+        boolean isLastResort = format.isEmpty() && !isPiped() && export.format() == FileFormat.ETCDCTL;
+        if (isLastResort && !prefix.isEmpty()) {
             context.warn("only etcdctl's JSON fits these keys, so the names are whole keys, not relative to --prefix");
         }
         // Renaming keys requires --partial, except for a .env file, where users expect keys to become variable names.
@@ -206,8 +215,22 @@ public final class ExportCommand implements Callable<Integer> {
                 && (renames || OMITTED_KEYS.stream().anyMatch(export.losses().counts()::containsKey))) {
             throw failed("the file would be incomplete: change --prefix or --format, or accept this with --partial");
         }
+        if (isPiped()) {
+            pipe(export);
+            return;
+        }
         try (Interruption _ = new Interruption()) {
             export.write(file, _ -> {});
+        }
+    }
+
+    private void pipe(Export export) throws CommandFailure {
+        try {
+            export.write(context.console().checkedOut());
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "the export is incomplete: " + ClusterException.reason(e));
+        } catch (UncheckedIOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "the export is incomplete: " + FailureText.of(e));
         }
     }
 

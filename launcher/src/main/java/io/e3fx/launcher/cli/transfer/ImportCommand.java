@@ -11,6 +11,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.ValueSample;
 import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.SpooledFile;
@@ -70,7 +71,8 @@ public final class ImportCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "FILE",
-            description = "JSON, YAML, .env, properties or CSV file, or a folder with one file per key.")
+            description =
+                    "JSON, YAML, .env, properties or CSV file, a folder with one file per key, or - for standard input.")
     private Path file = Path.of("");
 
     @Mixin
@@ -93,6 +95,12 @@ public final class ImportCommand implements Callable<Integer> {
             paramLabel = "MODE",
             description = "What a JSON or YAML list becomes: keys (NAME/0, NAME/1; default), json (one value) or skip.")
     private ListMode lists = ListMode.KEYS;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "Format of standard input: json (default), yaml, env, properties or csv.")
+    private Optional<String> format = Optional.empty();
 
     @Option(names = "--dry-run", description = "Print the keys to create and update, and write nothing.")
     private boolean isDryRun;
@@ -132,8 +140,14 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
+        Optional<FileFormat> inputFormat = format.map(this::inputFormat);
+        if (isPiped()) {
+            options.forbidPrompt();
+        }
         Target target = options.resolve(cluster.name());
-        try (SpooledFile keys = new SpooledFile(file, prefix, options.separator(), lists);
+        try (SpooledFile keys = isPiped()
+                        ? new SpooledFile(context.console().in(), inputFormat, prefix, options.separator(), lists)
+                        : new SpooledFile(file, prefix, options.separator(), lists);
                 V3Client client = target.connect();
                 progress) {
             keys.losses().describe(ENGLISH).forEach(context::warn);
@@ -157,6 +171,25 @@ public final class ImportCommand implements Callable<Integer> {
         } catch (EtcdException | UncheckedIOException e) {
             throw rejected(FailureText.of(e));
         }
+    }
+
+    private boolean isPiped() {
+        return file.toString().equals("-");
+    }
+
+    /** Also takes the names that {@code export} has for the kinds of JSON. */
+    private FileFormat inputFormat(String name) {
+        if (!isPiped()) {
+            throw options.invalid("--format applies only to standard input; a file's name gives its format");
+        }
+        return FileFormat.ofOption(name)
+                .or(() -> FileFormat.ofName(name))
+                .filter(found -> found != FileFormat.FOLDER)
+                .orElseThrow(() -> options.invalid("--format must be json, yaml, env, properties or csv"));
+    }
+
+    private void print(String message) {
+        (isPiped() ? context.console().err() : context.console().out()).println(message);
     }
 
     private void preview(FileImport run, V3Client client, Target target)
@@ -188,13 +221,13 @@ public final class ImportCommand implements Callable<Integer> {
         if (failedCount > 0) {
             throw rejected("this user may not read or write " + failedCount + " of the keys");
         }
-        context.print(List.of("Plan for " + target.name() + ": "
+        print("Plan for " + target.name() + ": "
                 + planned.plannedText(ENGLISH).toLowerCase(Locale.ROOT)
-                + String.format(Locale.ROOT, "; %,d unchanged", unchangedCount)));
+                + String.format(Locale.ROOT, "; %,d unchanged", unchangedCount));
         checkSize();
         if (ignoredTtlCount > 0) {
-            context.print(List.of("The file gives a TTL for " + ignoredTtlCount
-                    + " of the unchanged keys, which only --set-ttls applies"));
+            print("The file gives a TTL for " + ignoredTtlCount
+                    + " of the unchanged keys, which only --set-ttls applies");
         }
         if (detachedCount > 0) {
             context.warn(detachedCount + " of the keys will be detached from their leases");
@@ -230,8 +263,8 @@ public final class ImportCommand implements Callable<Integer> {
         }
         boolean isQuotaKnown =
                 members.stream().anyMatch(member -> member.quotaBytes().isPresent());
-        context.print(List.of("Size: " + Sizes.text(size.bytes()) + " of keys and values"
-                + (isQuotaKnown ? "" : "; the cluster does not reveal its quota, so they may not fit")));
+        print("Size: " + Sizes.text(size.bytes()) + " of keys and values"
+                + (isQuotaKnown ? "" : "; the cluster does not reveal its quota, so they may not fit"));
         size.warning(ENGLISH).ifPresent(context::warn);
         Optional<String> overflow = size.overflow(members).map(found -> found.describe(ENGLISH));
         if (overflow.isPresent() && !ignoresQuota) {
@@ -247,8 +280,8 @@ public final class ImportCommand implements Callable<Integer> {
             fail(item.target().bytes() + ": permission denied");
         } else if (isDryRun) {
             progress.clear();
-            context.print(List.of((item.existing().isPresent() ? "update " : "create ")
-                    + item.target().bytes()));
+            print((item.existing().isPresent() ? "update " : "create ")
+                    + item.target().bytes());
         }
     }
 
@@ -256,8 +289,7 @@ public final class ImportCommand implements Callable<Integer> {
         try (Interruption _ = new Interruption()) {
             boolean isComplete = write(run);
             progress.clear();
-            context.print(
-                    List.of(applied.doneText(ENGLISH) + (isComplete ? "" : ", as far as the cluster has confirmed")));
+            print(applied.doneText(ENGLISH) + (isComplete ? "" : ", as far as the cluster has confirmed"));
             if (!isComplete) {
                 throw new CommandFailure(
                         ExitCode.FAILED, "the import is incomplete: --dry-run lists the remaining keys");

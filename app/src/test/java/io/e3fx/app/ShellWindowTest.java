@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.session.members.PollPace;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.node.v3.Alarm;
@@ -30,11 +31,11 @@ class ShellWindowTest extends KitWindow {
         showHome();
         assertThat(driver.count(".tab-problem")).isZero();
         cluster.member("m1").kill();
-        expectBadge("Disconnected");
+        expectBadge("Disconnected", Duration.ofSeconds(10));
         cluster.member("m1").start();
-        expectBadge("");
+        expectBadge("", PollPace.HIDDEN);
         cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
-        expectBadge("NOSPACE");
+        expectBadge("NOSPACE", PollPace.HIDDEN);
     }
 
     @Test
@@ -108,7 +109,7 @@ class ShellWindowTest extends KitWindow {
         connect();
         driver.reveal("/app/a");
         cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
-        expectBadge("NOSPACE");
+        expectBadge("NOSPACE", Duration.ofSeconds(10));
         assertThat(enabled(AppCommand.NEW_KEY, AppCommand.RENAME, AppCommand.TTL, AppCommand.EDIT, AppCommand.DELETE))
                 .containsExactly(AppCommand.EDIT, AppCommand.DELETE);
         driver.choose(AppCommand.DELETE);
@@ -143,8 +144,8 @@ class ShellWindowTest extends KitWindow {
                 .toList();
     }
 
-    private void expectBadge(String text) {
-        driver.advance(Duration.ofSeconds(30));
+    private void expectBadge(String text, Duration within) {
+        driver.advance(within);
         assertThat(driver.robot().lookup(".tab-problem").queryLabeled().getText())
                 .isEqualTo(text);
     }

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.keyspace.disk.TemporaryFile;
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Formats;

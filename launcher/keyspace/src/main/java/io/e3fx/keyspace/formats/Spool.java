@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.keyspace.disk.TemporaryFile;
 import io.e3fx.client.Bytes;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -1,4 +1,4 @@
-package io.e3fx.keyspace.formats;
+package io.e3fx.keyspace.disk;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -15,7 +15,7 @@ import java.nio.file.Path;
  * A file that only the user can read. Where the operating system allows it, the file is unlinked at once, so that a
  * crash leaves no values on disk. One thread writes it; after that any thread may read.
  */
-final class TemporaryFile implements AutoCloseable {
+public final class TemporaryFile implements AutoCloseable {
 
     private final Path path;
     private final boolean isUnlinked;
@@ -23,7 +23,7 @@ final class TemporaryFile implements AutoCloseable {
     /** Not a {@code FileChannel}, because interrupting one reader would close a channel for all readers. */
     private final RandomAccessFile file;
 
-    TemporaryFile() throws IOException {
+    public TemporaryFile() throws IOException {
         path = Files.createTempFile("e3fx-export", ".tmp");
         file = new RandomAccessFile(path.toFile(), "rw");
         isUnlinked = path.toFile().delete();
@@ -32,16 +32,16 @@ final class TemporaryFile implements AutoCloseable {
         }
     }
 
-    long size() throws IOException {
+    public long size() throws IOException {
         return file.length();
     }
 
     /** Returns a stream that the caller must flush but not close, because that would close the file. */
-    OutputStream append() throws IOException {
+    public OutputStream append() throws IOException {
         return new BufferedOutputStream(new FileOutputStream(file.getFD()));
     }
 
-    InputStream readFrom(long offset) {
+    public InputStream readFrom(long offset) {
         return new BufferedInputStream(new Section(file, offset));
     }
 

@@ -19,6 +19,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.keyspace.run.JournalFolder;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
@@ -60,12 +61,16 @@ public final class Wiring {
         Texts texts = Texts.load();
         ValueChoices choices = new ValueChoices();
         choices.wrapsProperty().set(settings.wrapping() == Settings.Wrapping.ON);
+        JournalFolder journals =
+                new JournalFolder(home.orElseGet(Wiring::userSettings).resolve("journal"));
+        executor.execute(journals::sweep);
         PageContext context = new PageContext(
                 background,
                 texts,
                 new FailureMessages(texts),
                 environment,
                 new Drafts(home.orElseGet(Wiring::userSettings).resolve("drafts"), background),
+                journals,
                 choices);
         theme = new Theme(settings.preferences().appearance());
         theme.zoomPercentProperty().set(settings.preferences().zoomPercent());

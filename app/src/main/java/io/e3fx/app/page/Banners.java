@@ -35,6 +35,8 @@ public final class Banners extends HBox {
          */
         EXPERIMENT,
         CONNECTION,
+        /** A change to many keys that was interrupted. */
+        TASK,
         HEALTH,
         /** The offer to mark a cluster as production. */
         PRODUCTION,

@@ -8,6 +8,7 @@ import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.keyspace.run.JournalFolder;
 
 /**
  * The services that every page needs. Immutable.
@@ -16,6 +17,7 @@ import io.e3fx.client.transport.Scheduler;
  * @param failureMessages describes problems
  * @param environment provides the clock, threads and network
  * @param drafts the unsaved edits
+ * @param journals the old values of tasks, for undo
  * @param choices the display options for values
  */
 public record PageContext(
@@ -24,12 +26,14 @@ public record PageContext(
         FailureMessages failureMessages,
         Environment environment,
         Drafts drafts,
+        JournalFolder journals,
         ValueChoices choices) {
 
     /** Returns a copy that uses a {@linkplain Texts#variant variant} of the texts. */
     public PageContext variant(String name) {
         Texts variant = texts.variant(name);
-        return new PageContext(background, variant, new FailureMessages(variant), environment, drafts, choices);
+        return new PageContext(
+                background, variant, new FailureMessages(variant), environment, drafts, journals, choices);
     }
 
     public Scheduler clock() {

@@ -144,13 +144,13 @@ public final class Safeguard {
      * @param what a description of the change
      */
     public void confirmIfProduction(String what, Runnable change) {
-        confirmIfProduction(what, List.of(), change);
+        confirmIfProduction(what, List.of(), 0, change);
     }
 
     /** Like {@link #confirmIfProduction(String, Runnable)}, for a change whose keys the user has not seen yet. */
-    public void confirmIfProduction(String what, List<String> keys, Runnable change) {
+    public void confirmIfProduction(String what, List<String> keys, int keyCount, Runnable change) {
         if (isProduction.get()) {
-            askTypedConfirmation(what, keys, change);
+            askTypedConfirmation(what, keys, keyCount, change);
         } else {
             change.run();
         }
@@ -269,11 +269,11 @@ public final class Safeguard {
         return texts.get(name, arguments);
     }
 
-    private void askTypedConfirmation(String what, List<String> keys, Runnable change) {
+    private void askTypedConfirmation(String what, List<String> keys, int keyCount, Runnable change) {
         Controls ui = new Controls(context.texts(), "production");
         TextField word = ui.id("word", new TextField());
         String wanted = ui.text("typed");
-        VBox names = RequestDialog.paths(keys, context.texts());
+        VBox names = RequestDialog.paths(keys, keyCount, context.texts());
         Nodes.show(names, !keys.isEmpty());
         new Form(host.window(), Icon.WARNING, context.texts(), "production")
                 .destructive()

@@ -200,12 +200,18 @@ public abstract class RequestDialog {
 
     /** Lists the first few paths, followed by the number of remaining ones. */
     public static VBox paths(List<?> paths, Texts texts) {
+        return paths(paths, paths.size(), texts);
+    }
+
+    /** Like {@link #paths(List, Texts)}, if only the first of {@code count} paths are at hand. */
+    public static VBox paths(List<?> paths, int count, Texts texts) {
         VBox lines = Nodes.column("field");
         paths.stream()
                 .limit(MAX_LISTED_PATHS)
                 .forEach(path -> lines.getChildren().add(Nodes.paragraph(path.toString(), "dialog-path")));
-        if (paths.size() > MAX_LISTED_PATHS) {
-            lines.getChildren().add(Nodes.label(texts.get("transfer.more", paths.size() - MAX_LISTED_PATHS), "remark"));
+        int more = count - lines.getChildren().size();
+        if (more > 0) {
+            lines.getChildren().add(Nodes.label(texts.get("transfer.more", more), "remark"));
         }
         return lines;
     }

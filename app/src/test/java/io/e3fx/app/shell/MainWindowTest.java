@@ -19,6 +19,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
+import io.e3fx.keyspace.run.JournalFolder;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
@@ -87,6 +88,7 @@ class MainWindowTest {
                 new FailureMessages(texts),
                 kit.environment(),
                 new Drafts(folder, background),
+                new JournalFolder(folder),
                 new ValueChoices());
         theme = new Theme(Settings.Appearance.LIGHT);
         clusters = new LocalClusters(new ClusterHome(folder), _ -> control, new ClusterTexts(texts), background);

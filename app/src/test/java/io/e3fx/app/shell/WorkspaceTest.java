@@ -34,6 +34,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.keyspace.run.JournalFolder;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -89,6 +90,7 @@ class WorkspaceTest {
                 new FailureMessages(texts),
                 kit.environment(),
                 new Drafts(folder, background),
+                new JournalFolder(folder),
                 new ValueChoices());
         KeyspaceSession.Opener opener = (feed, members, requests) -> new Session(
                 ConnectionSettings.of(UNREACHABLE).withEnvironment(kit.environment()), feed, members, requests);

@@ -106,6 +106,11 @@ public abstract class RecordedKeys extends ForwardingReads {
             }
 
             @Override
+            public boolean beforeRound(List<Mutation.Attempt> attempts, long sinceRevision) {
+                return listener.beforeRound(attempts, sinceRevision);
+            }
+
+            @Override
             public void completed(List<Mutation.Step> steps) {
                 steps.forEach(step -> writes.add(step.write()));
                 listener.completed(steps);

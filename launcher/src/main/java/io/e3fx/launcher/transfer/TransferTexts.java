@@ -29,6 +29,7 @@ public final class TransferTexts {
                         "no response, so it may have been written";
                     case TaskFailure.Blocked _ -> "permission denied";
                     case TaskFailure.Expired _ -> "expired before it was written";
+                    case TaskFailure.LogFailed failed -> "cannot use the temporary folder: " + failed.details();
                     default -> "skipped, because another client changed it during the import";
                 };
     }

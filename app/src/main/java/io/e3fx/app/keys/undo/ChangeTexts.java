@@ -13,6 +13,7 @@ import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
+import io.e3fx.keyspace.undo.LoggedEntry;
 import java.util.Comparator;
 
 /** Localized descriptions of changes, tasks and failures. Immutable. */
@@ -41,10 +42,13 @@ public final class ChangeTexts {
     }
 
     /**
-     * Returns a label that says whether the entry was undone, was partly undone or had its undo rejected; empty if none
-     * of these applies.
+     * Returns a label that says whether the entry is unfinished, was undone, was partly undone or had its undo rejected;
+     * empty if none of these applies.
      */
     String state(JournalEntry entry) {
+        if (entry instanceof LoggedEntry run && (run.isBusy() || run.summary().canContinue())) {
+            return texts.get("changes.state." + run.summary().phase());
+        }
         boolean isUndone = entry.hasAny(JournalEntry.State.UNDONE);
         boolean isDone = entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED);
         if (isUndone) {
@@ -65,6 +69,18 @@ public final class ChangeTexts {
 
     /** Summarizes the result of a task. */
     public String report(TaskReport report) {
+        return texts.join(
+                counts(report),
+                switch (report.end()) {
+                    case COMPLETE -> "";
+                    case CANCELLED -> texts.get("report.cancelled");
+                    case STOPPED -> texts.get("report.stopped");
+                    case UNKNOWN -> texts.get("report.unknown");
+                });
+    }
+
+    /** Says how many keys were changed, may have been changed, and were skipped. */
+    String counts(TaskReport report) {
         int failedCount = report.failedCount();
         int unknownCount = report.unknownCount();
         boolean isOnlyUnknown = report.end() == TaskReport.End.UNKNOWN
@@ -72,13 +88,7 @@ public final class ChangeTexts {
         return texts.join(
                 isOnlyUnknown ? "" : texts.get("report.done", report.applied().doneText(texts)),
                 unknownCount == 0 ? "" : texts.get("report.unconfirmed", unknownCount),
-                failedCount == 0 ? "" : texts.get("report.left", failedCount),
-                switch (report.end()) {
-                    case COMPLETE -> "";
-                    case CANCELLED -> texts.get("report.cancelled");
-                    case STOPPED -> texts.get("report.stopped");
-                    case UNKNOWN -> texts.get("report.unknown");
-                });
+                failedCount == 0 ? "" : texts.get("report.left", failedCount));
     }
 
     /**
@@ -97,7 +107,9 @@ public final class ChangeTexts {
     public String describeFailure(TaskFailure failure) {
         return switch (failure) {
             case TaskFailure.Unsuccessful write -> describe(write.outcome());
-            case TaskFailure.PrefixChanged _ -> texts.get("taskFailure.changed");
+            case TaskFailure.Added _ -> texts.get("taskFailure.added");
+            case TaskFailure.LogFailed failed -> texts.get("taskFailure.log." + failed.cause(), failed.details());
+            case TaskFailure.OtherHistory _ -> texts.get("taskFailure.otherHistory");
             case TaskFailure.Exists _ -> texts.get("taskFailure.exists");
             case TaskFailure.Blocked blocked -> blocked(blocked, separator, texts);
             case TaskFailure.HiddenKeysRemain _ -> texts.get("taskFailure.hidden");

@@ -26,6 +26,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.LoggedEntry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -55,6 +56,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     private final CopyCommands copies;
     private final ChangesView changesView;
     private final TasksView tasksView;
+    private final InterruptedRuns interruptedRuns;
     private final Consumer<TreePath> openTab;
     private final BorderPane pane = new BorderPane();
     private final VBox partNames = Nodes.column("pane-parts");
@@ -81,6 +83,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
                 context.failureMessages(),
                 page.session().access().separator());
         changesView = new ChangesView(changes, texts, this, new ComparisonView(context.background(), context.texts()));
+        interruptedRuns = new InterruptedRuns(page, changes, tasks, texts);
         tasksView = new TasksView(tasks, texts);
     }
 
@@ -88,6 +91,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     public void addTo(CommandTable commands, ToolPanes panes) {
         page.scope().add(changesView::close);
         page.scope().add(tasksView::close);
+        interruptedRuns.addTo(panes.banners());
         ObjectProperty<Optional<String>> undoDenial = new SimpleObjectProperty<>();
         ObjectProperty<Optional<String>> redoDenial = new SimpleObjectProperty<>();
         page.scope()
@@ -204,6 +208,11 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     @Override
     public void undoOrRedoNext(Direction direction) {
         undo.undoOrRedoNext(direction);
+    }
+
+    @Override
+    public void resume(LoggedEntry entry) {
+        undo.resume(entry);
     }
 
     /** Lets the keys of Undo and Redo change the cluster while the focus is in this list of keys or changes. */

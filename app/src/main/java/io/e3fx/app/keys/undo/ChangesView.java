@@ -11,6 +11,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
+import io.e3fx.keyspace.undo.LoggedEntry;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
@@ -39,6 +40,9 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
 
         /** Undoes the latest change, or redoes the most recently undone one. */
         void undoOrRedoNext(Direction direction);
+
+        /** Continues an interrupted or cancelled run. */
+        void resume(LoggedEntry entry);
     }
 
     private final Actions actions;
@@ -48,6 +52,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     private final EmptyState empty = new EmptyState();
     private final Button undo;
     private final Button redo;
+    private final Button resume;
     private BiPredicate<Long, Direction> isAllowed = (_, _) -> true;
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -63,6 +68,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         Controls ui = texts.controls("changes");
         undo = ui.button("undo", Icon.REVERT, () -> undoOrRedo(Direction.UNDO));
         redo = ui.button("redo", Icon.RESTART, () -> undoOrRedo(Direction.REDO));
+        resume = ui.button("continue", () -> resumable().ifPresent(actions::resume));
         details = new EntryPane(texts, actions, comparison);
         table = ui.<JournalEntry>table("table", "accessible")
                 .column("time", 95, entry -> TIME.format(entry.at().atZone(ZoneId.systemDefault())))
@@ -73,13 +79,10 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
                         (cell, entry) -> cell.setGraphic(ChangeTexts.icon(entry).view()))
                 .column("key", 260, entry -> entry.label().subject())
                 .column("count", 75, entry -> Texts.number(entry.stepCount()))
-                .column(
-                        "index",
-                        105,
-                        entry -> Texts.number(entry.items().getLast().change().modRevision()))
+                .column("index", 105, entry -> Texts.number(entry.revision()))
                 .column("state", 110, texts::state);
         Label note = Nodes.truncating(Nodes.label(ui.text("remark"), "remark", "footer-text"));
-        HBox bar = Nodes.row("tool-head", undo, redo, Nodes.spacer(), note);
+        HBox bar = Nodes.row("tool-head", undo, redo, resume, Nodes.spacer(), note);
 
         SplitPane split = Nodes.masterDetail(table, Nodes.scrolling(details), 0.6);
         setMinHeight(0);
@@ -119,6 +122,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     private void showSelected() {
         Optional<JournalEntry> selected = table.selected();
         details.show(selected);
+        Nodes.show(resume, resumable().isPresent());
         undo.setDisable(selected.filter(entry -> isAllowed.test(entry.number(), Direction.UNDO))
                 .filter(entry -> entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED))
                 .isEmpty());
@@ -145,5 +149,12 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
             details.openKey();
             press.consume();
         }
+    }
+
+    private Optional<LoggedEntry> resumable() {
+        return table.selected()
+                .filter(LoggedEntry.class::isInstance)
+                .map(LoggedEntry.class::cast)
+                .filter(entry -> entry.summary().canContinue());
     }
 }

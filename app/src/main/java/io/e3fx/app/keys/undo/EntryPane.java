@@ -115,6 +115,8 @@ public final class EntryPane extends VBox implements AutoCloseable {
         Change change = item.change();
         String state = switch (item.state()) {
             case DONE -> "";
+            case NOT_APPLIED -> ", " + texts.get("changes.state.notApplied");
+            case UNKNOWN -> ", " + texts.get("changes.state.UNSETTLED");
             case UNDONE -> ", " + texts.get("changes.state.undone");
             case REJECTED -> ", " + texts.get("changes.state.rejected");
         };

@@ -14,7 +14,7 @@ public record Task(long number, TaskLabel label, State state) {
         /**
          * The task is in progress.
          *
-         * @param totalCount the total number of steps; 0 while unknown
+         * @param totalCount the total number of steps; 0 while unknown, in which case the count is that of the logged keys
          * @param isCancelling whether cancellation was requested
          */
         record Running(int doneCount, int totalCount, boolean isCancelling) implements State {}

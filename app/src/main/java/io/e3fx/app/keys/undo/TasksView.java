@@ -152,7 +152,8 @@ public final class TasksView extends BorderPane implements AutoCloseable {
             switch (task.state()) {
                 case Task.State.Running(int done, int total, boolean isCancelling) -> {
                     progress.setProgress(total == 0 ? ProgressBar.INDETERMINATE_PROGRESS : (double) done / total);
-                    state.setText(isCancelling ? texts.get("tasks.ending") : texts.get("tasks.progress", done, total));
+                    String running = total == 0 && done > 0 ? "tasks.logging" : "tasks.progress";
+                    state.setText(isCancelling ? texts.get("tasks.ending") : texts.get(running, done, total));
                     cancel.setDisable(isCancelling);
                     picture.getChildren().setAll(new IconView(Icon.STARTING));
                 }

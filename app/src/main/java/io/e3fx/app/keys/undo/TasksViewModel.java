@@ -63,8 +63,8 @@ public final class TasksViewModel implements AutoCloseable {
         runningCount.set(watchers.size());
         Consumer<TaskReport> finish = report -> {
             watchers.remove(number);
-            runningCount.set(watchers.size());
             change(number, new State.Finished(report));
+            runningCount.set(watchers.size());
             forgetOldest();
             whenDone.accept(report);
         };
@@ -78,6 +78,18 @@ public final class TasksViewModel implements AutoCloseable {
         if (watcher != null) {
             watcher.cancelled.set(true);
             watcher.show();
+        }
+    }
+
+    /** Corrects the report of the newest task with this label whose outcome was partly unknown. */
+    void correct(TaskLabel label, TaskReport totals) {
+        for (Task task : tasks) {
+            if (task.label().equals(label)
+                    && task.state() instanceof State.Finished(var report)
+                    && report.isUncertain()) {
+                change(task.number(), new State.Finished(report.settledAs(totals)));
+                return;
+            }
         }
     }
 
@@ -135,6 +147,11 @@ public final class TasksViewModel implements AutoCloseable {
                     show();
                 });
             }
+        }
+
+        @Override
+        public void logged(int keyCount) {
+            progress(keyCount, 0);
         }
 
         void show() {

@@ -6,13 +6,14 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
-import io.e3fx.keyspace.undo.UndoRun;
+import io.e3fx.keyspace.undo.LoggedEntry;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +38,26 @@ public final class UndoCommands implements UndoViewModel.Prompts {
         changes.undoOrRedo(number, direction, this);
     }
 
+    /** Continues an interrupted or cancelled run, after the same checks as for any change. */
+    void resume(LoggedEntry entry) {
+        RunSummary run = entry.summary();
+        if (page.safeguard().allows(run.onlyDeletes(run.pass()) ? Need.DELETE : Need.PUT)) {
+            page.safeguard()
+                    .confirmIfProduction(
+                            texts.confirmation(entry.passLabel(), run.planned(run.pass())),
+                            () -> changes.resume(entry, report -> showResumed(entry, report), this));
+        }
+    }
+
+    private void showResumed(LoggedEntry entry, TaskReport report) {
+        String message = page.text("tasks.summary", texts.task(entry.passLabel()), texts.report(report));
+        if (report.isAllDone()) {
+            page.host().toast(message);
+        } else {
+            page.host().warn(texts.withReason(message, report));
+        }
+    }
+
     /** Undoes the latest change, or redoes the most recently undone one. */
     void undoOrRedoNext(Direction direction) {
         changes.undoOrRedoNext(direction, this);
@@ -59,7 +80,7 @@ public final class UndoCommands implements UndoViewModel.Prompts {
      * needlessly.
      */
     private Need need(JournalEntry entry, Direction direction) {
-        return page.availability().isOutOfSpace() && UndoRun.onlyDeletes(entry, direction) ? Need.DELETE : Need.PUT;
+        return page.availability().isOutOfSpace() && entry.onlyDeletes(direction) ? Need.DELETE : Need.PUT;
     }
 
     @Override
@@ -76,22 +97,21 @@ public final class UndoCommands implements UndoViewModel.Prompts {
         if (!page.safeguard().allows(need(entry, direction))) {
             return;
         }
-        String what =
-                texts.confirmation(new TaskLabel(activity, texts.task(entry.label())), UndoRun.tally(entry, direction));
+        String what = texts.confirmation(new TaskLabel(activity, texts.task(entry.label())), entry.tally(direction));
         char separator = page.session().access().separator();
-        List<String> keys = UndoRun.keys(entry, direction).stream()
+        List<String> keys = entry.firstKeys(direction).stream()
                 .map(key -> key.toString(separator))
                 .toList();
-        page.safeguard().confirmIfProduction(what, keys, proceed);
+        page.safeguard().confirmIfProduction(what, keys, entry.keyCount(direction), proceed);
     }
 
     @Override
     public void showResult(Direction direction, JournalEntry entry, TaskReport report) {
-        String subject = entry.single().isPresent() ? entry.label().subject() : texts.task(entry.label());
+        String subject = entry.items().size() == 1 ? entry.label().subject() : texts.task(entry.label());
         if (report.isAllDone()) {
             String done = page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", subject);
             page.host()
-                    .toast(entry.single().isPresent() ? done : page.text("tasks.summary", done, texts.report(report)));
+                    .toast(entry.items().size() == 1 ? done : page.text("tasks.summary", done, texts.report(report)));
         } else if (report.totalCount() == 1 && report.failures().size() == 1) {
             showResult(subject, report.failures().getFirst());
         } else {
@@ -120,5 +140,10 @@ public final class UndoCommands implements UndoViewModel.Prompts {
     @Override
     public void showNothingToDo(Direction direction) {
         page.host().toast(page.text(direction == Direction.UNDO ? "changes.nothingToUndo" : "changes.nothingToRedo"));
+    }
+
+    @Override
+    public void showUnfinished(JournalEntry entry) {
+        page.host().warn(page.text("changes.unfinished", texts.task(entry.label())));
     }
 }

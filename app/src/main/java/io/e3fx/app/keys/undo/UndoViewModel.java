@@ -5,6 +5,8 @@ import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.run.LogStore;
+import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.undo.Journal;
@@ -13,12 +15,17 @@ import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.JournalHolder;
 import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.undo.JournaledKeys;
+import io.e3fx.keyspace.undo.LoggedEntry;
 import io.e3fx.keyspace.undo.OwnWrites;
 import io.e3fx.keyspace.undo.UndoRun;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -26,7 +33,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
  * Tracks the changes made in this app, and undoes and redoes them. All features write keys through {@link #keys()}.
  * Confined to the FX thread.
  */
-public final class UndoViewModel {
+public final class UndoViewModel implements AutoCloseable {
 
     /** The confirmations and notifications of undo and redo. */
     public interface Prompts {
@@ -43,6 +50,9 @@ public final class UndoViewModel {
 
         /** Reports that too many tasks are running. */
         void showBusy();
+
+        /** Reports that an entry cannot be undone yet, because it is {@linkplain JournalEntry#isBusy busy}. */
+        default void showUnfinished(JournalEntry entry) {}
 
         /** Reports that there is nothing to undo or redo. */
         void showNothingToDo(Direction direction);
@@ -65,6 +75,7 @@ public final class UndoViewModel {
      */
     public UndoViewModel(
             KeyAccess cluster,
+            LogStore logs,
             TasksViewModel tasks,
             Background background,
             Scheduler clock,
@@ -72,7 +83,7 @@ public final class UndoViewModel {
         this.background = background;
         this.tasks = tasks;
         JournalLimits limits = JournalLimits.defaults();
-        journalHolder = new JournalHolder(limits, this::changed);
+        journalHolder = new JournalHolder(limits, logs, this::changed);
         journal = new ReadOnlyObjectWrapper<>(journalHolder.journal());
         keys = new JournaledKeys(
                 cluster,
@@ -114,7 +125,9 @@ public final class UndoViewModel {
     /** Undoes or redoes an entry. Does nothing while another undo or redo is running. */
     public void undoOrRedo(long number, Direction direction, Prompts prompts) {
         Optional<JournalEntry> entry = journalHolder.journal().entry(number);
-        if (!isRunning && entry.isPresent()) {
+        if (entry.filter(JournalEntry::isBusy).isPresent()) {
+            prompts.showUnfinished(entry.get());
+        } else if (!isRunning && entry.isPresent()) {
             prompts.confirm(direction, entry.get(), () -> undoOrRedo(entry.get(), direction, prompts));
         }
     }
@@ -124,7 +137,7 @@ public final class UndoViewModel {
             return;
         }
         List<TreePath> corrupt =
-                UndoRun.corruptKeys(entry, direction).stream().map(keys::locate).toList();
+                entry.corruptKeys(direction).stream().map(keys::locate).toList();
         if (corrupt.isEmpty()) {
             start(entry, direction, prompts);
         } else {
@@ -134,18 +147,52 @@ public final class UndoViewModel {
 
     private void start(JournalEntry entry, Direction direction, Prompts prompts) {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
+        start(
+                new TaskLabel(activity, entry.label().subject()),
+                access -> new UndoRun(access, entry, direction),
+                report -> prompts.showResult(direction, entry, report),
+                prompts);
+    }
+
+    /** Continues an interrupted or cancelled run. */
+    void resume(LoggedEntry entry, Consumer<TaskReport> whenDone, Prompts prompts) {
+        if (!isRunning && entry.log().summary().canContinue()) {
+            start(entry.passLabel(), access -> access.continuation(entry), whenDone, prompts);
+        }
+    }
+
+    private void start(
+            TaskLabel label, Function<JournaledKeys, Job> work, Consumer<TaskReport> whenDone, Prompts prompts) {
         isRunning = true;
         boolean isStarted = tasks.start(
-                new TaskLabel(activity, entry.label().subject()),
-                monitor -> new UndoRun(keys.withRetries(monitor::isCancelled), entry, direction).run(monitor),
+                label,
+                monitor -> work.apply(keys.withRetries(monitor::isCancelled)).run(monitor),
                 report -> {
                     isRunning = false;
-                    prompts.showResult(direction, entry, report);
+                    whenDone.accept(report);
                 });
         if (!isStarted) {
             isRunning = false;
             prompts.showBusy();
         }
+    }
+
+    /** Leaves an interrupted run as it is. It can be continued or undone until the tab is closed. */
+    void dismiss(LoggedEntry entry) {
+        background.run(entry.log()::dismiss);
+    }
+
+    /** Adds the cluster's unfinished runs to the journal. A file that cannot be read is reported on the FX thread. */
+    void recover(BiConsumer<Path, IOException> unreadable) {
+        background.run(() -> journalHolder.recover(
+                (file, failure) -> background.mailbox().post(() -> unreadable.accept(file, failure))));
+    }
+
+    /** Deletes the old values of finished tasks. Call it before the running tasks are cancelled. */
+    @Override
+    public void close() {
+        journalHolder.abandon();
+        background.run(journalHolder::close);
     }
 
     private void changed() {

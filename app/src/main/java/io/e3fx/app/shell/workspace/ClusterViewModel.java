@@ -31,6 +31,7 @@ import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.run.LogStore;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.time.InstantSource;
@@ -104,8 +105,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         leaseClock = session.isSnapshot() ? InstantSource.fixed(context.clock().instant()) : context.clock();
 
         tasks = new TasksViewModel(context.background());
+        LogStore logs = context.journals()
+                .of(
+                        () -> session.clusterId().orElse(""),
+                        String.join(",", session.access().storageKeys()));
         changes = new UndoViewModel(
-                guard.guard(session.keys()), tasks, context.background(), context.clock(), this::acceptSilent);
+                guard.guard(session.keys()), logs, tasks, context.background(), context.clock(), this::acceptSilent);
         source = new ReadOnlyObjectWrapper<>(new KeySource.Live(access()));
         keys = new KeyTreeViewModel(
                 session.access().start(),
@@ -271,6 +276,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     @Override
     public void close() {
         subscriptions.close();
+        changes.close();
         tasks.close();
         background.scheduler().start("session-close", session::close);
     }

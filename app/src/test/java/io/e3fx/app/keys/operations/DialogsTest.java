@@ -20,6 +20,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.run.JournalFolder;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.tree.FileImportPlanner;
 import io.e3fx.keyspace.tree.TreePlanner;
@@ -62,6 +63,7 @@ class DialogsTest {
             new FailureMessages(texts),
             kit.environment(),
             new Drafts(Path.of("target", "drafts"), background),
+            new JournalFolder(Path.of("target", "journal")),
             new ValueChoices());
     private Stage stage;
 

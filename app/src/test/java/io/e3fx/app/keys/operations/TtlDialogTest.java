@@ -13,6 +13,7 @@ import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.run.JournalFolder;
 import io.e3fx.keyspace.tree.TtlRun;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +43,7 @@ class TtlDialogTest {
                 new FailureMessages(texts),
                 Environment.SYSTEM,
                 new Drafts(Path.of("target", "drafts"), background),
+                new JournalFolder(Path.of("target", "journal")),
                 new ValueChoices());
         stage.setScene(new Scene(new Label("behind"), 400, 300));
         stage.show();

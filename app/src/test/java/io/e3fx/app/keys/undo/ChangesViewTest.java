@@ -15,8 +15,10 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.run.LogFile;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.LoggedEntry;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
@@ -40,7 +42,12 @@ class ChangesViewTest implements ChangesView.Actions {
 
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final UndoViewModel model = new UndoViewModel(
-            new KitKeys(kit, ApiVersion.V3), new TasksViewModel(background), background, kit.clock(), _ -> {});
+            new KitKeys(kit, ApiVersion.V3),
+            LogFile::temporary,
+            new TasksViewModel(background),
+            background,
+            kit.clock(),
+            _ -> {});
     private final List<String> taken = new ArrayList<>();
     private ChangesView view;
 
@@ -111,4 +118,7 @@ class ChangesViewTest implements ChangesView.Actions {
     private static TableView<?> table(FxRobot robot) {
         return robot.lookup("#changes-table").queryTableView();
     }
+
+    @Override
+    public void resume(LoggedEntry entry) {}
 }

@@ -1,12 +1,23 @@
 package io.e3fx.client.kv;
 
+import io.e3fx.client.Key;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The guarded writes of one operation, divided into groups. If the API has transactions, each group is applied
  * atomically. A conflict in one group does not block the others. Immutable.
  */
 public record Mutation(List<Group> groups) {
+
+    /**
+     * The maximum number of operations for which a single transaction is attempted. A larger mutation is split from the
+     * start, as is one that exceeds {@link #MAX_ATOMIC_BYTES}. That limit is 10 MiB, because etcd warns about a higher
+     * {@code --max-request-bytes} and so few clusters accept more.
+     */
+    public static final int MAX_ATOMIC_OPS = 20_000;
+
+    public static final long MAX_ATOMIC_BYTES = 10 << 20;
 
     public Mutation {
         groups = List.copyOf(groups);
@@ -43,6 +54,14 @@ public record Mutation(List<Group> groups) {
      */
     public record Step(int groupIndex, Write write, WriteOutcome outcome) {}
 
+    /**
+     * A v3 transaction that is about to be sent.
+     *
+     * @param groups the indexes of its groups
+     * @param leases the leases to which it attaches keys, including those that were granted for it
+     */
+    public record Attempt(List<Integer> groups, Map<Key, Long> leases) {}
+
     /** Receives the progress of a mutation, possibly on several threads. */
     @FunctionalInterface
     public interface Listener {
@@ -54,5 +73,15 @@ public record Mutation(List<Group> groups) {
          * read it afterwards.
          */
         default void beforeWrite(Write write) {}
+
+        /**
+         * Called before v3 transactions are sent, once the outcomes of all earlier ones have been reported.
+         *
+         * @param sinceRevision a revision that the cluster has already reached
+         * @return false to end the mutation without sending them
+         */
+        default boolean beforeRound(List<Attempt> attempts, long sinceRevision) {
+            return true;
+        }
     }
 }

@@ -41,6 +41,13 @@ public final class TemporaryFile implements AutoCloseable {
         return new BufferedOutputStream(new FileOutputStream(file.getFD()));
     }
 
+    public void write(long offset, byte[] bytes) throws IOException {
+        synchronized (file) {
+            file.seek(offset);
+            file.write(bytes);
+        }
+    }
+
     public InputStream readFrom(long offset) {
         return new BufferedInputStream(new Section(file, offset));
     }

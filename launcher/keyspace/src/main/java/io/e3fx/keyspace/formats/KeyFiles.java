@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.keyspace.disk.TemporaryFile;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.disk.TemporaryFile;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.os.NativeText;

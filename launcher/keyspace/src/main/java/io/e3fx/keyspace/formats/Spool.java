@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.keyspace.disk.TemporaryFile;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.disk.TemporaryFile;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -12,6 +12,7 @@ import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -318,5 +319,26 @@ public record Plan(
                 && unreadable.files().isEmpty()
                 && unrenewedCount() == 0
                 && leasesNeedingConsent().isEmpty();
+    }
+
+    public Iterable<PlanItem<KeyEntry>> putsInWriteOrder() {
+        return puts().stream()
+                .sorted(Comparator.<PlanItem<KeyEntry>>comparingInt(
+                                item -> isVacated(item) ? item.target().bytes().size() : 0)
+                        .thenComparing(item -> item.source().lease() == 0
+                                ? item.source().expiration().orElse(Instant.MAX)
+                                : Instant.MAX))
+                .toList();
+    }
+
+    public boolean isVacated(PlanItem<KeyEntry> item) {
+        return kind == Kind.MOVE
+                && targets instanceof Targets.Flat
+                && item.existing().isPresent()
+                && puts().stream().anyMatch(o -> o.source().key().equals(item.target()));
+    }
+
+    public List<Write.DeletePrefix> movedDirectories() {
+        return List.of();
     }
 }

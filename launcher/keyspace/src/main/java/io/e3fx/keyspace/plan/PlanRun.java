@@ -3,22 +3,19 @@ package io.e3fx.keyspace.plan;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.BoundedEntries;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
-import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.keyspace.destination.Destination;
-import io.e3fx.keyspace.destination.Destination.Step;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
+import io.e3fx.keyspace.run.LoggedRun;
+import io.e3fx.keyspace.run.Step;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -27,15 +24,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.stream.Collectors;
 
 /**
  * Applies the puts of a plan and then its deletes. Each key gets one group of writes: a put of the target and, for a
@@ -62,57 +56,83 @@ public final class PlanRun implements Job {
         if (plan.isStopped()) {
             task.stop();
         }
-        if (plan.hasTargets()) {
-            put(task);
+        if (task.hasTransactions()) {
+            LoggedRun.run(keys, destination.bulk(), task, run -> log(run, task));
+            return task.report();
         }
-        if (!plan.deletes().isEmpty() && task.report().end() == TaskReport.End.COMPLETE) {
-            delete(plan.deletes(), task);
+        if (plan.hasTargets()) {
+            putWithoutTransactions(task);
+        }
+        if (task.report().end() == TaskReport.End.COMPLETE) {
+            deleteWithoutTransactions(task);
         }
         return task.report();
     }
 
-    private void put(MutationTask task) {
+    private void log(LoggedRun run, MutationTask task) throws EtcdException, InterruptedException {
+        Instant now = clock.instant();
+        if (plan.onExisting() == OnExisting.STOP) {
+            run.stopAtExistingKey();
+        }
+        for (PlanItem<KeyEntry> item : plan.putsInWriteOrder()) {
+            if (item.targetState() != TargetState.SAME && !skips(item, now, task) && !plan.isStopped()) {
+                run.add(new Step(item.source().key(), edits(item, now)));
+            }
+        }
+        // This only reports the TTLs of v2 directories, which v3 cannot store.
+        var _ = plan.targets()
+                .otherSteps(
+                        new Destination.Puts(List.of(), List.of(), isMove(), source -> ttl(source, now)), task::skip);
+        plan.movedDirectories().forEach(run::addMoved);
+        run.addDeletes(plan.deletes());
+    }
+
+    private void putWithoutTransactions(MutationTask task) {
         Instant now = clock.instant();
         List<PlanItem<KeyEntry>> sent = new ArrayList<>();
         List<PlanItem<KeyEntry>> skipped = new ArrayList<>();
-        for (PlanItem<KeyEntry> item : plan.puts()) {
+        for (PlanItem<KeyEntry> item : plan.putsInWriteOrder()) {
             if (item.targetState() != TargetState.SAME) {
-                Optional<TaskFailure> blocker = blocker(item, now);
-                blocker.ifPresent(task::skip);
-                (blocker.isPresent() ? skipped : sent).add(item);
+                (skips(item, now, task) ? skipped : sent).add(item);
             }
         }
-        boolean isMove = plan.kind() == Plan.Kind.MOVE;
-        // In a move, one key's target may be another key's source. Overwrite such a key only after its old value has
-        // been moved successfully.
-        Set<Key> vacated = isMove && task.hasTransactions()
-                ? plan.puts().stream().map(item -> item.source().key()).collect(Collectors.toSet())
-                : Set.of();
-        sent.sort(Comparator.<PlanItem<KeyEntry>>comparingInt(item ->
-                        vacated.contains(item.target()) ? item.target().bytes().size() : 0)
-                // Then sort by expiry, earliest first. The remaining TTLs are computed only once, at the start, so any
-                // delay in writing a key extends its life.
-                .thenComparing(item ->
-                        item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
-        Destination.Puts puts = new Destination.Puts(sent, skipped, isMove, source -> ttl(source, now));
-        List<Step> steps = new ArrayList<>(plan.targets().otherSteps(puts, task::skip));
+        Destination.Puts puts = new Destination.Puts(sent, skipped, isMove(), source -> ttl(source, now));
+        List<Destination.Step> steps = new ArrayList<>(plan.targets().otherSteps(puts, task::skip));
         for (PlanItem<KeyEntry> item : sent) {
-            KeyEntry source = item.source();
-            Guard guard = vacated.contains(item.target())
-                    ? Guard.ABSENT
-                    : item.existing().map(KeyEntry::unchangedGuard).orElse(Guard.ABSENT);
-            Write put = new Write.Put(
-                    item.target(),
-                    source.value().orElse(Bytes.EMPTY),
-                    plan.keepsTtl(item)
-                            ? keptTtl(item.existing().orElseThrow(), now)
-                            : ttl(source, now).orElseThrow(),
-                    guard);
-            steps.add(new Step(item, isMove ? Group.of(put, source.deleteIfUnchanged()) : Group.of(put)));
+            steps.add(new Destination.Step(
+                    item,
+                    new Group(edits(item, now).stream().map(Step.Edit::write).toList())));
         }
         task.apply(
-                steps.stream().map(Step::group).toList(),
+                steps.stream().map(Destination.Step::group).toList(),
                 failed -> report(steps.get(failed.groupIndex()).item().source(), failed, task));
+    }
+
+    private List<Step.Edit> edits(PlanItem<KeyEntry> item, Instant now) {
+        KeyEntry source = item.source();
+        // In a move, one key's target may be another key's source. It is written only after that has been moved.
+        Optional<KeyEntry> replaced = plan.isVacated(item) ? Optional.empty() : item.existing();
+        Step.Edit put = new Step.Edit(
+                new Write.Put(
+                        item.target(),
+                        source.value().orElse(Bytes.EMPTY),
+                        plan.keepsTtl(item)
+                                ? keptTtl(item.existing().orElseThrow(), now)
+                                : ttl(source, now).orElseThrow(),
+                        replaced.map(KeyEntry::unchangedGuard).orElse(Guard.ABSENT)),
+                replaced);
+        return isMove() ? List.of(put, Step.Edit.deleting(source)) : List.of(put);
+    }
+
+    private boolean isMove() {
+        return plan.kind() == Plan.Kind.MOVE;
+    }
+
+    /** Returns whether a key cannot be written, and if so tells the task why. */
+    private boolean skips(PlanItem<KeyEntry> item, Instant now, MutationTask task) {
+        Optional<TaskFailure> blocker = blocker(item, now);
+        blocker.ifPresent(task::skip);
+        return blocker.isPresent();
     }
 
     /** Returns the reason to skip a key, if any. */
@@ -163,135 +183,38 @@ public final class PlanRun implements Job {
     }
 
     private void report(Stored source, Mutation.Step failed, MutationTask task) {
-        Optional<TaskFailure> failure = failed.outcome().isLeaseGone()
-                ? Optional.of(new TaskFailure.Expired(source.key()))
-                : destination.failure(failed, failed.write().isDelete() ? Optional.empty() : Optional.of(source));
+        Optional<TaskFailure> failure =
+                destination.failure(failed, failed.write().isDelete() ? Optional.empty() : Optional.of(source));
         failure.ifPresentOrElse(task::fail, task::completeStep);
         if (failure.filter(TaskFailure.Exists.class::isInstance).isPresent() && plan.onExisting() == OnExisting.STOP) {
             task.stop();
         }
     }
 
-    /**
-     * Applies the deletes. A guarded prefix delete conflicts if a key under the prefix was written after the preview.
-     * Such a delete is retried key by key.
-     */
-    private void delete(List<Write> deletes, MutationTask task) {
-        List<Write.DeletePrefix> modified = new ArrayList<>();
-        task.apply(deletes.stream().map(Group::of).toList(), keyCounts(deletes, task), failed -> {
-            if (deletes.get(failed.groupIndex()) instanceof Write.DeletePrefix prefix
-                    && prefix.isGuarded()
-                    && failed.outcome() instanceof WriteOutcome.Conflict) {
-                modified.add(prefix);
-            } else {
-                task.fail(MutationTask.failure(failed, Optional.empty()));
+    private void deleteWithoutTransactions(MutationTask task) {
+        List<Group> groups = new ArrayList<>();
+        Map<Key, Integer> keyCounts = new HashMap<>();
+        for (Write delete : plan.deletes()) {
+            groups.add(Group.of(delete));
+            if (delete instanceof Write.DeletePrefix prefix) {
+                keyCount(prefix, task).ifPresent(count -> keyCounts.put(prefix.key(), count));
             }
-        });
-        if (!modified.isEmpty()) {
-            try {
-                delete(
-                        destination.bulk().map(modified, prefix -> split(prefix, task)).stream()
-                                .flatMap(List::stream)
-                                .toList(),
-                        task);
-            } catch (InterruptedException _) {
-                interrupted(task);
-            }
+        }
+        if (!groups.isEmpty()) {
+            task.apply(groups, keyCounts, failed -> task.fail(MutationTask.failure(failed, Optional.empty())));
         }
     }
 
-    private Map<Key, Integer> keyCounts(List<Write> deletes, MutationTask task) {
-        List<Write.DeletePrefix> prefixes = deletes.stream()
-                .filter(Write.DeletePrefix.class::isInstance)
-                .map(Write.DeletePrefix.class::cast)
-                .toList();
-        Map<Key, Integer> counts = new HashMap<>();
+    /** Without a count, the report lists the prefix as one directory. */
+    private OptionalInt keyCount(Write.DeletePrefix prefix, MutationTask task) {
         try {
-            List<OptionalInt> found = destination.bulk().map(prefixes, prefix -> keyCount(prefix, task));
-            for (int i = 0; i < prefixes.size(); i++) {
-                if (found.get(i).isPresent()) {
-                    counts.put(prefixes.get(i).key(), found.get(i).getAsInt());
-                }
-            }
-        } catch (InterruptedException _) {
-            interrupted(task);
-        }
-        return counts;
-    }
-
-    private OptionalInt keyCount(Write.DeletePrefix prefix, MutationTask task) throws InterruptedException {
-        try {
-            checkRunning(task);
-            return OptionalInt.of(destination.count(prefix, _ -> checkRunning(task)));
+            task.checkRunning();
+            return OptionalInt.of(destination.count(prefix, _ -> task.checkRunning()));
         } catch (EtcdException | CancellationException _) {
-            // Continue without a key count. The report then lists the prefix as one directory.
+            return OptionalInt.empty();
+        } catch (InterruptedException _) {
+            task.interrupted();
             return OptionalInt.empty();
         }
-    }
-
-    /**
-     * Splits a prefix delete into one delete per key. Keys that have changed since the preview are reported as failures
-     * instead. Returns no deletes if the keys under the prefix exceed the read limits.
-     */
-    private List<Write> split(Write.DeletePrefix prefix, MutationTask task) {
-        List<KeyEntry> current = currentKeys(prefix, task);
-        if (!current.isEmpty()) {
-            task.dropStep();
-        }
-        List<Write> deletes = new ArrayList<>();
-        for (KeyEntry key : current) {
-            if (key.modRevision() <= prefix.maxRevision().orElseThrow()) {
-                deletes.add(key.deleteIfUnchanged());
-            } else {
-                task.skip(TaskFailure.conflict(key.key(), Optional.empty(), Optional.of(key)));
-            }
-        }
-        return deletes;
-    }
-
-    /**
-     * Reads the keys under a prefix that was modified after the preview. If there are none or they cannot be read,
-     * reports a failure to the task and returns an empty list.
-     */
-    private List<KeyEntry> currentKeys(Write.DeletePrefix prefix, MutationTask task) {
-        Key key = prefix.key();
-        try {
-            BoundedEntries<KeyEntry> found = new BoundedEntries<>(limits.readBounds(), _ -> checkRunning(task));
-            KeyValues reads = destination.bulk().keys();
-            Scan.Coverage coverage = reads.scan(Scan.withValues(prefix.prefix()), found.withoutTtls());
-            boolean isWholeKeyspace = prefix.prefix().isEmpty();
-            for (KeyEntry entry : reads.readAll(isWholeKeyspace ? List.of() : List.of(key))) {
-                found.entry(entry);
-            }
-            if (found.entries().isEmpty()) {
-                boolean isGone = !isWholeKeyspace && coverage.unreadable().isEmpty();
-                task.fail(isGone ? TaskFailure.gone(key) : new TaskFailure.PrefixChanged(key));
-            }
-            return found.entries();
-        } catch (TooLargeException _) {
-            task.fail(new TaskFailure.PrefixChanged(key));
-        } catch (EtcdException failure) {
-            task.fail(TaskFailure.rejected(key, failure));
-        } catch (CancellationException _) {
-            // The task was stopped or cancelled, which its report already shows.
-        } catch (InterruptedException _) {
-            interrupted(task);
-        }
-        return List.of();
-    }
-
-    /**
-     * Throws if the task was stopped or cancelled, which aborts the current read. Reads must check for this, because
-     * cancelling does not interrupt the thread. An interrupt could leave the outcome of a write unknown.
-     */
-    private static void checkRunning(MutationTask task) {
-        if (task.shouldStop()) {
-            throw new CancellationException();
-        }
-    }
-
-    private static void interrupted(MutationTask task) {
-        Thread.currentThread().interrupt();
-        task.stop();
     }
 }

@@ -11,6 +11,9 @@ public interface Job {
 
         /** Reports the number of completed steps. The total may grow. */
         void progress(int doneCount, int totalCount);
+
+        /** Reports how many keys have been logged, which precedes the first write. */
+        default void logged(int keyCount) {}
     }
 
     /** Runs the job and blocks until it has finished. */

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +24,11 @@ import java.util.stream.Collectors;
  * step is a group of writes, such as the move of one key; otherwise it is a single write. Thread-safe.
  */
 public final class MutationTask {
+
+    /** Further failures are only counted, because each may hold two values. */
+    private static final int MAX_LISTED_FAILURES = 10_000;
+
+    private static final long MAX_LISTED_BYTES = 16 << 20;
 
     private final KeyValues keys;
     private final Job.Monitor monitor;
@@ -33,6 +38,9 @@ public final class MutationTask {
     private KeyTally tally = KeyTally.NONE;
     private int doneCount;
     private int totalCount;
+    private int failedCount;
+    private int unknownCount;
+    private long listedBytes;
     private volatile boolean isStopped;
 
     public MutationTask(KeyValues keys, Job.Monitor monitor, int maxInFlight) {
@@ -120,9 +128,48 @@ public final class MutationTask {
     }
 
     /** Reports why a step was not done. */
-    public synchronized void fail(TaskFailure failure) {
-        failures.add(failure);
+    public void fail(TaskFailure failure) {
+        fail(failure, Math.max(1, keyCounts.getOrDefault(failure.key(), 1)));
+    }
+
+    /** Reports a failure that affects this many keys. */
+    public synchronized void fail(TaskFailure failure, int keyCount) {
+        boolean explainsTheEnd = failure.isUnknown() ? unknownCount == 0 : failure.isFatal() && !isStopped;
+        if (explainsTheEnd || (failures.size() < MAX_LISTED_FAILURES && listedBytes < MAX_LISTED_BYTES)) {
+            failures.add(failure);
+            listedBytes += valueBytes(failure);
+        }
+        if (failure.isUnknown()) {
+            unknownCount += keyCount;
+        } else {
+            failedCount += keyCount;
+        }
         isStopped |= failure.isFatal();
+    }
+
+    private static long valueBytes(TaskFailure failure) {
+        if (!(failure instanceof TaskFailure.Unsuccessful(var _, var outcome, var wanted))) {
+            return 0;
+        }
+        Optional<Stored> found =
+                outcome instanceof WriteOutcome.Conflict conflict ? conflict.current() : Optional.empty();
+        return wanted.map(Stored::valueBytes).orElse(0L)
+                + found.map(Stored::valueBytes).orElse(0L);
+    }
+
+    /** Adds steps that the caller applies itself to the total. */
+    public void expect(int stepCount) {
+        updateProgress(0, stepCount);
+    }
+
+    /** Reports steps that the caller has applied. */
+    public void complete(int stepCount, KeyTally effects) {
+        add(effects);
+        updateProgress(stepCount, 0);
+    }
+
+    public Job.Monitor monitor() {
+        return monitor;
     }
 
     public void completeStep() {
@@ -144,26 +191,28 @@ public final class MutationTask {
         return isStopped || monitor.isCancelled();
     }
 
+    /**
+     * Throws if the task was stopped or cancelled, which aborts the current read. Reads must check for this, because
+     * cancelling does not interrupt the thread. An interrupt could leave the outcome of a write unknown.
+     */
+    public void checkRunning() {
+        if (shouldStop()) {
+            throw new CancellationException();
+        }
+    }
+
+    /** Stops the task after an {@link InterruptedException}, and restores the interrupt status. */
+    public void interrupted() {
+        Thread.currentThread().interrupt();
+        stop();
+    }
+
     /** Returns a report of the steps so far. */
     public synchronized TaskReport report() {
         TaskReport.End end = isStopped
                 ? TaskReport.End.STOPPED
                 : monitor.isCancelled() && doneCount < totalCount ? TaskReport.End.CANCELLED : TaskReport.End.COMPLETE;
-        return new TaskReport(
-                doneCount,
-                totalCount,
-                tally,
-                failures,
-                keyCount(failure -> !failure.isUnknown()),
-                keyCount(TaskFailure::isUnknown),
-                end);
-    }
-
-    private synchronized int keyCount(Predicate<TaskFailure> isCounted) {
-        return failures.stream()
-                .filter(isCounted)
-                .mapToInt(failure -> Math.max(1, keyCounts.getOrDefault(failure.key(), 1)))
-                .sum();
+        return new TaskReport(doneCount, totalCount, tally, failures, failedCount, unknownCount, end);
     }
 
     /**

@@ -28,11 +28,24 @@ public sealed interface TaskFailure {
         }
     }
 
+    /** The key was added to a deleted or moved directory after the preview, and so it stays. */
+    record Added(Key key) implements TaskFailure {}
+
     /**
-     * A prefix was not deleted, because keys under it were modified after they were read. The task also could not fall
-     * back to deleting the unmodified keys one by one.
+     * The task stopped, because its log on disk could not be written or read.
+     *
+     * @param details the folder and, if there is one, the system's message
      */
-    record PrefixChanged(Key key) implements TaskFailure {}
+    record LogFailed(Key key, Cause cause, String details) implements TaskFailure {
+        public enum Cause {
+            NO_SPACE,
+            TOO_LARGE,
+            OTHER
+        }
+    }
+
+    /** The cluster does not have the history in which the interrupted task ran. */
+    record OtherHistory(Key key) implements TaskFailure {}
 
     /** A key or directory with that name already exists. */
     record Exists(Key key) implements TaskFailure {}
@@ -111,6 +124,9 @@ public sealed interface TaskFailure {
      * Whether the remaining keys would fail too, for example because the cluster is unreachable or its ID has changed.
      */
     default boolean isFatal() {
+        if (this instanceof LogFailed || this instanceof OtherHistory) {
+            return true;
+        }
         return this instanceof Unsuccessful(var _, WriteOutcome.Rejected(var failure), var _)
                 && !(failure instanceof RejectedException);
     }

@@ -8,7 +8,7 @@ import java.util.List;
  * @param doneCount the number of completed steps
  * @param totalCount the number of planned steps
  * @param applied the effects of the completed steps
- * @param failures the steps that were processed, but are not known to be applied
+ * @param failures the steps that were processed, but are not known to be applied; of very many, only the first
  * @param failedCount the number of keys that are known to be unchanged, including those of a directory
  * @param unknownCount the number of keys that may have been changed, counted in the same way
  */
@@ -51,6 +51,24 @@ public record TaskReport(
     }
 
     public boolean isAllDone() {
-        return end == End.COMPLETE && failures.isEmpty();
+        return end == End.COMPLETE && failures.isEmpty() && failedCount + unknownCount == 0;
+    }
+
+    public boolean isUncertain() {
+        return unknownCount > 0 || end == End.UNKNOWN;
+    }
+
+    /** Returns the totals that were found later, with those failures of this report that are still true. */
+    public TaskReport settledAs(TaskReport totals) {
+        return new TaskReport(
+                totals.doneCount,
+                totals.totalCount,
+                totals.applied,
+                failures.stream()
+                        .filter(failure -> !failure.isUnknown() && !failure.isFatal())
+                        .toList(),
+                totals.failedCount,
+                totals.unknownCount,
+                totals.end);
     }
 }

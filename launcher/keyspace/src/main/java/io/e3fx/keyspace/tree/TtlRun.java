@@ -3,6 +3,7 @@ package io.e3fx.keyspace.tree;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.BulkReads;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
@@ -12,6 +13,8 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.run.LoggedRun;
+import io.e3fx.keyspace.run.Step;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -51,6 +54,8 @@ public final class TtlRun implements Job {
         QUIET
     }
 
+    private static final int BATCH_KEYS = 4096;
+
     private final KeyAccess keys;
     private final List<TreePath> targets;
     private final Change change;
@@ -76,10 +81,14 @@ public final class TtlRun implements Job {
     @Override
     public TaskReport run(Monitor monitor) {
         MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
-        List<Stored> nodes = read(task);
-        task.apply(
-                nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
-                failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
+        if (task.hasTransactions()) {
+            LoggedRun.run(keys, keys.inBulk(), task, run -> log(run, task));
+        } else {
+            List<Stored> nodes = read(targets, task);
+            task.apply(
+                    nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
+                    failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
+        }
         TaskReport report = task.report();
         // A task that was cancelled while reading its targets can still report COMPLETE. Detect this by the targets
         // that are missing from the report's total.
@@ -89,31 +98,40 @@ public final class TtlRun implements Job {
                 targets.size(),
                 report.applied(),
                 report.failures(),
+                report.failedCount(),
+                report.unknownCount(),
                 wasCancelled ? TaskReport.End.CANCELLED : report.end());
     }
 
+    private void log(LoggedRun run, MutationTask task) {
+        for (int from = 0; from < targets.size() && !task.shouldStop(); from += BATCH_KEYS) {
+            for (Stored node : read(targets.subList(from, Math.min(targets.size(), from + BATCH_KEYS)), task)) {
+                run.add(Step.of(new Step.Edit(request(node), Optional.of((KeyEntry) node))));
+            }
+        }
+    }
+
     /** Reads the targets, and reports those that cannot be changed to the task. */
-    private List<Stored> read(MutationTask task) {
+    private List<Stored> read(List<TreePath> paths, MutationTask task) {
         BulkReads<KeyAccess> bulk = keys.inBulk();
         Map<TreePath, Stored> found = new ConcurrentHashMap<>();
         try {
             // Only an extension needs the current TTLs, which prefetched keys lack.
-            SelectedNodes selected =
-                    SelectedNodes.prefetch(bulk, change instanceof Change.Extend ? List.of() : targets);
+            SelectedNodes selected = SelectedNodes.prefetch(bulk, change instanceof Change.Extend ? List.of() : paths);
             if (task.hasTransactions()) {
-                var _ = bulk.map(targets, target -> !task.shouldStop() && read(selected, target, task, found));
+                var _ = bulk.map(paths, target -> !task.shouldStop() && read(selected, target, task, found));
             } else {
                 InFlight.each(
                         clock,
-                        targets,
+                        paths,
                         limits.requestsInFlight(),
                         task::shouldStop,
                         target -> read(selected, target, task, found));
             }
         } catch (InterruptedException _) {
-            interrupted(task);
+            task.interrupted();
         }
-        return targets.stream().map(found::get).filter(Objects::nonNull).toList();
+        return paths.stream().map(found::get).filter(Objects::nonNull).toList();
     }
 
     /** Adds the target to {@code found} if it can be changed, and returns whether it can. */
@@ -126,14 +144,9 @@ public final class TtlRun implements Job {
         } catch (EtcdException failure) {
             task.skip(TaskFailure.rejected(target.key(), failure));
         } catch (InterruptedException _) {
-            interrupted(task);
+            task.interrupted();
         }
         return found.containsKey(target);
-    }
-
-    private static void interrupted(MutationTask task) {
-        Thread.currentThread().interrupt();
-        task.stop();
     }
 
     private Optional<TaskFailure> blocker(KeyNode node) {

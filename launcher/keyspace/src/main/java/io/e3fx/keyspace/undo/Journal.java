@@ -1,6 +1,9 @@
 package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.kv.Stored;
+import io.e3fx.keyspace.run.Pass;
+import io.e3fx.keyspace.run.RunLog;
+import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.v2.NodeVersion;
 import java.util.List;
@@ -20,7 +23,11 @@ public final class Journal {
 
     public enum Direction {
         UNDO,
-        REDO
+        REDO;
+
+        Pass pass() {
+            return this == UNDO ? Pass.UNDO : Pass.REDO;
+        }
     }
 
     private final JournalLimits limits;
@@ -56,10 +63,10 @@ public final class Journal {
         return position < 0 ? Optional.empty() : Optional.of(entries.get(position));
     }
 
-    /** Returns the newest entry that has a change left to undo. Changes whose undo has failed do not count. */
+    /** Returns the newest entry that has or may have a change to undo. Changes whose undo has failed do not count. */
     public Optional<JournalEntry> nextUndo() {
         for (int i = entries.size() - 1; i >= 0; i--) {
-            if (entries.get(i).hasAny(JournalEntry.State.DONE)) {
+            if (entries.get(i).hasAny(JournalEntry.State.DONE) || entries.get(i).isBusy()) {
                 return Optional.of(entries.get(i));
             }
         }
@@ -83,18 +90,55 @@ public final class Journal {
     /** Appends changes to an entry, creating the entry if necessary, and clears the redo stack. */
     Journal record(long number, TaskLabel label, List<JournalEntry.Item> done) {
         int position = position(number);
-        PVector<JournalEntry> next;
-        if (position >= 0) {
-            next = entries.with(position, entries.get(position).plus(done));
-        } else {
-            int at = entries.size();
-            while (at > 0 && entries.get(at - 1).number() > number) {
-                at--;
-            }
-            next = entries.plus(at, JournalEntry.of(number, label, done));
-        }
+        PVector<JournalEntry> next =
+                entriesWith(position >= 0 ? held(position).plus(done) : HeldEntry.of(number, label, done));
         long size = done.stream().mapToLong(item -> item.change().size()).sum();
         return new Journal(limits, next, TreePVector.empty(), restored, sizeBytes + size).trimmed();
+    }
+
+    /** Adds or updates the entry of a log. A further change clears the redo stack. */
+    Journal record(LoggedEntry entry) {
+        Optional<JournalEntry> former = entry(entry.number());
+        RunSummary summary = entry.summary();
+        boolean hasGrown =
+                entry.stepCount() > former.map(JournalEntry::stepCount).orElse(0);
+        PVector<Long> stack = hasGrown ? TreePVector.empty() : undone.minus((Object) entry.number());
+        boolean isRedoRejected = summary.pass() == Pass.REDO && summary.phase() == RunSummary.Phase.COMPLETE;
+        if (entry.hasAny(JournalEntry.State.UNDONE) && !isRedoRejected) {
+            stack = stack.plus(entry.number());
+        }
+        return new Journal(
+                        limits, entriesWith(entry), stack, restored, sizeBytes + (former.isEmpty() ? size(entry) : 0))
+                .trimmed();
+    }
+
+    private PVector<JournalEntry> entriesWith(JournalEntry entry) {
+        int position = position(entry.number());
+        if (position >= 0) {
+            return entries.with(position, entry);
+        }
+        int at = entries.size();
+        while (at > 0 && entries.get(at - 1).number() > entry.number()) {
+            at--;
+        }
+        return entries.plus(at, entry);
+    }
+
+    /** Returns the entries whose keys are on disk, oldest first. */
+    public List<LoggedEntry> logged() {
+        return entries.stream()
+                .filter(LoggedEntry.class::isInstance)
+                .map(LoggedEntry.class::cast)
+                .toList();
+    }
+
+    private HeldEntry held(int position) {
+        return (HeldEntry) entries.get(position);
+    }
+
+    /** Records that {@code now} stands in for {@code past}, as in {@link #current}. */
+    Journal markRestored(Stored past, Stored now) {
+        return new Journal(limits, entries, undone, restored.plus(NodeVersion.of(past), now), sizeBytes);
     }
 
     /**
@@ -112,7 +156,7 @@ public final class Journal {
         PMap<NodeVersion, Stored> versions =
                 past.isPresent() && now.isPresent() ? restored.plus(NodeVersion.of(past.get()), now.get()) : restored;
         JournalEntry.State state = direction == Direction.UNDO ? JournalEntry.State.UNDONE : JournalEntry.State.DONE;
-        JournalEntry entry = entries.get(position).with(item, state);
+        JournalEntry entry = held(position).with(item, state);
         PVector<Long> stack = undone.minus((Object) number);
         return new Journal(
                 limits,
@@ -131,29 +175,55 @@ public final class Journal {
         if (direction == Direction.REDO) {
             return new Journal(limits, entries, undone.minus((Object) number), restored, sizeBytes);
         }
-        JournalEntry entry = entries.get(position);
+        HeldEntry entry = held(position);
         for (int item : items) {
             entry = entry.with(item, JournalEntry.State.REJECTED);
         }
         return new Journal(limits, entries.with(position, entry), undone, restored, sizeBytes);
     }
 
+    /** Evicts the oldest entries, but neither the newest one nor an unfinished run. */
     private Journal trimmed() {
-        PVector<JournalEntry> retained = entries;
-        PVector<Long> stack = undone;
+        Journal retained = this;
+        for (int i = 0; i < entries.size() - 1 && retained.exceedsLimits(); i++) {
+            if (!(entries.get(i) instanceof LoggedEntry run && run.summary().isUnfinished())) {
+                retained = retained.without(entries.get(i).number());
+            }
+        }
+        return retained;
+    }
+
+    private boolean exceedsLimits() {
+        return entries.size() > limits.maxEntries()
+                || sizeBytes > limits.maxBytes()
+                || logged().stream()
+                                .mapToLong(entry -> entry.summary().fileBytes())
+                                .sum()
+                        > RunLog.MAX_BYTES;
+    }
+
+    /** Estimates the memory of a log. It is capped, so that the next few changes never evict even the largest run. */
+    private long size(LoggedEntry entry) {
+        return Math.min((long) Long.BYTES * entry.summary().count(_ -> true), limits.maxBytes() / 5);
+    }
+
+    Journal without(long number) {
+        int position = position(number);
+        if (position < 0) {
+            return this;
+        }
         PMap<NodeVersion, Stored> versions = restored;
         long size = sizeBytes;
-        while (retained.size() > 1 && (retained.size() > limits.maxEntries() || size > limits.maxBytes())) {
-            JournalEntry oldest = retained.getFirst();
-            for (JournalEntry.Item item : oldest.items()) {
+        if (entries.get(position) instanceof LoggedEntry run) {
+            size -= size(run);
+        } else {
+            for (JournalEntry.Item item : held(position).items()) {
                 size -= item.change().size();
                 versions = without(versions, item.change().before());
                 versions = without(versions, item.change().after());
             }
-            stack = stack.minus((Object) oldest.number());
-            retained = retained.minus(0);
         }
-        return new Journal(limits, retained, stack, versions, size);
+        return new Journal(limits, entries.minus(position), undone.minus((Object) number), versions, size);
     }
 
     private static PMap<NodeVersion, Stored> without(PMap<NodeVersion, Stored> versions, Optional<Stored> node) {

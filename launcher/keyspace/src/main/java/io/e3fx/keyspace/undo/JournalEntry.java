@@ -1,27 +1,22 @@
 package io.e3fx.keyspace.undo;
 
+import io.e3fx.client.Key;
+import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.undo.Journal.Direction;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import org.pcollections.PVector;
-import org.pcollections.TreePVector;
 
-/**
- * Related changes that are undone together. Immutable.
- *
- * @param number increases with each entry
- * @param items the changes in the order in which they were applied; never empty
- * @param undoneCount the number of items that are {@link State#UNDONE}
- * @param rejectedCount the number of items that are {@link State#REJECTED}
- */
-public record JournalEntry(long number, TaskLabel label, PVector<Item> items, int undoneCount, int rejectedCount) {
-
-    public enum State {
+/** Related changes that are undone together. */
+public sealed interface JournalEntry permits HeldEntry, LoggedEntry {
+    enum State {
         DONE,
         UNDONE,
         /** Undo was not possible. */
-        REJECTED
+        REJECTED,
+        /** The change was planned, but has been skipped or not been sent. */
+        NOT_APPLIED,
+        UNKNOWN
     }
 
     /**
@@ -29,69 +24,56 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
      *
      * @param group a positive number shared by changes that must be undone together, or {@link #NO_GROUP}
      */
-    public record Item(Change change, long group, State state) {
+    record Item(Change change, long group, State state) {
 
         /** The group number of a change that can be undone on its own. */
         static final long NO_GROUP = 0;
     }
 
-    public JournalEntry {
-        if (items.isEmpty()) {
-            throw new IllegalArgumentException("an entry requires at least one change");
-        }
-    }
+    /** Increases with each entry. */
+    long number();
 
-    static JournalEntry of(long number, TaskLabel label, List<Item> done) {
-        return new JournalEntry(number, label, TreePVector.from(done), 0, 0);
-    }
+    TaskLabel label();
 
-    JournalEntry plus(List<Item> done) {
-        return new JournalEntry(number, label, items.plusAll(done), undoneCount, rejectedCount);
-    }
-
-    JournalEntry with(int index, State state) {
-        Item item = items.get(index);
-        return new JournalEntry(
-                number,
-                label,
-                items.with(index, new Item(item.change(), item.group(), state)),
-                undoneCount + difference(State.UNDONE, item.state(), state),
-                rejectedCount + difference(State.REJECTED, item.state(), state));
-    }
-
-    private static int difference(State counted, State before, State after) {
-        return (after == counted ? 1 : 0) - (before == counted ? 1 : 0);
-    }
+    /** The changes in the order in which they were applied; never empty. Getting one may read from disk. */
+    List<Item> items();
 
     /** Returns the number of affected keys and directories. The two changes of a move count as one. */
-    public int stepCount() {
-        return label.activity() == TaskLabel.Activity.MOVE
-                ? (int) Math.max(
-                        items.stream()
-                                .filter(item -> item.change().after().isPresent())
-                                .count(),
-                        items.stream()
-                                .filter(item -> item.change().after().isEmpty())
-                                .count())
-                : items.size();
-    }
+    int stepCount();
 
-    /** Returns the time of the last change. */
-    public Instant at() {
-        return items.getLast().change().at();
-    }
+    Instant at();
+
+    /** Returns the revision of the last change; 0 if it is unknown. */
+    long revision();
 
     /** Whether any change in this entry has the given state. */
-    public boolean hasAny(State state) {
-        return switch (state) {
-            case DONE -> undoneCount + rejectedCount < items.size();
-            case UNDONE -> undoneCount > 0;
-            case REJECTED -> rejectedCount > 0;
-        };
+    boolean hasAny(State state);
+
+    /** Whether at least part of the entry can ever be undone. */
+    boolean isUndoable();
+
+    /** Whether the entry's task is still running, or its outcome is still being determined. */
+    default boolean isBusy() {
+        return false;
     }
 
-    /** Returns the entry's change if it has exactly one. */
-    public Optional<Change> single() {
-        return items.size() == 1 ? Optional.of(items.getFirst().change()) : Optional.empty();
+    /**
+     * Returns the keys that the undo or redo may corrupt, because the value to restore contains U+FFFD. The v2 API
+     * returns that character in place of bytes that are not valid UTF-8.
+     */
+    default List<Key> corruptKeys(Direction direction) {
+        return List.of();
     }
+
+    /** Counts the keys that the undo or redo writes or deletes. */
+    int keyCount(Direction direction);
+
+    /** Returns those of these keys that are in memory. */
+    List<Key> firstKeys(Direction direction);
+
+    /** Whether the undo or redo only deletes, and so works when the space quota is exceeded. */
+    boolean onlyDeletes(Direction direction);
+
+    /** Returns the effects of the undo or redo, assuming no conflicts. */
+    KeyTally tally(Direction direction);
 }

@@ -1,6 +1,16 @@
 package io.e3fx.keyspace.undo;
 
+import io.e3fx.keyspace.run.LogFile;
+import io.e3fx.keyspace.run.LogStore;
+import io.e3fx.keyspace.run.RunLog;
+import io.e3fx.keyspace.task.TaskLabel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /** Holds the journal of a session and notifies a listener of updates. Thread-safe. */
@@ -9,14 +19,26 @@ public final class JournalHolder {
     private final Runnable onChange;
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong groups = new AtomicLong(1);
+    private final LogStore store;
+
+    /** The open logs, including those that have no entry yet. */
+    private final Set<RunLog> logs = ConcurrentHashMap.newKeySet();
+
     private volatile Journal journal;
+    private volatile boolean isClosing;
+
+    /** Starts a journal that does not outlive the process. */
+    public JournalHolder(JournalLimits limits, Runnable onChange) {
+        this(limits, LogFile::temporary, onChange);
+    }
 
     /**
      * Starts with an empty journal.
      *
      * @param onChange called after each update, on the updating thread
      */
-    public JournalHolder(JournalLimits limits, Runnable onChange) {
+    public JournalHolder(JournalLimits limits, LogStore store, Runnable onChange) {
+        this.store = store;
         this.journal = Journal.empty(limits);
         this.onChange = onChange;
     }
@@ -37,10 +59,82 @@ public final class JournalHolder {
         return groups.getAndAdd(count);
     }
 
-    void update(UnaryOperator<Journal> step) {
-        synchronized (numbers) {
-            journal = step.apply(journal);
+    String addresses() {
+        return store.addresses();
+    }
+
+    RunLog newLog(long number, TaskLabel label) {
+        RunLog log = RunLog.create(store.create(), label, store.addresses());
+        track(number, log);
+        return log;
+    }
+
+    /**
+     * Adds the runs that an earlier tab or process has left unfinished. They still have to be settled. Blocks.
+     *
+     * @param unreadable receives each file that cannot be used; it is left in place
+     */
+    public void recover(BiConsumer<Path, IOException> unreadable) {
+        for (LogFile file : store.claimUnfinished()) {
+            try {
+                RunLog log = RunLog.recover(file);
+                long number = nextNumber();
+                track(number, log);
+                update(now -> now.record(new LoggedEntry(number, log, log.summary())));
+            } catch (IOException failure) {
+                file.close();
+                unreadable.accept(file.location(), failure);
+            }
         }
+        if (isClosing) {
+            close();
+        }
+    }
+
+    private void track(long number, RunLog log) {
+        logs.add(log);
+        log.onChange(summary -> {
+            LoggedEntry entry = new LoggedEntry(number, log, summary);
+            if (entry.isVoid()) {
+                remove(entry);
+            } else if (logs.contains(log)) {
+                update(now -> now.record(entry));
+            }
+        });
+    }
+
+    /** Removes an entry. Its file stays if the run is unfinished. Blocks. */
+    void remove(LoggedEntry entry) {
+        close(entry.log());
+        update(now -> now.without(entry.number()));
+    }
+
+    void update(UnaryOperator<Journal> step) {
+        List<LoggedEntry> evicted;
+        synchronized (numbers) {
+            Journal next = step.apply(journal);
+            evicted = journal.logged().stream()
+                    .filter(entry -> next.entry(entry.number()).isEmpty())
+                    .toList();
+            journal = next;
+        }
+        evicted.forEach(entry -> close(entry.log()));
         onChange.run();
+    }
+
+    /** Announces {@link #close}, so that the runs that are cancelled for it stay unfinished. Does not block. */
+    public void abandon() {
+        isClosing = true;
+        logs.forEach(RunLog::abandon);
+    }
+
+    /** Deletes the files of all finished runs. Blocks. */
+    public void close() {
+        logs.forEach(this::close);
+    }
+
+    private void close(RunLog log) {
+        logs.remove(log);
+        log.close();
     }
 }

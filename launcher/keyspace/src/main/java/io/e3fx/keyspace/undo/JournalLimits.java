@@ -6,9 +6,10 @@ import io.e3fx.client.kv.ReadBounds;
  * Limits on the undo history. Immutable.
  *
  * @param maxEntries the number of entries to keep; older ones are evicted, so that the list stays fast
- * @param maxBytes the maximum total size of keys and values. The newest entry is always kept, so its size is limited
+ * @param maxBytes the maximum size of the entries in memory. The newest entry is always kept, so its size is limited
  *     only by the maximum size of a plan.
- * @param captureBounds how much of a deleted directory is read for undo; more would take too much time and memory
+ * @param captureBounds how much of a deleted v2 directory, or of what a raw request has changed, is read for undo;
+ *     more would take too much time and memory
  */
 public record JournalLimits(int maxEntries, long maxBytes, ReadBounds captureBounds) {
 

@@ -9,7 +9,6 @@ import io.e3fx.client.http.RawReply;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Revisions.Changes;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
@@ -19,6 +18,11 @@ import io.e3fx.client.tree.ForwardingReads;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.keyspace.request.ApiRequest;
+import io.e3fx.keyspace.run.PassRun;
+import io.e3fx.keyspace.run.RunContext;
+import io.e3fx.keyspace.run.RunLog;
+import io.e3fx.keyspace.run.Settlement;
+import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.JournalEntry.Item;
@@ -27,7 +31,6 @@ import io.e3fx.keyspace.v2.HiddenKeys;
 import io.e3fx.keyspace.v2.RawWrites;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,11 +40,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * A {@link KeyAccess} that records every write in the undo journal. The contents of a deleted directory are captured,
- * up to a limit, so that they can be restored. In v3 they are read from the revision before the delete; in v2 they are
- * read before the delete is sent. Thread-safe.
+ * A {@link KeyAccess} that records every write in the undo journal. A v3 task gets a {@link RunLog} for that. The
+ * contents of a deleted v2 directory are read before the delete is sent, up to a limit. Thread-safe.
  */
-public final class JournaledKeys extends ForwardingReads {
+public final class JournaledKeys extends ForwardingReads implements RunContext.Journaled {
 
     /**
      * The maximum number of changes that are undone atomically. They must fit in one transaction, so this is the
@@ -152,9 +154,40 @@ public final class JournaledKeys extends ForwardingReads {
 
     /** Whether the journal has this entry, and at least part of it can be undone. */
     public boolean isUndoable(long number) {
-        return journalHolder.journal().entry(number).stream()
-                .flatMap(entry -> entry.items().stream())
-                .anyMatch(item -> item.change().rejection().isEmpty());
+        return journalHolder
+                .journal()
+                .entry(number)
+                .filter(JournalEntry::isUndoable)
+                .isPresent();
+    }
+
+    @Override
+    public RunContext runContext() {
+        return new RunContext(keys, keys.inBulk(), journalHolder.addresses(), clock, ownWrites);
+    }
+
+    @Override
+    public RunLog newLog() {
+        Target entry = target.orElseThrow(() -> new IllegalStateException("a task needs a journal entry"));
+        return journalHolder.newLog(entry.number(), entry.label());
+    }
+
+    /** Returns the job that continues the latest pass over an entry. */
+    public Job continuation(LoggedEntry entry) {
+        return PassRun.of(runContext(), entry.log(), entry.summary().pass());
+    }
+
+    /**
+     * Finds out what the interrupted run of an entry has applied. Blocks.
+     *
+     * @return false if the cluster has another history; the entry is then removed, but its file stays
+     */
+    public boolean settle(LoggedEntry entry) throws EtcdException, InterruptedException {
+        boolean isSettled = new Settlement(runContext(), entry.log()).run();
+        if (!isSettled) {
+            journalHolder.remove(entry);
+        }
+        return isSettled;
     }
 
     JournalHolder journalHolder() {
@@ -296,45 +329,17 @@ public final class JournaledKeys extends ForwardingReads {
                     recordOwnWrite(step.write(), event);
                 }
             });
-            Map<Write, Changes> deleted = readDeleted(steps);
             for (Mutation.Step step : steps) {
                 if (entry.number() != UNRECORDED) {
                     boolean isUngrouped =
                             mutation.groups().get(step.groupIndex()).writes().size() == 1;
                     items.addAll(items(
-                            changesOf(step.write(), step.outcome(), deleted),
+                            changesOf(step.write(), step.outcome()),
                             isUngrouped ? Item.NO_GROUP : firstGroup + step.groupIndex()));
                 }
             }
             record(entry.number(), entry.label(), items);
             next.completed(steps);
-        }
-
-        /** Reads, concurrently, what the v3 prefix deletes among the steps have removed. */
-        private Map<Write, Changes> readDeleted(List<Mutation.Step> steps) {
-            Map<Write, Changes> deleted = new ConcurrentHashMap<>();
-            if (entry.number() == UNRECORDED || revisions().isEmpty()) {
-                return deleted;
-            }
-            Map<Write.DeletePrefix, Long> revisions = new HashMap<>();
-            for (Mutation.Step step : steps) {
-                if (step.write() instanceof Write.DeletePrefix prefix
-                        && step.outcome() instanceof WriteOutcome.Applied(WriteEvent event)) {
-                    revisions.put(prefix, event.node().modRevision());
-                }
-            }
-            BulkReads<KeyAccess> bulk = keys.inBulk();
-            Revisions past = bulk.keys().revisions().orElseThrow();
-            try {
-                var _ = bulk.map(List.copyOf(revisions.entrySet()), each -> {
-                    deleted.put(each.getKey(), past.deletedBy(each.getKey(), each.getValue(), limits.captureBounds()));
-                    return each;
-                });
-            } catch (InterruptedException _) {
-                // The remaining deletes are recorded as unread.
-                Thread.currentThread().interrupt();
-            }
-            return deleted;
         }
 
         private void recordOwnWrite(Write write, WriteEvent event) {
@@ -350,22 +355,16 @@ public final class JournaledKeys extends ForwardingReads {
             }
         }
 
-        private List<Change> changesOf(Write write, WriteOutcome outcome, Map<Write, Changes> deleted) {
+        private List<Change> changesOf(Write write, WriteOutcome outcome) {
             Instant now = clock.instant();
             DirectoryCapture captured =
                     Objects.requireNonNullElse(captures.remove(write.key()), DirectoryCapture.UNREAD);
             if (!(outcome instanceof WriteOutcome.Applied(WriteEvent event))) {
                 return outcome instanceof WriteOutcome.Unknown ? List.of(Change.unknown(write, now)) : List.of();
             }
-            if (!(write instanceof Write.DeletePrefix prefix)) {
-                return List.of(Change.of(event, now));
-            }
-            if (revisions().isEmpty()) {
-                return Change.removed(event, captured, now);
-            }
-            return changes(
-                    deleted.getOrDefault(prefix, new Changes.Incomplete(EventType.DELETE, prefix.key(), false)),
-                    event.node().modRevision());
+            return write instanceof Write.DeletePrefix
+                    ? Change.removed(event, captured, now)
+                    : List.of(Change.of(event, now));
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.WriteEvent;
+import io.e3fx.keyspace.run.RunContext;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.v2.DirectoryWrites;
 import java.util.LinkedHashMap;
@@ -12,13 +14,12 @@ import java.util.Optional;
  * Tracks the latest writes of this app by revision, so that they are not attributed to other clients. Includes undo and
  * redo, which have no journal entries. Thread-safe.
  */
-public final class OwnWrites {
+public final class OwnWrites implements RunContext.OwnRevisions {
 
     /**
-     * The number of revisions to remember, enough for one per key of the largest plan. Older revisions are not needed,
-     * because the editor asks who made a change soon after it happens.
+     * The number of revisions to remember, enough for the undo of several million keys.
      */
-    static final int MAX_ENTRIES = 10_000;
+    static final int MAX_ENTRIES = 100_000;
 
     private record Written(Key key, TaskLabel.Activity activity) {}
 
@@ -39,7 +40,8 @@ public final class OwnWrites {
     }
 
     /** Records that the given v3 revision was written by this app, whichever keys it changed. */
-    void recordRevision(long revision, TaskLabel.Activity activity) {
+    @Override
+    public void recordRevision(long revision, TaskLabel.Activity activity) {
         record(revision, new Written(Key.EMPTY, activity));
     }
 
@@ -58,5 +60,14 @@ public final class OwnWrites {
         return Optional.ofNullable(newest.get(modRevision))
                 .filter(written -> DirectoryWrites.covers(written.key(), key))
                 .map(Written::activity);
+    }
+
+    @Override
+    public boolean isRestored(Stored current, Stored expected) {
+        return current.value().equals(expected.value())
+                && current.lease() == expected.lease()
+                && activity(current.key(), current.modRevision())
+                        .filter(activity -> activity == TaskLabel.Activity.UNDO || activity == TaskLabel.Activity.REDO)
+                        .isPresent();
     }
 }

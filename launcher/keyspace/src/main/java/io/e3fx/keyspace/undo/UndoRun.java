@@ -3,15 +3,14 @@ package io.e3fx.keyspace.undo;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.keyspace.run.PassRun;
 import io.e3fx.keyspace.task.Job;
-import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Undoes or redoes a journal entry, grouping the writes as the original mutation did. Skips any group with a key that
@@ -49,57 +47,18 @@ public final class UndoRun implements Job {
         this.direction = direction;
     }
 
-    /**
-     * Returns the keys that the undo or redo may corrupt, because the value to restore contains U+FFFD. The v2 API
-     * returns that character in place of bytes that are not valid UTF-8.
-     */
-    public static List<Key> corruptKeys(JournalEntry entry, Direction direction) {
-        return entry.items().stream()
-                .filter(item -> isPending(item, direction))
-                .map(JournalEntry.Item::change)
-                .filter(change -> change.target(direction)
-                        .flatMap(Stored::value)
-                        .filter(LostBytes::areIn)
-                        .isPresent())
-                .map(Change::key)
-                .distinct()
-                .toList();
-    }
-
-    /** Returns the keys that the undo or redo writes or deletes. */
-    public static List<Key> keys(JournalEntry entry, Direction direction) {
-        return entry.items().stream()
-                .filter(item ->
-                        isPending(item, direction) && item.change().rejection().isEmpty())
-                .map(item -> item.change().key())
-                .distinct()
-                .toList();
-    }
-
-    /** Whether the undo or redo only deletes, and so works when the space quota is exceeded. */
-    public static boolean onlyDeletes(JournalEntry entry, Direction direction) {
-        return entry.items().stream()
-                .filter(item -> isPending(item, direction))
-                .allMatch(item -> item.change().target(direction).isEmpty());
-    }
-
-    /** Returns the effects of the undo or redo, assuming no conflicts. */
-    public static KeyTally tally(JournalEntry entry, Direction direction) {
-        return groups(entry, direction).stream()
-                .map(group -> group.stream()
-                        .map(item -> entry.items().get(item).change())
-                        .filter(change -> change.rejection().isEmpty())
-                        .map(change -> KeyTally.of(change.effect(direction), 1))
-                        .reduce(KeyTally.NONE, KeyTally::plus)
-                        .asGroup())
-                .reduce(KeyTally.NONE, KeyTally::plus);
-    }
-
     @Override
     public TaskReport run(Monitor monitor) {
+        return switch (entry) {
+            case LoggedEntry logged ->
+                PassRun.of(keys.runContext(), logged.log(), direction.pass()).run(monitor);
+            case HeldEntry held -> run(held.groups(direction), monitor);
+        };
+    }
+
+    private TaskReport run(Collection<List<Integer>> groups, Monitor monitor) {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
         MutationTask task = new MutationTask(keys.unrecorded(activity), monitor, 1);
-        Collection<List<Integer>> groups = groups(entry, direction);
         // Apply the groups in rounds, and start a new round whenever a key repeats. The guard of a key's second write
         // depends on the result of its first write.
         List<List<Integer>> round = new ArrayList<>();
@@ -126,24 +85,6 @@ public final class UndoRun implements Job {
         return report;
     }
 
-    /**
-     * Returns the indexes of the entry's pending items, with one list for each atomic group of writes. For an undo, the
-     * newest change comes first.
-     */
-    private static Collection<List<Integer>> groups(JournalEntry entry, Direction direction) {
-        List<Integer> items = IntStream.range(0, entry.items().size())
-                .filter(item -> isPending(entry.items().get(item), direction))
-                .boxed()
-                .toList();
-        Map<Long, List<Integer>> groups = new LinkedHashMap<>();
-        for (int item : direction == Direction.UNDO ? items.reversed() : items) {
-            long group = entry.items().get(item).group();
-            groups.computeIfAbsent(group == JournalEntry.Item.NO_GROUP ? -1L - item : group, _ -> new ArrayList<>())
-                    .add(item);
-        }
-        return groups.values();
-    }
-
     private void apply(List<List<Integer>> round, MutationTask task) {
         List<Group> groups = new ArrayList<>();
         List<List<Integer>> items = new ArrayList<>();
@@ -153,11 +94,44 @@ public final class UndoRun implements Job {
                 items.add(group);
             });
         }
+        Map<List<Integer>, List<Mutation.Step>> conflicts = new LinkedHashMap<>();
         task.apply(
                 groups,
                 Map.of(),
-                failed -> task.fail(failure(change(item(items, failed)), failed)),
+                failed -> {
+                    if (task.hasTransactions() && failed.outcome() instanceof WriteOutcome.Conflict) {
+                        conflicts
+                                .computeIfAbsent(items.get(failed.groupIndex()), _ -> new ArrayList<>())
+                                .add(failed);
+                    } else {
+                        task.fail(failure(change(item(items, failed)), failed));
+                    }
+                },
                 applied -> keys.journalHolder().update(journal -> markApplied(journal, items, applied)));
+        List<List<Integer>> again = new ArrayList<>();
+        conflicts.forEach((group, steps) -> {
+            if (steps.stream().allMatch(failed -> adoptRestored(change(item(items, failed)), failed))) {
+                task.dropStep();
+                again.add(group);
+            } else {
+                steps.forEach(failed -> task.fail(failure(change(item(items, failed)), failed)));
+            }
+        });
+        if (!again.isEmpty()) {
+            apply(again, task);
+        }
+    }
+
+    /** Returns whether the conflict only comes from the undo of a later task, and if so records the new revision. */
+    private boolean adoptRestored(Change change, Mutation.Step conflict) {
+        Optional<Stored> expected = direction == Direction.UNDO ? change.after() : change.before();
+        Optional<Stored> restored = ((WriteOutcome.Conflict) conflict.outcome())
+                .current()
+                .filter(now ->
+                        expected.isPresent() && keys.runContext().ownRevisions().isRestored(now, expected.get()));
+        restored.ifPresent(
+                now -> keys.journalHolder().update(journal -> journal.markRestored(expected.orElseThrow(), now)));
+        return restored.isPresent();
     }
 
     /** Returns the writes of a group. If any of them is impossible, reports the failure and returns empty. */
@@ -259,9 +233,5 @@ public final class UndoRun implements Job {
 
     private Change change(int item) {
         return entry.items().get(item).change();
-    }
-
-    private static boolean isPending(JournalEntry.Item item, Direction direction) {
-        return (direction == Direction.UNDO) != (item.state() == JournalEntry.State.UNDONE);
     }
 }

@@ -433,8 +433,8 @@ class JournaledKeysTest {
         long read = cluster.put("/k", "a\uFFFDb").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         JournalEntry entry = journalHolder.journal().entries().getFirst();
-        assertThat(UndoRun.corruptKeys(entry, Direction.UNDO)).containsExactly(Key.of("/k"));
-        assertThat(UndoRun.corruptKeys(entry, Direction.REDO)).isEmpty();
+        assertThat(entry.corruptKeys(Direction.UNDO)).containsExactly(Key.of("/k"));
+        assertThat(entry.corruptKeys(Direction.REDO)).isEmpty();
     }
 
     @Test

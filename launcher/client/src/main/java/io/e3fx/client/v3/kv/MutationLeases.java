@@ -1,6 +1,7 @@
 package io.e3fx.client.v3.kv;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.UnexpectedReplyException;
@@ -99,6 +100,11 @@ final class MutationLeases {
         return grantedSeconds(write) == 0
                 ? referencedLease(write)
                 : Objects.requireNonNull(granted.get(leaseOwner(write)));
+    }
+
+    /** Returns the leases of those writes that have one. */
+    Map<Key, Long> of(List<Write> among) {
+        return among.stream().filter(write -> of(write) != 0).collect(Collectors.toMap(Write::key, this::of));
     }
 
     /** Whether the write needs a lease that has not been granted yet. */

@@ -50,15 +50,6 @@ final class MutationRun {
     /** The default of {@code --max-request-bytes}. */
     private static final long DEFAULT_MAX_REQUEST_BYTES = 3 << 19;
 
-    /**
-     * The maximum number of operations for which a single transaction is attempted. A larger mutation is split from the
-     * start, as is one that exceeds {@link #MAX_TRIED_BYTES}. That limit is 10 MiB, because etcd warns about a higher
-     * {@code --max-request-bytes} and so few clusters accept more.
-     */
-    private static final int MAX_TRIED_OPS = 20_000;
-
-    private static final long MAX_TRIED_BYTES = 10 << 20;
-
     /** An upper bound on the protobuf overhead of a compare, a put and a range. */
     private static final int OVERHEAD_BYTES = 64;
 
@@ -90,8 +81,8 @@ final class MutationRun {
 
     private final BitSet reportedGroups = new BitSet();
 
-    private long maxOps = MAX_TRIED_OPS;
-    private long maxBytes = MAX_TRIED_BYTES;
+    private long maxOps = Mutation.MAX_ATOMIC_OPS;
+    private long maxBytes = Mutation.MAX_ATOMIC_BYTES;
 
     /**
      * The maximum number of groups per transaction. It is lowered temporarily to isolate the group that caused an
@@ -243,6 +234,10 @@ final class MutationRun {
                 batches.add(new Batch(groups, parts(writes(groups))));
             }
             long sinceRevision = seenRevision;
+            if (!listener.beforeRound(batches.stream().map(this::attempt).toList(), sinceRevision)) {
+                isAborted = true;
+                return;
+            }
             sent = InFlight.map(calls.scheduler(), batches, batch -> commit(batch.parts(), sinceRevision));
         } catch (EtcdException unprepared) {
             round.stream().skip(1).forEach(pending::addAll);
@@ -265,6 +260,10 @@ final class MutationRun {
                 handleFailure(batches.get(i).groups(), failure);
             }
         }
+    }
+
+    private Mutation.Attempt attempt(Batch batch) {
+        return new Mutation.Attempt(batch.groups(), leases.of(writes(batch.groups())));
     }
 
     /** Builds the parts of a transaction, after granting its leases and looking for the own keys of its directories. */

@@ -3,14 +3,11 @@ package io.e3fx.client.v3.kv;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Revisions.Changes;
-import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -73,19 +70,6 @@ final class RevisionReads {
             }
         }
         return responses;
-    }
-
-    Changes deletedBy(Write.DeletePrefix delete) throws InterruptedException {
-        try {
-            List<ByteRange> ranges = new ArrayList<>(List.of(ByteRange.withPrefix(Pairs.bytes(delete.prefix()))));
-            if (!delete.key().equals(Key.EMPTY)) {
-                ranges.addAll(retries.repeat(() -> calls.readableOf(
-                        ByteRange.singleKey(Pairs.bytes(delete.key().bytes())))));
-            }
-            return changes(ranges);
-        } catch (EtcdException failure) {
-            return new Changes.Incomplete(EventType.DELETE, delete.key(), failure instanceof TooLargeException);
-        }
     }
 
     /**

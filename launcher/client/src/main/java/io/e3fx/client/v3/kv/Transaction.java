@@ -110,7 +110,7 @@ final class Transaction {
     private long nextChange(TxnPart part, long after, long newest) throws EtcdException, InterruptedException {
         if (part.write() instanceof Write.DeletePrefix tree) {
             long maxRevision = tree.maxRevision().orElse(after);
-            Probe isGone = revision -> isEmpty(part, range(revision).setMaxCreateRevision(maxRevision));
+            Probe isGone = revision -> hasOnlyNewerKeys(part, maxRevision, revision);
             return isGone.holdsAt(after) ? newest + 1 : bisect(after, newest, isGone);
         }
         if (modRevision(part, after) != 0) {
@@ -176,7 +176,8 @@ final class Transaction {
             if (part.write() instanceof Write.DeletePrefix tree) {
                 long maxRevision = tree.maxRevision().orElse(revision);
                 if (!isEmpty(part, range(revision))
-                        || !isEmpty(part, range(revision - 1).setMinModRevision(maxRevision + 1))) {
+                        || (revision - 1 > maxRevision
+                                && !isEmpty(part, range(revision - 1).setMinModRevision(maxRevision + 1)))) {
                     return Optional.empty();
                 }
                 found.add(isEmpty(part, range(revision - 1)) ? Optional.empty() : SOME_KEYS);
@@ -196,6 +197,21 @@ final class Transaction {
      * the revision and filters; this method sets its range.
      */
     private boolean isEmpty(TxnPart tree, RangeRequest.Builder request) throws EtcdException, InterruptedException {
+        return firstKeys(tree, request).isEmpty();
+    }
+
+    /** Whether, at a revision, the directory has no key that was created up to {@code maxRevision}. */
+    boolean hasOnlyNewerKeys(TxnPart tree, long maxRevision, long revision) throws EtcdException, InterruptedException {
+        // A filter makes etcd load the whole directory, and its first key usually decides.
+        List<KeyValue> first = firstKeys(tree, range(revision));
+        if (first.stream().anyMatch(pair -> pair.getCreateRevision() <= maxRevision)) {
+            return false;
+        }
+        return first.isEmpty() || isEmpty(tree, range(revision).setMaxCreateRevision(maxRevision));
+    }
+
+    private List<KeyValue> firstKeys(TxnPart tree, RangeRequest.Builder request)
+            throws EtcdException, InterruptedException {
         List<RangeRequest> requests = tree.operations().stream()
                 .map(RequestOp::getRequestDeleteRange)
                 .map(range -> request.setKey(range.getKey())
@@ -204,7 +220,9 @@ final class Transaction {
                         .setLimit(1)
                         .build())
                 .toList();
-        return RevisionReads.all(calls, requests).stream().allMatch(response -> response.getKvsCount() == 0);
+        return RevisionReads.all(calls, requests).stream()
+                .flatMap(response -> response.getKvsList().stream())
+                .toList();
     }
 
     /** The mod revision of a key at a revision; 0 if it did not exist. */

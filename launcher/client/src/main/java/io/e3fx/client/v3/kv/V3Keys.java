@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /** Reads keys by ranges and writes them in guarded transactions. Thread-safe. */
@@ -195,30 +196,45 @@ public class V3Keys implements KeyValues, Revisions {
     }
 
     @Override
-    public Changes deletedBy(Write.DeletePrefix delete, long revision, ReadBounds bounds) {
-        try {
-            return readsAt(revision, bounds).deletedBy(delete);
-        } catch (InterruptedException _) {
-            return interrupted(delete.key());
+    public long current() throws EtcdException, InterruptedException {
+        return retries.read(calls::currentRevision);
+    }
+
+    @Override
+    public KeyValues at(long revision) {
+        return new V3Keys(calls.at(revision), retries);
+    }
+
+    @Override
+    public void readEach(List<Key> keys, BiConsumer<Key, Optional<KeyEntry>> sink)
+            throws EtcdException, InterruptedException {
+        RangeReader reader = new RangeReader(calls, 0);
+        List<RangeRequest.Builder> requests = keys.stream()
+                .map(key -> RangeRequest.newBuilder().setKey(Pairs.bytes(key.bytes())))
+                .toList();
+        for (int done = 0; done < keys.size(); ) {
+            int from = done;
+            for (RangeResponse response : retries.read(() -> reader.readNext(requests, from))) {
+                Key key = keys.get(done++);
+                sink.accept(key, response.getKvsList().stream().findFirst().map(pair -> Pairs.withValue(key, pair)));
+            }
         }
+    }
+
+    @Override
+    public Fate settle(List<Write> transaction, Map<Key, Long> leases, long sinceRevision)
+            throws EtcdException, InterruptedException {
+        return retries.read(() -> new LostTransaction(calls, transaction, leases, sinceRevision).settle());
     }
 
     @Override
     public Changes changedBy(Message request, long revision, ReadBounds bounds) {
         try {
-            return readsAt(revision, bounds).changedBy(request);
+            return new RevisionReads(calls, revision, bounds, retries).changedBy(request);
         } catch (InterruptedException _) {
-            return interrupted(Key.EMPTY);
+            Thread.currentThread().interrupt();
+            return new Changes.Incomplete(EventType.DELETE, Key.EMPTY, false);
         }
-    }
-
-    private RevisionReads readsAt(long revision, ReadBounds bounds) {
-        return new RevisionReads(calls, revision, bounds, retries);
-    }
-
-    private static Changes interrupted(Key key) {
-        Thread.currentThread().interrupt();
-        return new Changes.Incomplete(EventType.DELETE, key, false);
     }
 
     @Override

@@ -173,22 +173,27 @@ public final class RangeReader {
     public List<RangeResponse> readAll(List<RangeRequest.Builder> requests) throws EtcdException, InterruptedException {
         List<RangeResponse> responses = new ArrayList<>();
         while (responses.size() < requests.size()) {
-            List<RangeRequest.Builder> rest = requests.subList(responses.size(), requests.size());
-            if (rest.getFirst().getCountOnly()) {
-                responses.addAll(transactions(rest.subList(0, Math.min(maxTxnOps, rest.size()))));
-                continue;
-            }
-            if (!responses.isEmpty() && rest.size() > DEFAULT_MAX_TXN_OPS) {
-                measureDatabase();
-            }
-            List<RangeRequest.Builder> page = firstPage(rest, responses.isEmpty() ? PageSize.FIRST_KEYS : rest.size());
-            List<RangeResponse> found = transactions(page);
-            List<KeyValue> pairs = pairs(found);
-            size.passed(page.stream().map(RangeRequest.Builder::getKey).toList());
-            size.measured(pairs.size(), pairs);
-            responses.addAll(found);
+            responses.addAll(readNext(requests, responses.size()));
         }
         return responses;
+    }
+
+    /** Reads one page of {@link #readAll}, starting with the request at the given index. */
+    public List<RangeResponse> readNext(List<RangeRequest.Builder> requests, int from)
+            throws EtcdException, InterruptedException {
+        List<RangeRequest.Builder> rest = requests.subList(from, requests.size());
+        if (rest.getFirst().getCountOnly()) {
+            return transactions(rest.subList(0, Math.min(maxTxnOps, rest.size())));
+        }
+        if (from > 0 && rest.size() > DEFAULT_MAX_TXN_OPS) {
+            measureDatabase();
+        }
+        List<RangeRequest.Builder> page = firstPage(rest, from == 0 ? PageSize.FIRST_KEYS : rest.size());
+        List<RangeResponse> found = transactions(page);
+        List<KeyValue> pairs = pairs(found);
+        size.passed(page.stream().map(RangeRequest.Builder::getKey).toList());
+        size.measured(pairs.size(), pairs);
+        return found;
     }
 
     private List<RangeRequest.Builder> firstPage(List<RangeRequest.Builder> requests, int maxKeys) {

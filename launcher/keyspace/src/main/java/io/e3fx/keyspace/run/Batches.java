@@ -1,0 +1,283 @@
+package io.e3fx.keyspace.run;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Stored;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.keyspace.run.LogRecord.Transaction;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.MutationTask;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.UndoRejection;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Sends the batches of a pass. It logs each transaction before it is sent, and gives each outcome to the log and the
+ * task. Confined to one thread.
+ */
+final class Batches implements Mutation.Listener {
+    /** Finding a rejected key costs two requests, so a pass stops after this many, such as for a missing permission. */
+    private static final int MAX_REJECTIONS = 1000;
+
+    private final RunContext context;
+    private final RunLog log;
+    private final Pass pass;
+    private final MutationTask task;
+    private final boolean stopsAtExistingKey;
+
+    /** The leases that were granted in place of those of another cluster, so that later batches share them. */
+    private final Map<Long, Long> sharedLeases = new HashMap<>();
+
+    private final List<LogRecord.Directory> busyDirectories = new ArrayList<>();
+    private int rejectionCount;
+    private boolean hasStoppedOnRequest;
+
+    private List<Unit> batch = List.of();
+
+    /** The transactions of the current round, by the position of each of their units in the batch. */
+    private final Map<Integer, Transaction> round = new HashMap<>();
+
+    private final Set<Transaction> lost = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** The conflicts of an undo or redo, by position. They are final only if no guard can be corrected. */
+    private final Map<Integer, List<Mutation.Step>> conflicts = new TreeMap<>();
+
+    Batches(RunContext context, RunLog log, Pass pass, MutationTask task, boolean stopsAtExistingKey) {
+        this.context = context;
+        this.log = log;
+        this.pass = pass;
+        this.task = task;
+        this.stopsAtExistingKey = stopsAtExistingKey;
+    }
+
+    /** The directories that could not be deleted as a whole, because they were written after the preview. */
+    List<LogRecord.Directory> busyDirectories() {
+        return busyDirectories;
+    }
+
+    boolean hasStoppedOnRequest() {
+        return hasStoppedOnRequest;
+    }
+
+    /** Makes later keys share the lease that a step was granted, if they shared one at their source. */
+    void shareLease(int index, Step step) {
+        if (step.ttl() instanceof Ttl.Shared shared) {
+            sharedLeases.put(shared.sourceLease(), log.grantedLease(index));
+        }
+    }
+
+    void send(List<Unit> units) {
+        batch = units.stream().map(this::withSharedLease).toList();
+        while (!batch.isEmpty()) {
+            Mutation mutation = new Mutation(batch.stream()
+                    .map(unit -> new Mutation.Group(unit.writes()))
+                    .toList());
+            context.keys().apply(mutation, 1, task::shouldStop, this);
+            round.clear();
+            logOpen(List.of());
+            batch = resolveConflicts();
+        }
+    }
+
+    private Unit withSharedLease(Unit unit) {
+        Long lease = unit.edits().getFirst().write().ttl() instanceof Ttl.Shared shared
+                ? sharedLeases.get(shared.sourceLease())
+                : null;
+        return lease == null ? unit : unit.onLease(lease);
+    }
+
+    @Override
+    public boolean beforeRound(List<Mutation.Attempt> attempts, long sinceRevision) {
+        round.clear();
+        List<Transaction> sent = new ArrayList<>();
+        for (Mutation.Attempt attempt : attempts) {
+            List<Unit> units = attempt.groups().stream().map(batch::get).toList();
+            Map<Key, Long> guards = new HashMap<>();
+            units.forEach(unit -> guards.putAll(unit.guards()));
+            sent.add(new Transaction(
+                    pass, sinceRevision, units.stream().map(Unit::index).toList(), guards, attempt.leases(), false));
+            attempt.groups().forEach(position -> round.put(position, sent.getLast()));
+        }
+        logOpen(sent);
+        log.publish();
+        try {
+            log.sync();
+        } catch (IOException failure) {
+            // An undo goes on, because everything that it replaces is on disk already.
+            if (pass != Pass.UNDO) {
+                task.fail(
+                        LoggedRun.failure(
+                                log,
+                                batch.get(attempts.getFirst().groups().getFirst())
+                                        .step()
+                                        .source(),
+                                failure),
+                        0);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void logOpen(List<Transaction> sent) {
+        Stream<Transaction> earlier = log.open().stream().filter(open -> open.isChecked() || lost.contains(open));
+        log.append(new LogRecord.Open(Stream.concat(earlier, sent.stream()).toList()));
+    }
+
+    @Override
+    public void completed(List<Mutation.Step> outcomes) {
+        List<Mutation.Step> done = outcomes.stream()
+                .filter(step -> step.outcome() instanceof WriteOutcome.Applied)
+                .toList();
+        if (!done.isEmpty()) {
+            applied(done);
+        }
+        int previous = -1;
+        for (Mutation.Step step : outcomes) {
+            if (step.outcome() instanceof WriteOutcome.Conflict && pass != Pass.APPLY) {
+                conflicts
+                        .computeIfAbsent(step.groupIndex(), _ -> new ArrayList<>())
+                        .add(step);
+            } else if (step.groupIndex() != previous) {
+                notApplied(batch.get(step.groupIndex()), step);
+            }
+            previous = step.groupIndex();
+        }
+    }
+
+    private void applied(List<Mutation.Step> steps) {
+        List<Unit> units = steps.stream()
+                .map(Mutation.Step::groupIndex)
+                .distinct()
+                .map(batch::get)
+                .toList();
+        long revision = ((WriteOutcome.Applied) steps.getFirst().outcome())
+                .event()
+                .node()
+                .modRevision();
+        Transaction sent = Objects.requireNonNull(round.get(steps.getFirst().groupIndex()));
+        int missingCount = new Settlement(context, log).markApplied(sent, units, revision);
+        Map<Step.Kind, Integer> counts = new EnumMap<>(Map.of(Step.Kind.DELETE, -missingCount));
+        for (Unit unit : units) {
+            counts.merge(unit.step().kind(), unit.keyCount(), Integer::sum);
+            if (pass == Pass.APPLY) {
+                shareLease(unit.index(), unit.step());
+            }
+        }
+        task.complete(
+                units.size(),
+                counts.entrySet().stream()
+                        .map(count -> count.getKey().tally(pass, count.getValue()))
+                        .reduce(KeyTally.NONE, KeyTally::plus));
+    }
+
+    private void notApplied(Unit unit, Mutation.Step step) {
+        switch (step.outcome()) {
+            case WriteOutcome.Applied _ -> {}
+            case WriteOutcome.Conflict _
+            when unit.isDirectory() -> busyDirectories.add(log.directories().get(~unit.index()));
+            case WriteOutcome.Conflict _ -> reject(unit, step);
+            case WriteOutcome.Unknown _ -> {
+                // Outside of a round, only a read or the grant of a lease has lost its response.
+                Transaction sent = round.get(step.groupIndex());
+                if (sent != null) {
+                    lost.add(sent);
+                    task.fail(failure(unit, step), unit.keyCount());
+                }
+                task.stop();
+            }
+            case WriteOutcome.Rejected(var cause) -> {
+                TaskFailure failure = failure(unit, step);
+                if (failure.isFatal() || cause.is(EtcdException.Reason.NO_SPACE)) {
+                    // The step is not at fault, so it stays pending.
+                    task.fail(failure, unit.keyCount());
+                    task.stop();
+                } else {
+                    reject(unit, step);
+                }
+            }
+        }
+    }
+
+    private void reject(Unit unit, Mutation.Step step) {
+        TaskFailure failure = failure(unit, step);
+        task.fail(failure, unit.keyCount());
+        if (pass != Pass.REDO) {
+            log.mark(List.of(unit.index()), pass.rejected(), 0);
+        }
+        hasStoppedOnRequest |= stopsAtExistingKey && failure instanceof TaskFailure.Exists;
+        if (step.outcome() instanceof WriteOutcome.Rejected && !step.outcome().isLeaseGone()) {
+            rejectionCount++;
+        }
+        if (hasStoppedOnRequest || rejectionCount >= MAX_REJECTIONS) {
+            task.stop();
+        }
+    }
+
+    private TaskFailure failure(Unit unit, Mutation.Step step) {
+        Key key = step.write().key();
+        if (step.outcome().isLeaseGone()) {
+            return pass == Pass.APPLY
+                    ? new TaskFailure.Expired(unit.step().source())
+                    : new TaskFailure.Impossible(key, UndoRejection.EXPIRED);
+        }
+        long revision = unit.step()
+                .edits()
+                .getLast()
+                .before()
+                .map(KeyEntry::modRevision)
+                .orElse(0L);
+        Optional<Stored> wanted = unit.edit(key).after(revision, 0).map(entry -> entry);
+        return pass != Pass.APPLY && step.outcome() instanceof WriteOutcome.Conflict conflict
+                ? TaskFailure.conflict(key, wanted, conflict.current())
+                : MutationTask.failure(step, wanted);
+    }
+
+    /**
+     * Returns the units to send again, because the undo of a later change has given keys new revisions. Those include the
+     * other conflicting units, which in a move may have waited for these keys.
+     */
+    private List<Unit> resolveConflicts() {
+        List<Unit> again = new ArrayList<>();
+        boolean isCorrected = false;
+        for (Map.Entry<Integer, List<Mutation.Step>> conflict : conflicts.entrySet()) {
+            Unit unit = batch.get(conflict.getKey());
+            Map<Key, Long> restored = restoredRevisions(unit, conflict.getValue());
+            isCorrected |= !restored.isEmpty();
+            again.add(unit.guardedBy(restored));
+        }
+        if (!isCorrected) {
+            conflicts.forEach((position, steps) -> reject(batch.get(position), steps.getFirst()));
+        }
+        conflicts.clear();
+        return isCorrected ? again : List.of();
+    }
+
+    private Map<Key, Long> restoredRevisions(Unit unit, List<Mutation.Step> steps) {
+        Map<Key, Long> revisions = new HashMap<>();
+        for (Mutation.Step step : steps) {
+            Optional<KeyEntry> expected = unit.edit(step.write().key()).before();
+            ((WriteOutcome.Conflict) step.outcome())
+                    .current()
+                    .filter(current ->
+                            expected.isPresent() && context.ownRevisions().isRestored(current, expected.get()))
+                    .ifPresent(current -> revisions.put(current.key(), current.modRevision()));
+        }
+        return revisions;
+    }
+}

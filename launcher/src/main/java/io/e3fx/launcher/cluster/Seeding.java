@@ -2,7 +2,6 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Digests;
@@ -97,18 +96,16 @@ public final class Seeding {
     /** Hashes what the import writes, so that the file's name, format and comments do not count, but its prefix does. */
     private static String digest(SpooledFile seed) {
         MessageDigest digest = Digests.sha256();
-        for (List<KeyEntry> batch : seed.batches(Instant.EPOCH)) {
-            for (KeyEntry entry : batch) {
-                Bytes value = entry.value().orElse(Bytes.EMPTY);
-                digest.update(ByteBuffer.allocate(2 * Integer.BYTES + Long.BYTES)
-                        .putInt(entry.key().bytes().size())
-                        .putInt(value.size())
-                        .putLong(entry.ttl().map(Duration::toSeconds).orElse(-1L))
-                        .array());
-                digest.update(entry.key().bytes().toArray());
-                digest.update(value.toArray());
-            }
-        }
+        seed.entries(Instant.EPOCH).forEachOrdered(entry -> {
+            Bytes value = entry.value().orElse(Bytes.EMPTY);
+            digest.update(ByteBuffer.allocate(2 * Integer.BYTES + Long.BYTES)
+                    .putInt(entry.key().bytes().size())
+                    .putInt(value.size())
+                    .putLong(entry.ttl().map(Duration::toSeconds).orElse(-1L))
+                    .array());
+            digest.update(entry.key().bytes().toArray());
+            digest.update(value.toArray());
+        });
         return HexFormat.of().formatHex(digest.digest());
     }
 
@@ -125,10 +122,9 @@ public final class Seeding {
                 V3Client client = new V3Client(
                         layout.endpoints(),
                         new ClusterSetup(layout.folder())
-                                .admitted(layout.access().options()))) {
-            if (!new FileImport(
-                            seed, Plan.Kind.FROM_FILE, client, () -> !failures.isEmpty() || isCancelled.getAsBoolean())
-                    .apply(_ -> {}, failures::add)) {
+                                .admitted(layout.access().options()));
+                FileImport run = new FileImport(seed, Plan.Kind.FROM_FILE, client, isCancelled)) {
+            if (!run.apply(_ -> {}, failures::add)) {
                 throw new ClusterException("the seed is incomplete: "
                         + (failures.isEmpty() ? "the members stopped" : TransferTexts.describe(failures.getFirst())));
             }

@@ -41,8 +41,13 @@ public interface Destination {
         return new BulkReads<>(keys(), Optional.empty());
     }
 
-    /** Reads the state of each target: free, existing or not writable. */
-    Targets read(List<PlanSource> sources, Consumer<ReadProgress> progress) throws EtcdException, InterruptedException;
+    /**
+     * Reads the state of each target: free, existing or not writable.
+     *
+     * @param sink receives the puts, sorted by target; the result does not contain them
+     */
+    Targets read(WantedPuts wanted, Consumer<PlanItem<KeyEntry>> sink, Consumer<ReadProgress> progress)
+            throws EtcdException, InterruptedException;
 
     /**
      * Counts the keys that a prefix delete would remove. If {@code progress} throws an exception, the read is aborted.

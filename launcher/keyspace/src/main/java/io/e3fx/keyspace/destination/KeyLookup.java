@@ -6,11 +6,12 @@ import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Scan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
@@ -23,10 +24,10 @@ public record KeyLookup(BulkReads<?> bulk) {
     /** Limits the total size of the values, because they are kept in memory. */
     private static final long MAX_VALUE_BYTES = 256L << 20;
 
-    /** The size of the values that are expected between two checks of that limit. */
-    private static final long STEP_BYTES = 32 << 20;
+    /** The size of the values that are expected in memory at once. */
+    private static final long STEP_BYTES = 8 << 20;
 
-    private static final int MIN_STEP_KEYS = 64;
+    private static final int FIRST_STEP_KEYS = 64;
     private static final int MAX_STEP_KEYS = 4096;
 
     /**
@@ -53,28 +54,33 @@ public record KeyLookup(BulkReads<?> bulk) {
     /**
      * Reads those of the keys that exist and are readable, without their TTLs. Blocks.
      *
-     * @param progress receives the number of keys that have been looked up
      * @throws TooLargeException if the values are too large to keep in memory
      */
-    public Map<Key, KeyEntry> read(List<Key> keys, IntConsumer progress) throws EtcdException, InterruptedException {
+    public Map<Key, KeyEntry> read(List<Key> keys) throws EtcdException, InterruptedException {
         Map<Key, KeyEntry> found = new HashMap<>();
-        long bytes = 0;
-        int stepKeys = MIN_STEP_KEYS;
+        AtomicLong bytes = new AtomicLong();
+        read(keys, entry -> {
+            found.put(entry.key(), entry);
+            if (bytes.addAndGet(entry.valueBytes()) > MAX_VALUE_BYTES) {
+                throw new TooLargeException(found.size());
+            }
+        });
+        return found;
+    }
+
+    /** Streams those of the keys that exist and are readable, in the given order and without their TTLs. Blocks. */
+    public void read(List<Key> keys, Scan.Sink<KeyEntry> sink) throws EtcdException, InterruptedException {
+        int stepKeys = FIRST_STEP_KEYS;
         for (int done = 0; done < keys.size(); ) {
             List<Key> step = keys.subList(done, Math.min(keys.size(), done + stepKeys));
             long largestBytes = 1;
             for (KeyEntry entry : bulk.keys().readAll(step)) {
-                found.put(entry.key(), entry);
+                sink.entry(entry);
                 largestBytes = Math.max(largestBytes, entry.valueBytes());
-                bytes += entry.valueBytes();
-            }
-            if (bytes > MAX_VALUE_BYTES) {
-                throw new TooLargeException(found.size());
             }
             done += step.size();
-            progress.accept(done);
-            stepKeys = Math.clamp(STEP_BYTES / largestBytes, MIN_STEP_KEYS, MAX_STEP_KEYS);
+            sink.pageEnded(new Scan.Page(keys.size(), done == keys.size()));
+            stepKeys = Math.clamp(STEP_BYTES / largestBytes, 1, MAX_STEP_KEYS);
         }
-        return found;
     }
 }

@@ -35,11 +35,21 @@ public record PlanItem<S extends Stored>(
         this(source, target, targetState, Optional.empty(), Optional.empty());
     }
 
+    /** Returns an item that writes the entry under its own key. */
+    public static PlanItem<KeyEntry> inPlace(KeyEntry entry) {
+        return new PlanItem<>(entry, entry.key(), TargetState.FREE);
+    }
+
     /** Returns the unblocked items whose target key is in {@code targets}. */
     public static <T extends PlanItem<?>> List<T> writable(List<T> items, Set<Key> targets) {
         return items.stream()
                 .filter(item -> item.targetState() != TargetState.BLOCKED && targets.contains(item.target()))
                 .toList();
+    }
+
+    /** Whether the item creates or overwrites its target. */
+    public boolean isWritable() {
+        return targetState == TargetState.FREE || targetState == TargetState.TAKEN;
     }
 
     public PlanItem<S> takenBy(KeyEntry current) {

@@ -1,15 +1,12 @@
 package io.e3fx.keyspace.destination;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.keyspace.destination.Destination.Puts;
 import io.e3fx.keyspace.destination.Destination.Step;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The items that a plan writes, each with the current state of its target. The items are puts and, if the source or the
@@ -17,10 +14,6 @@ import java.util.stream.Stream;
  */
 public interface Targets {
     record Flat(List<PlanItem<KeyEntry>> puts, List<KeyRange> unreadable) implements Targets {
-        public Flat {
-            puts = List.copyOf(puts);
-        }
-
         @Override
         public Targets with(List<PlanItem<KeyEntry>> others) {
             return new Flat(others, unreadable);
@@ -37,17 +30,19 @@ public interface Targets {
      */
     Targets with(List<PlanItem<KeyEntry>> others);
 
-    /** Returns all items, with the puts at the end. */
-    default Stream<? extends PlanItem<?>> items() {
-        return puts().stream();
+    /** Returns the items other than puts. They are in memory. */
+    default List<? extends PlanItem<?>> directories() {
+        return List.of();
     }
 
-    /**
-     * Returns a copy that writes only the given keys and, in v2, their parent directories. Omits keys that cannot be
-     * written.
-     */
-    default Targets only(Set<Key> keys) {
-        return with(PlanItem.writable(puts(), keys));
+    /** Returns a copy that writes only these puts and, in v2, their parent directories. */
+    default Targets only(List<PlanItem<KeyEntry>> selected) {
+        return with(selected);
+    }
+
+    /** Returns a copy in which a v2 move does not delete the source directories of these keys. */
+    default Targets leaving(List<PlanItem<KeyEntry>> cleared) {
+        return this;
     }
 
     /**

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -46,6 +47,12 @@ public final class TemporaryFile implements AutoCloseable {
             file.seek(offset);
             file.write(bytes);
         }
+    }
+
+    /** Names the folder, because the user must free space there. */
+    static UncheckedIOException failure(IOException cause) {
+        return new UncheckedIOException(
+                "temporary folder " + System.getProperty("java.io.tmpdir") + ": " + cause.getMessage(), cause);
     }
 
     public InputStream readFrom(long offset) {

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.FileContents.Naming;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.Set;
 /** Collects the entries that are parsed from an import file. Confined to one thread. */
 final class EntryCollector {
 
-    private final Optional<Spool> spool;
+    private final Optional<Spool<FileEntry>> spool;
     private final ListMode lists;
     private final List<FileEntry> entries = new ArrayList<>();
     private final Set<Bytes> names = new HashSet<>();
@@ -30,7 +31,7 @@ final class EntryCollector {
      * Creates a collector that writes entries to the spool, if one is given. Otherwise it keeps them in memory, rejects
      * duplicate names and enforces {@code FileLimits}.
      */
-    EntryCollector(Optional<Spool> spool, ListMode lists) {
+    EntryCollector(Optional<Spool<FileEntry>> spool, ListMode lists) {
         this.spool = spool;
         this.lists = lists;
     }

@@ -2,6 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Folders;
+import io.e3fx.keyspace.disk.Spool;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -25,7 +26,7 @@ import tools.jackson.core.exc.JacksonIOException;
  *
  * @param entries the entries in output order
  */
-public record Export(FileFormat format, char separator, Spool entries, int keyCount, Losses losses)
+public record Export(FileFormat format, char separator, Spool<FileEntry> entries, int keyCount, Losses losses)
         implements AutoCloseable {
 
     private static final int MAX_PREVIEW_CHARACTERS = 2_000;
@@ -118,7 +119,7 @@ public record Export(FileFormat format, char separator, Spool entries, int keyCo
 
     private Iterable<FileEntry> until(BooleanSupplier shouldStop, IntConsumer progress) {
         return () -> new Iterator<>() {
-            private final Iterator<Spool.Item> items = entries.iterator();
+            private final Iterator<Spool.Item<FileEntry>> items = entries.iterator();
             private int count;
 
             @Override

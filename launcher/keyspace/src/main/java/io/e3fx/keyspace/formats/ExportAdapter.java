@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.FileContents.Naming;
 import io.e3fx.keyspace.syntax.Formats;
 import java.nio.ByteBuffer;
@@ -44,7 +45,7 @@ public final class ExportAdapter {
 
     /** Adapts the keys to a format. Losses are reported under the original names. The caller closes the result. */
     public static Export adapt(ExportSource source, FileFormat format, char separator) {
-        Spool entries = new Spool();
+        Spool<FileEntry> entries = FileEntryCodec.newSpool();
         try {
             ExportAdapter fitting = new ExportAdapter(format, separator, source.losses());
             fitting.adapt(source, entries);
@@ -77,7 +78,7 @@ public final class ExportAdapter {
         return adapt(source, FileFormat.ETCDCTL, separator);
     }
 
-    private void adapt(ExportSource source, Spool entries) {
+    private void adapt(ExportSource source, Spool<FileEntry> entries) {
         Naming naming = format == FileFormat.ETCDCTL ? Naming.WHOLE : Naming.RELATIVE;
         try (UniqueNames names = new UniqueNames(format, separator)) {
             source.forEach(naming, entry -> claim(entry, names), key -> losses.add(Loss.OWN_VALUE, key.toString()));
@@ -95,7 +96,7 @@ public final class ExportAdapter {
         }
     }
 
-    private void add(FileEntry entry, UniqueNames names, Spool entries) {
+    private void add(FileEntry entry, UniqueNames names, Spool<FileEntry> entries) {
         if (!isRepresentable(entry)) {
             return;
         }

@@ -11,6 +11,7 @@ import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.TreeSink;
 import io.e3fx.client.tree.Walk;
+import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.FileContents.Naming;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
@@ -43,7 +44,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     private final List<TreePath> selection;
     private final char separator;
     private final boolean arrivesInKeyOrder;
-    private final Spool spool = new Spool();
+    private final Spool<FileEntry> spool = FileEntryCodec.newSpool();
     private final BitSet discarded = new BitSet(0);
     private Losses.Collector losses = new Losses.Collector();
     private Losses markedLosses = Losses.NONE;
@@ -192,7 +193,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      */
     void forEach(Naming naming, Consumer<FileEntry> named, Consumer<Bytes> unnamed) {
         Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : exactPrefix.orElseGet(this::prefix);
-        for (Spool.Item item : spool) {
+        for (Spool.Item<FileEntry> item : spool) {
             Bytes key = item.entry().name();
             if (discarded.get((int) item.rank())) {
                 continue;

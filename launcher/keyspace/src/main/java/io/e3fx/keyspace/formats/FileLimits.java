@@ -9,7 +9,7 @@ public final class FileLimits {
     /** The maximum length of a JSON or YAML file whose keys are held in memory. */
     static final int MAX_CHARACTERS = Formats.MAX_CHARACTERS;
 
-    /** The maximum number of keys in a file, and also in a plan. */
+    /** The maximum number of keys in a file or a plan that is held in memory, as for v2. */
     public static final int MAX_KEYS = 10_000;
 
     /**

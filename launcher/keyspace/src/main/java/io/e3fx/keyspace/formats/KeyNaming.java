@@ -41,7 +41,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      * @param mayOmit tests whether the file may have omitted a key, so that the key's absence does not prove that the
      *     source cluster lacked it
      */
-    public record Wanted(Subtree subtree, Predicate<TreePath> mayOmit, Losses losses, List<Key> listEnds) {}
+    public record Wanted(Subtree subtree, Predicate<TreePath> mayOmit, Losses losses) {}
 
     /**
      * Maps the entries of a file to keys in this cluster.
@@ -71,14 +71,10 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
         }
         keys.replaceAll(key ->
                 directories.contains(key.path()) ? key.withPath(key.path().asOwnKey()) : key);
-        return new Wanted(
-                Subtree.of(keys),
-                mayOmit(contents, placement, top),
-                losses.losses(),
-                placement.keys(contents.listEnds()));
+        return new Wanted(Subtree.of(keys), mayOmit(contents, placement, top), losses.losses());
     }
 
-    private Predicate<TreePath> mayOmit(FileContents contents, Placement placement, TreePath top) {
+    Predicate<TreePath> mayOmit(FileContents contents, Placement placement, TreePath top) {
         Losses losses = contents.losses();
         List<TreePath> skipped = new ArrayList<>();
         for (Loss loss : List.of(Loss.NO_VALUE, Loss.LIST)) {

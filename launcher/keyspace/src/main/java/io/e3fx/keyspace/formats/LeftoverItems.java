@@ -9,7 +9,7 @@ import io.e3fx.keyspace.destination.KeyLookup;
 import java.util.List;
 
 /** Finds the lists that are longer in a v3 cluster than in a file. An import leaves their remaining items in place. */
-public final class LeftoverItems {
+final class LeftoverItems {
     private LeftoverItems() {}
 
     /**
@@ -17,7 +17,7 @@ public final class LeftoverItems {
      *
      * @param listEnds for each list of the file, the key that one more item would have
      */
-    public static Losses find(BulkReads<?> destination, List<Key> listEnds, char separator)
+    static Losses find(BulkReads<?> destination, List<Key> listEnds, char separator)
             throws EtcdException, InterruptedException {
         // This range also covers longer numbers, so each candidate is then counted exactly.
         List<Key> candidates =

@@ -6,16 +6,16 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.io.File;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -25,15 +25,13 @@ import java.util.stream.StreamSupport;
  */
 public final class SpooledFile implements AutoCloseable {
 
-    private static final int MAX_BATCH_KEYS = 4096;
-    private static final int MAX_BATCH_BYTES = 4 << 20;
-
     /** The entries, each with its key as the sort key. */
-    private final Spool spool = new Spool();
+    private final Spool<FileEntry> spool = FileEntryCodec.newSpool();
 
     private final char separator;
     private final Losses losses;
     private final List<Key> listEnds;
+    private final Predicate<TreePath> mayOmit;
     private long keyCount;
 
     @FunctionalInterface
@@ -65,23 +63,23 @@ public final class SpooledFile implements AutoCloseable {
     private SpooledFile(String name, Source source, String directory, char separator, ListMode lists)
             throws InvalidFileException {
         this.separator = separator;
+        KeyNaming naming = new KeyNaming(false, separator);
         Losses.Collector warnings = new Losses.Collector();
-        try (Spool named = new Spool()) {
+        try (Spool<FileEntry> named = FileEntryCodec.newSpool()) {
             EntryCollector found = new EntryCollector(Optional.of(named), lists);
             source.readInto(found);
             Placement placement = Placement.of(
                     found.contents().naming(),
-                    () -> StreamSupport.stream(named.spliterator(), false)
-                            .map(Spool.Item::entry)
-                            .iterator(),
-                    new KeyNaming(false, separator).prefix(directory),
+                    () -> named.entries().iterator(),
+                    naming.prefix(directory),
                     separator,
                     warnings);
-            for (Spool.Item item : named) {
+            for (Spool.Item<FileEntry> item : named) {
                 spool.add(
                         placement.key(item.sortKey()), item.rank(), item.entry().withName(Bytes.EMPTY));
             }
             checkKeys(warnings);
+            mayOmit = naming.mayOmit(found.contents(), placement, naming.top(placement.prefix()));
             listEnds = placement.keys(found.contents().listEnds());
             losses = found.contents().losses().plus(warnings.losses());
         } catch (UncheckedIOException e) {
@@ -116,7 +114,7 @@ public final class SpooledFile implements AutoCloseable {
 
     private void checkKeys(Losses.Collector warnings) throws InvalidFileException {
         Bytes previous = null;
-        for (Spool.Item item : spool) {
+        for (Spool.Item<FileEntry> item : spool) {
             if (item.sortKey().equals(previous)) {
                 throw new InvalidFileException(
                         Fault.DUPLICATE_KEY, item.sortKey().toString(), (int) item.rank());
@@ -133,7 +131,6 @@ public final class SpooledFile implements AutoCloseable {
         }
     }
 
-    /** Returns the number of keys in all batches. */
     public long keyCount() {
         return keyCount;
     }
@@ -147,28 +144,16 @@ public final class SpooledFile implements AutoCloseable {
         return losses;
     }
 
-    /** Returns the keys in order, in batches that are small enough for a plan. */
-    public Iterable<List<KeyEntry>> batches(Instant now) {
-        return () -> {
-            Iterator<Spool.Item> items = spool.iterator();
-            return Stream.generate(() -> nextBatch(items, now))
-                    .takeWhile(batch -> !batch.isEmpty())
-                    .iterator();
-        };
+    /** Whether the file may have omitted the key, so that its absence proves nothing. */
+    public boolean mayOmit(TreePath key) {
+        return mayOmit.test(key);
     }
 
-    private List<KeyEntry> nextBatch(Iterator<Spool.Item> items, Instant now) {
-        List<KeyEntry> batch = new ArrayList<>();
-        for (long bytes = 0; items.hasNext() && batch.size() < MAX_BATCH_KEYS && bytes < MAX_BATCH_BYTES; ) {
-            Spool.Item item = items.next();
-            FileEntry entry = item.entry();
-            Bytes key = item.sortKey();
-            if (!key.isEmpty()) {
-                batch.add(KeyNaming.entry(new Key(key), entry, now));
-                bytes += key.size() + entry.value().size();
-            }
-        }
-        return batch;
+    /** Returns the keys in order. */
+    public Stream<KeyEntry> entries(Instant now) {
+        return StreamSupport.stream(spool.spliterator(), false)
+                .filter(item -> !item.sortKey().isEmpty())
+                .map(item -> KeyNaming.entry(new Key(item.sortKey()), item.entry(), now));
     }
 
     @Override

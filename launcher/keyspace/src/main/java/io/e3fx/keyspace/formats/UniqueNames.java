@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.disk.Spool;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Iterator;
@@ -36,12 +37,12 @@ final class UniqueNames implements AutoCloseable {
      * The requested names. Each item's sort key is the name without its trailing underscores. Those underscores are
      * stored as the name of the item's entry.
      */
-    private final Spool claims = new Spool();
+    private final Spool<FileEntry> claims = FileEntryCodec.newSpool();
 
     /** The number of underscores to append to each name, in the order of the {@code claim} calls. */
-    private final Spool suffixes = new Spool();
+    private final Spool<FileEntry> suffixes = FileEntryCodec.newSpool();
 
-    private Iterator<Spool.Item> resolved = Collections.emptyIterator();
+    private Iterator<Spool.Item<FileEntry>> resolved = Collections.emptyIterator();
     private String previous = "";
     private int count;
 
@@ -96,7 +97,7 @@ final class UniqueNames implements AutoCloseable {
         Bytes stem = Bytes.EMPTY;
         BitSet directories = new BitSet();
         BitSet taken = new BitSet();
-        for (Spool.Item claim : claims) {
+        for (Spool.Item<FileEntry> claim : claims) {
             if (!claim.sortKey().equals(stem)) {
                 stem = claim.sortKey();
                 directories.clear();

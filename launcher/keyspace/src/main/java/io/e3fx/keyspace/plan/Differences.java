@@ -3,78 +3,145 @@ package io.e3fx.keyspace.plan;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
+import io.e3fx.keyspace.destination.PlanItemCodec;
+import io.e3fx.keyspace.disk.DiskLists;
+import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
-import io.e3fx.keyspace.task.TaskFailure.Blocked;
-import java.util.Comparator;
+import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The differences between a source and a destination. Immutable.
- *
- * @param plan copies the source to the destination
- * @param onlyInTarget keys that exist only at the destination; empty unless requested
- * @param uncertain keys that were not found at the source, but may be in a part that was not read
- * @param losses the parts of a file that cannot be imported
+ * The differences between a source and a destination. Each has a row number: first the puts of the plan, then the keys
+ * that exist only at the destination. As in a {@link Plan}, only reading a difference blocks. Immutable.
  */
-public record Differences(Plan plan, List<KeyEntry> onlyInTarget, List<KeyEntry> uncertain, Losses losses) {
-    public Differences {
-        onlyInTarget = List.copyOf(onlyInTarget);
-        uncertain = List.copyOf(uncertain);
-    }
+public final class Differences implements AutoCloseable {
+    private final Plan plan;
+    private final List<PlanItem<KeyEntry>> puts;
+    private final List<PlanItem<KeyEntry>> extras;
+    private final BitSet uncertainRows;
+    private final int[] rowsByKey;
+    private final Losses losses;
 
     /** Creates a comparison that does not list the keys found only at the destination. */
     public Differences(Plan plan, Losses losses) {
-        this(plan, List.of(), List.of(), losses);
+        this(plan, List.of(), new BitSet(), IntStream.range(0, plan.keyCount()), losses);
+    }
+
+    private Differences(
+            Plan plan, List<PlanItem<KeyEntry>> extras, BitSet uncertainRows, IntStream rowsByKey, Losses losses) {
+        this.plan = plan;
+        this.puts = plan.puts();
+        this.extras = extras;
+        this.uncertainRows = uncertainRows;
+        this.rowsByKey = rowsByKey.toArray();
+        this.losses = losses;
     }
 
     /**
-     * Creates a comparison that also lists the keys found only at the destination.
+     * Adds the keys at whose path the plan has neither a key nor a directory. Blocks.
      *
-     * @param current all readable entries in the compared part of the destination
+     * @param current all readable keys in the compared part of the destination, sorted; blocked if they may also exist
+     *     at the source, in a part that was not read
      * @param unreadable the ranges of that part that the user may not read
-     * @param mayBeOmitted destination keys that may also exist at the source, in a part that was not read
+     * @param files those of the plan
      */
-    public static Differences of(
-            Plan plan, List<KeyEntry> current, List<KeyRange> unreadable, Set<Key> mayBeOmitted, Losses losses) {
-        List<KeyEntry> extra = plan.unlisted(current);
-        return new Differences(
-                plan.withUnreadableTargets(unreadable),
-                extra.stream()
-                        .filter(entry -> !mayBeOmitted.contains(entry.key()))
-                        .toList(),
-                extra.stream()
-                        .filter(entry -> mayBeOmitted.contains(entry.key()))
-                        .toList(),
-                losses);
+    public Differences withDestination(
+            Iterator<PlanItem<KeyEntry>> current, List<KeyRange> unreadable, DiskLists files) {
+        Set<Key> directories = plan.targets().directories().stream()
+                .filter(item -> item.targetState() == TargetState.BLOCKED)
+                .map(PlanItem::target)
+                .collect(Collectors.toSet());
+        List<PlanItem<KeyEntry>> found = files.create(new PlanItemCodec());
+        BitSet uncertain = new BitSet();
+        IntStream.Builder order = IntStream.builder();
+        int row = 0;
+        Optional<Key> target = target(row);
+        while (current.hasNext()) {
+            PlanItem<KeyEntry> key = current.next();
+            while (target.isPresent() && target.get().compareTo(key.target()) < 0) {
+                order.add(row++);
+                target = target(row);
+            }
+            if (!target.equals(Optional.of(key.target())) && !directories.contains(key.target())) {
+                order.add(puts.size() + found.size());
+                uncertain.set(puts.size() + found.size(), key.blocker().isPresent());
+                found.add(key);
+            }
+        }
+        IntStream.range(row, puts.size()).forEach(order);
+        return new Differences(plan.withUnreadableTargets(unreadable), found, uncertain, order.build(), losses);
+    }
+
+    private Optional<Key> target(int row) {
+        return row < puts.size() ? Optional.of(puts.get(row).target()) : Optional.empty();
+    }
+
+    /** Returns the plan that copies the source to the destination. */
+    public Plan plan() {
+        return plan;
+    }
+
+    /** Returns the parts of a file that cannot be imported. */
+    public Losses losses() {
+        return losses;
     }
 
     /** Returns one difference per key, sorted by key. */
     public List<KeyDifference> list() {
-        Stream<KeyDifference> planned = plan.puts().stream().map(this::difference);
-        Stream<KeyDifference> onlyAtTarget = onlyInTarget.stream()
-                .map(node -> new KeyDifference(
-                        node.key(),
-                        Kind.ONLY_IN_TARGET,
-                        Optional.of(node),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()));
-        Stream<KeyDifference> undecided = uncertain.stream()
-                .map(node -> new KeyDifference(
-                        node.key(),
-                        Kind.BLOCKED,
-                        Optional.of(node),
-                        Optional.empty(),
-                        Optional.of(new Blocked(node.key(), Blocked.Reason.UNKNOWN_AT_SOURCE)),
-                        Optional.empty()));
-        return Stream.concat(planned, Stream.concat(onlyAtTarget, undecided))
-                .sorted(Comparator.comparing(KeyDifference::key))
-                .toList();
+        return new LazyList<>(rowsByKey.length, i -> get(rowsByKey[i]));
+    }
+
+    /** Returns all rows, sorted by kind and then by key. */
+    public IntStream rowsByKind() {
+        return Stream.of(Kind.values())
+                .map(this::rows)
+                .flatMapToInt(rows -> IntStream.of(rowsByKey).filter(rows::get));
+    }
+
+    public BitSet rows(Kind kind) {
+        BitSet rows = new BitSet();
+        switch (kind) {
+            case NEW -> rows.or(plan.rows(TargetState.FREE));
+            case CHANGED -> rows.or(plan.rows(TargetState.TAKEN));
+            case SAME -> rows.or(plan.rows(TargetState.SAME));
+            case BLOCKED -> {
+                rows.or(plan.rows(TargetState.BLOCKED));
+                rows.or(uncertainRows);
+            }
+            case ONLY_IN_TARGET -> {
+                rows.set(puts.size(), rowsByKey.length);
+                rows.andNot(uncertainRows);
+            }
+        }
+        return rows;
+    }
+
+    /** Returns the rows that are applied only if the user selects them: deletions, and some keys with leases. */
+    public BitSet optionalRows() {
+        BitSet rows = rows(Kind.ONLY_IN_TARGET);
+        rows.or(plan.rowsNeedingConsent());
+        return rows;
+    }
+
+    public KeyDifference get(int row) {
+        if (row < puts.size()) {
+            return difference(puts.get(row));
+        }
+        PlanItem<KeyEntry> extra = extras.get(row - puts.size());
+        Kind kind = extra.blocker().isPresent() ? Kind.BLOCKED : Kind.ONLY_IN_TARGET;
+        return new KeyDifference(
+                extra.target(), kind, Optional.of(extra.source()), Optional.empty(), extra.blocker(), Optional.empty());
     }
 
     private KeyDifference difference(PlanItem<KeyEntry> item) {
@@ -89,10 +156,29 @@ public record Differences(Plan plan, List<KeyEntry> onlyInTarget, List<KeyEntry>
                 item.target(), kind, item.existing(), wanted, item.blocker(), plan.restoredLease(item));
     }
 
-    /** Returns the plan that applies the differences of the given keys. */
+    /** Returns the plan that applies all differences except those in the given rows. */
+    public Plan planWithout(BitSet cleared) {
+        BitSet selected = cleared.get(0, rowsByKey.length);
+        selected.flip(0, rowsByKey.length);
+        BitSet deleted = rows(Kind.ONLY_IN_TARGET);
+        deleted.and(selected);
+        Supplier<List<Write>> deletes = () -> LazyList.of(
+                deleted.stream(), row -> extras.get(row - puts.size()).source().deleteIfUnchanged());
+        return plan.only(selected, new PlannedDeletes(deletes, deleted.cardinality(), 0, Optional.empty()));
+    }
+
+    /** Returns the plan that applies the differences of the given keys. Blocks. */
     public Plan planFor(Set<Key> keys) {
-        return plan.only(
-                keys,
-                onlyInTarget.stream().filter(node -> keys.contains(node.key())).toList());
+        BitSet cleared = new BitSet();
+        for (int row = 0; row < rowsByKey.length; row++) {
+            cleared.set(row, !keys.contains(get(row).key()));
+        }
+        return planWithout(cleared);
+    }
+
+    /** Releases the files, which all plans of this comparison share. Blocks. */
+    @Override
+    public void close() {
+        plan.close();
     }
 }

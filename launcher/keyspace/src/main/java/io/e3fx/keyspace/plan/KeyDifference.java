@@ -23,12 +23,6 @@ public record KeyDifference(
         Optional<Blocked> blocker,
         Optional<RestoredLease> lease) {
 
-    /** Whether the difference is applied by default. The user must select deletions, and some keys with leases. */
-    public boolean isPreselected() {
-        return (kind == Kind.NEW || kind == Kind.CHANGED)
-                && lease.filter(RestoredLease::needsConsent).isEmpty();
-    }
-
     public enum Kind {
         /** The key exists only at the source. */
         NEW,

@@ -3,44 +3,30 @@ package io.e3fx.keyspace.plan;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.destination.Targets;
+import io.e3fx.keyspace.disk.DiskLists;
+import io.e3fx.keyspace.disk.LazyList;
+import io.e3fx.keyspace.plan.PutIndex.Mark;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The puts and deletes of one operation, for its preview, its confirmation and its {@link PlanRun}. Immutable.
  *
- * @param sources the entries that a transfer has read, kept for the preview; empty for other plans
- * @param targets what to write; in a move, each put also deletes its source key
- * @param deletes the guarded deletes of keys and prefixes, which run after the puts
- * @param deleteCount the number of keys that the deletes remove; absent until they have been counted
- * @param readAt when the sources were read, for computing remaining TTLs
- * @param liveLeases for a restore, the IDs of the source leases that also exist at the destination
+ * <p>A large plan is on disk. Counts and sizes need no I/O, but reading an element of a list blocks, and may throw
+ * {@link java.io.UncheckedIOException}. Plans that are derived from one another share their files, so closing one closes
+ * all of them.
  */
-public record Plan(
-        Kind kind,
-        List<PlanSource> sources,
-        Targets targets,
-        List<Write> deletes,
-        Optional<DeleteCount> deleteCount,
-        OnExisting onExisting,
-        Instant readAt,
-        Set<Long> liveLeases,
-        Unreadable unreadable) {
+public final class Plan implements AutoCloseable {
     public enum Kind {
         MOVE,
         COPY,
@@ -74,10 +60,21 @@ public record Plan(
         public static final Unreadable NONE = new Unreadable(List.of(), List.of(), false, List.of());
     }
 
-    public Plan {
-        sources = List.copyOf(sources);
-        deletes = List.copyOf(deletes);
-        liveLeases = Set.copyOf(liveLeases);
+    /** etcd's default {@code --max-txn-ops}. */
+    private static final int MAX_TXN_OPS = 128;
+
+    private final PlanOrigin origin;
+    private final PlannedPuts puts;
+    private final PlannedDeletes deletes;
+    private final OnExisting onExisting;
+    private final DiskLists files;
+
+    Plan(PlanOrigin origin, PlannedPuts puts, PlannedDeletes deletes, OnExisting onExisting, DiskLists files) {
+        this.origin = origin;
+        this.puts = puts;
+        this.deletes = deletes;
+        this.onExisting = onExisting;
+        this.files = files;
     }
 
     /**
@@ -86,91 +83,140 @@ public record Plan(
      * @param liveLeases those of the keys' leases that still exist
      */
     public static Plan restoring(List<KeyEntry> keys, Set<Long> liveLeases, Instant now) {
-        List<PlanItem<KeyEntry>> puts = keys.stream()
-                .map(key -> new PlanItem<>(key, key.key(), TargetState.FREE))
-                .toList();
-        return of(Kind.RESTORE, puts, List.of(), liveLeases, now);
+        return restoring(List.copyOf(keys), liveLeases, now, new DiskLists());
+    }
+
+    /** Restores keys that are in the given files, which the plan then owns. Blocks. */
+    public static Plan restoring(List<KeyEntry> keys, Set<Long> liveLeases, Instant now, DiskLists files) {
+        return of(new PlanOrigin(Kind.RESTORE, now), keys, liveLeases, PlannedDeletes.NONE, files);
     }
 
     public static Plan deleting(List<Write> deletes) {
-        return of(Kind.COPY, List.of(), deletes, Set.of(), Instant.EPOCH);
+        return deleting(PlannedDeletes.of(deletes), new DiskLists());
+    }
+
+    /** Deletes keys that are in the given files, which the plan then owns. */
+    public static Plan deleting(PlannedDeletes deletes, DiskLists files) {
+        return of(new PlanOrigin(Kind.COPY, Instant.EPOCH), List.of(), Set.of(), deletes, files);
     }
 
     private static Plan of(
-            Kind kind, List<PlanItem<KeyEntry>> puts, List<Write> deletes, Set<Long> liveLeases, Instant readAt) {
+            PlanOrigin origin, List<KeyEntry> keys, Set<Long> liveLeases, PlannedDeletes deletes, DiskLists files) {
+        List<PlanItem<KeyEntry>> items = new LazyList<>(keys.size(), i -> PlanItem.inPlace(keys.get(i)));
+        PutIndex index = new PutIndex(origin, List.of(), true);
+        items.forEach(index::add);
+        index.setLiveLeases(liveLeases, items);
         return new Plan(
-                kind,
-                List.of(),
-                new Targets.Flat(puts, List.of()),
-                deletes,
-                Optional.empty(),
-                OnExisting.SKIP,
-                readAt,
-                liveLeases,
-                Unreadable.NONE);
+                origin, new PlannedPuts(new Targets.Flat(items, List.of()), index), deletes, OnExisting.SKIP, files);
     }
 
     public Plan with(DeleteCount count) {
-        return new Plan(
-                kind, sources, targets, deletes, Optional.of(count), onExisting, readAt, liveLeases, unreadable);
+        return new Plan(origin, puts, deletes.with(count), onExisting, files);
     }
 
+    /** Returns a plan with other directories. The targets must have the same puts. */
     public Plan with(Targets newTargets) {
-        return new Plan(kind, sources, newTargets, deletes, deleteCount, onExisting, readAt, liveLeases, unreadable);
+        return new Plan(origin, puts.with(newTargets), deletes, onExisting, files);
     }
 
     public Plan with(OnExisting policy) {
-        return new Plan(kind, sources, targets, deletes, deleteCount, policy, readAt, liveLeases, unreadable);
+        return new Plan(origin, puts, deletes, policy, files);
     }
 
     Plan withUnreadableTargets(List<KeyRange> ranges) {
-        return new Plan(
-                kind,
-                sources,
-                targets,
-                deletes,
-                deleteCount,
-                onExisting,
-                readAt,
-                liveLeases,
-                new Unreadable(unreadable.source(), ranges, unreadable.hasHiddenKeys(), unreadable.files()));
+        return new Plan(origin.withUnreadableTargets(ranges), puts, deletes, onExisting, files);
     }
 
-    /** Returns a plan that creates or overwrites only the given targets, and then deletes the given keys. */
-    public Plan only(Set<Key> keys, List<KeyEntry> deleted) {
-        return new Plan(
-                kind,
-                List.of(),
-                targets.only(keys),
-                deleted.stream().map(KeyEntry::deleteIfUnchanged).toList(),
-                Optional.empty(),
-                OnExisting.OVERWRITE,
-                readAt,
-                liveLeases,
-                unreadable);
+    /** Returns this plan without some rows. A row is an index into the {@link #puts} of the complete plan. */
+    public Plan without(BitSet rows) {
+        return new Plan(origin, puts.without(rows), deletes, onExisting, files);
+    }
+
+    /** Returns a plan that creates or overwrites only the targets in the given rows, and then deletes keys. */
+    Plan only(BitSet rows, PlannedDeletes deleted) {
+        return new Plan(origin, puts.only(rows), deleted, OnExisting.OVERWRITE, files);
+    }
+
+    public Kind kind() {
+        return origin.kind();
+    }
+
+    public OnExisting onExisting() {
+        return onExisting;
+    }
+
+    /** Returns when the sources were read, for computing remaining TTLs. */
+    public Instant readAt() {
+        return origin.readAt();
+    }
+
+    public Unreadable unreadable() {
+        return origin.unreadable();
+    }
+
+    /** Whether the user selected a directory rather than individual keys. */
+    public boolean hasPrefixes() {
+        return origin.hasPrefixes();
+    }
+
+    /** Returns the source directories of a v3 move, each with the revision at which it was read. */
+    public List<Write.DeletePrefix> movedDirectories() {
+        return origin.movedDirectories();
+    }
+
+    /** For a restore, returns the IDs of the source leases that also exist at the destination. */
+    public Set<Long> liveLeases() {
+        return puts.index().liveLeases();
+    }
+
+    /** Returns the trees in memory that the plan copies: from or to v2, or of dropped files. Otherwise empty. */
+    public List<PlanSource> sources() {
+        return puts.index().trees();
+    }
+
+    /** Returns what to write. May block. */
+    public Targets targets() {
+        return puts.targets();
+    }
+
+    /** Returns the selected puts. In a move, each one also deletes its source key. */
+    public List<PlanItem<KeyEntry>> puts() {
+        return puts.list();
     }
 
     /**
-     * Returns the keys that exist only at the destination: the plan has neither a key nor a directory at their path.
+     * Returns the selected puts with the {@linkplain #isVacated vacated} targets last, shortest first. Those of {@link
+     * #sources} are sorted by expiry instead, because any delay in writing a v2 key extends its life. Blocks.
      */
-    List<KeyEntry> unlisted(List<KeyEntry> destination) {
-        Set<Key> listed = Stream.concat(
-                        puts().stream(), targets.items().filter(item -> item.targetState() == TargetState.BLOCKED))
-                .map(PlanItem::target)
-                .collect(Collectors.toSet());
-        return destination.stream().filter(key -> !listed.contains(key.key())).toList();
+    public Iterable<PlanItem<KeyEntry>> putsInWriteOrder() {
+        return puts.inWriteOrder();
     }
 
-    public List<PlanItem<KeyEntry>> puts() {
-        return targets.puts();
+    /** Whether the target is also a source of this v3 move, so that it may be written only after it has moved. */
+    public boolean isVacated(PlanItem<KeyEntry> item) {
+        return origin.isVacated(item);
+    }
+
+    /** Returns the guarded deletes of keys and prefixes, which run after the puts. */
+    public List<Write> deletes() {
+        return deletes.writes().get();
+    }
+
+    /** Returns the number of keys that the deletes remove; absent until they have been counted. */
+    public Optional<DeleteCount> deleteCount() {
+        return deletes.count();
+    }
+
+    public boolean deletesPrefixes() {
+        return deletes.prefixCount() > 0;
     }
 
     public boolean hasTargets() {
-        return targets.items().findAny().isPresent();
+        return keyCount() > 0 || !puts.directories().isEmpty();
     }
 
     /** Whether nothing may be written, because a target exists and the policy is {@link OnExisting#STOP}. */
-    boolean isStopped() {
+    public boolean isStopped() {
         return onExisting == OnExisting.STOP && count(TargetState.TAKEN) > 0;
     }
 
@@ -180,14 +226,38 @@ public record Plan(
             return KeyTally.NONE;
         }
         int updated = onExisting == OnExisting.OVERWRITE ? count(TargetState.TAKEN) : 0;
-        int created = countPuts(item -> item.targetState() == TargetState.FREE);
-        KeyTally keys = kind == Kind.MOVE
+        int created = rows(TargetState.FREE).cardinality();
+        KeyTally keys = kind() == Kind.MOVE
                 ? KeyTally.of(Effect.MOVE, created + updated).plus(KeyTally.of(Effect.REPLACE, updated))
                 : KeyTally.of(Effect.CREATE, created).plus(KeyTally.of(Effect.UPDATE, updated));
-        KeyTally deleted = deleteCount.orElse(null) instanceof DeleteCount.Exact exact && exact.keys() > 0
-                ? KeyTally.of(Effect.DELETE, exact.keys())
-                : KeyTally.of(deletes, Map.of());
-        return (keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE))).plus(deleted);
+        boolean hasKeys = !puts.all().puts().isEmpty();
+        return (hasKeys ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE))).plus(deletes.tally());
+    }
+
+    /** Returns the size of the puts that the plan would send. */
+    public PlanSize size() {
+        return puts.index().size(writtenRows());
+    }
+
+    /** Whether the plan needs more than one transaction, with etcd's default limits and without conflicts. */
+    public boolean needsSeveralTransactions() {
+        BitSet written = writtenRows();
+        long putOps = written.cardinality() * (kind() == Kind.MOVE ? 2L : 1L);
+        // A prefix has a transaction of its own.
+        long deleteOps = deletes.keyCount() + (long) MAX_TXN_OPS * deletes.prefixCount();
+        if (putOps + deleteOps > (puts.index().hasTransactions() ? MAX_TXN_OPS : 1)) {
+            return true;
+        }
+        boolean hasStages = (putOps > 0 && deleteOps > 0) || written.intersects(puts.rows(Mark.VACATED));
+        return hasStages || (written.cardinality() > 1 && size().bytes() > PlanSize.MAX_REQUEST_BYTES);
+    }
+
+    private BitSet writtenRows() {
+        BitSet rows = isStopped() ? new BitSet() : rows(TargetState.FREE);
+        if (onExisting == OnExisting.OVERWRITE) {
+            rows.or(rows(TargetState.TAKEN));
+        }
+        return rows;
     }
 
     /**
@@ -195,27 +265,20 @@ public record Plan(
      * written, or the key neither had nor has a lease.
      */
     public Optional<RestoredLease> restoredLease(PlanItem<?> item) {
-        long former = item.source().lease();
-        long current = item.existing().map(KeyEntry::lease).orElse(0L);
-        return kind.isRestore() && isWritable(item) && (former != 0 || current != 0)
-                ? Optional.of(RestoredLease.of(former, item.source().ttl(), current, liveLeases))
-                : Optional.empty();
+        return origin.restoredLease(item, liveLeases());
     }
 
-    /** Returns the leases of the keys that are {@linkplain RestoredLease#needsConsent restored only on request}. */
-    public List<RestoredLease> leasesNeedingConsent() {
-        return puts().stream()
-                .flatMap(item -> restoredLease(item).stream())
-                .filter(RestoredLease::needsConsent)
-                .toList();
+    public boolean hasRestoredLeases() {
+        return count(Mark.RESTORED_LEASE) > 0;
     }
 
-    /** Returns this plan without the keys that are {@linkplain RestoredLease#needsConsent restored only on request}. */
-    public Plan withoutKeysNeedingConsent() {
-        return with(targets.with(puts().stream()
-                .filter(item ->
-                        restoredLease(item).filter(RestoredLease::needsConsent).isEmpty())
-                .toList()));
+    /** Returns the rows of the keys that are {@linkplain RestoredLease#needsConsent restored only on request}. */
+    public BitSet rowsNeedingConsent() {
+        return puts.rows(Mark.NEEDS_CONSENT);
+    }
+
+    public RestoredLease.Counts leasesNeedingConsent() {
+        return new RestoredLease.Counts(count(Mark.LEASE_DROPPED), count(Mark.LEASE_REPLACED), count(Mark.LEASE_TAKEN));
     }
 
     /**
@@ -223,88 +286,60 @@ public record Plan(
      * will expire because no client keeps it alive.
      */
     public int unrenewedCount() {
-        return kind == Kind.IMPORT ? (int) writtenLeases(puts()).count() : 0;
-    }
-
-    private static boolean isWritable(PlanItem<?> item) {
-        return item.targetState() == TargetState.FREE || item.targetState() == TargetState.TAKEN;
-    }
-
-    /** Returns the lease IDs of the leased keys that would be written. */
-    static Stream<Long> writtenLeases(List<PlanItem<KeyEntry>> puts) {
-        return puts.stream()
-                .filter(Plan::isWritable)
-                .map(item -> item.source().lease())
-                .filter(lease -> lease != 0);
+        return count(Mark.UNRENEWED);
     }
 
     /** Counts the existing keys that overwriting would detach from their lease. */
     public int detachedCount() {
-        return countPuts(item -> isWritable(item)
-                && !keepsTtl(item)
-                && item.existing()
-                        .filter(node -> node.lease() != 0 && !sharesLease(item.source(), node, kind))
-                        .isPresent());
+        return count(Mark.DETACHED);
     }
 
     /** Whether the item overwrites a key that has a lease or a TTL, and leaves that as it is. */
     public boolean keepsTtl(PlanItem<KeyEntry> item) {
-        return kind == Kind.FROM_FILE
-                && item.targetState() == TargetState.TAKEN
-                && !item.source().expires()
-                && item.existing().filter(KeyEntry::expires).isPresent();
+        return origin.keepsTtl(item);
+    }
+
+    public int keptTtlCount() {
+        return count(Mark.KEEPS_TTL);
     }
 
     /** Counts the keys that do not get the TTL in the file, because their value is equal. */
     public int ignoredTtlCount() {
-        return countPuts(item -> kind == Kind.FROM_FILE
-                && item.targetState() == TargetState.SAME
-                && item.source().expires());
-    }
-
-    /** Returns the size of the puts that the plan would send. */
-    public PlanSize size() {
-        if (isStopped()) {
-            return PlanSize.NONE;
-        }
-        return puts().stream()
-                .filter(item -> item.targetState() == TargetState.FREE
-                        || (item.targetState() == TargetState.TAKEN && onExisting == OnExisting.OVERWRITE))
-                .map(item -> PlanSize.ofPut(
-                        item.target().bytes().size() + item.source().valueBytes()))
-                .reduce(PlanSize.NONE, PlanSize::plus);
-    }
-
-    static boolean sharesLease(KeyEntry source, KeyEntry target, Kind kind) {
-        return kind != Kind.IMPORT && source.lease() != 0 && source.lease() == target.lease();
+        return count(Mark.IGNORED_TTL);
     }
 
     public int keyCount() {
-        return puts().size();
+        return puts.selected().cardinality();
     }
 
-    /** Counts the items whose target is in this state. */
+    /** Returns the rows of the selected puts whose target is in this state. */
+    public BitSet rows(TargetState state) {
+        return puts.rows(state);
+    }
+
+    /** Counts the keys and directories whose target is in this state. */
     public int count(TargetState state) {
-        return (int) targets.items().filter(item -> item.targetState() == state).count();
+        return rows(state).cardinality()
+                + (int) puts.directories().stream()
+                        .filter(item -> item.targetState() == state)
+                        .count();
     }
 
-    private int countPuts(Predicate<PlanItem<KeyEntry>> filter) {
-        return (int) puts().stream().filter(filter).count();
+    private int count(Mark mark) {
+        return puts.rows(mark).cardinality();
     }
 
     public long valueBytes() {
-        return puts().stream().mapToLong(item -> item.source().valueBytes()).sum();
+        return puts.index().valueBytes(puts.selected());
     }
 
     /**
      * Returns the source keys whose values may be corrupt, because a v2 response replaces invalid UTF-8 with U+FFFD.
      */
     public List<Key> keysWithLostBytes() {
-        return puts().stream()
-                .map(PlanItem::source)
-                .filter(node -> node.value().filter(LostBytes::areIn).isPresent())
-                .map(KeyEntry::key)
-                .toList();
+        return LazyList.of(
+                puts.rows(Mark.LOST_BYTES).stream(),
+                row -> puts.all().puts().get(row).source().key());
     }
 
     /**
@@ -312,33 +347,18 @@ public record Plan(
      * overwrites nothing, copies no subtree, and has no warnings.
      */
     public boolean canSkipPreview() {
-        return targets.items().count() == 1
-                && (puts().isEmpty() || sources.stream().noneMatch(PlanSource::hasPrefixes))
+        return keyCount() + puts.directories().size() == 1
+                && (keyCount() == 0 || !hasPrefixes())
                 && count(TargetState.FREE) == 1
                 && keysWithLostBytes().isEmpty()
-                && unreadable.files().isEmpty()
+                && unreadable().files().isEmpty()
                 && unrenewedCount() == 0
-                && leasesNeedingConsent().isEmpty();
+                && rowsNeedingConsent().isEmpty();
     }
 
-    public Iterable<PlanItem<KeyEntry>> putsInWriteOrder() {
-        return puts().stream()
-                .sorted(Comparator.<PlanItem<KeyEntry>>comparingInt(
-                                item -> isVacated(item) ? item.target().bytes().size() : 0)
-                        .thenComparing(item -> item.source().lease() == 0
-                                ? item.source().expiration().orElse(Instant.MAX)
-                                : Instant.MAX))
-                .toList();
-    }
-
-    public boolean isVacated(PlanItem<KeyEntry> item) {
-        return kind == Kind.MOVE
-                && targets instanceof Targets.Flat
-                && item.existing().isPresent()
-                && puts().stream().anyMatch(o -> o.source().key().equals(item.target()));
-    }
-
-    public List<Write.DeletePrefix> movedDirectories() {
-        return List.of();
+    /** Releases the plan's files. Blocks. */
+    @Override
+    public void close() {
+        files.close();
     }
 }

@@ -28,7 +28,7 @@ public record PlanSize(long bytes, long storedBytes, int oversizedCount) {
     private static final int KEY_OVERHEAD_BYTES = 64;
 
     /** etcd's default request size limit. A request is admitted only if the file could grow by its size. */
-    private static final long MAX_REQUEST_BYTES = 3 << 19;
+    static final long MAX_REQUEST_BYTES = 3 << 19;
 
     /** A member whose database would exceed its quota. */
     public record Overflow(long databaseBytes, long peakBytes, long quotaBytes) {
@@ -49,6 +49,11 @@ public record PlanSize(long bytes, long storedBytes, int oversizedCount) {
     public PlanSize plus(PlanSize other) {
         return new PlanSize(
                 bytes + other.bytes, storedBytes + other.storedBytes, oversizedCount + other.oversizedCount);
+    }
+
+    PlanSize minus(PlanSize other) {
+        return new PlanSize(
+                bytes - other.bytes, storedBytes - other.storedBytes, oversizedCount - other.oversizedCount);
     }
 
     /** Warns of oversized puts. They are still sent, because etcd does not reveal its limit. */

@@ -3,24 +3,25 @@ package io.e3fx.keyspace.plan;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
-import io.e3fx.keyspace.destination.PlanSource;
+import io.e3fx.keyspace.destination.PlanItemCodec;
 import io.e3fx.keyspace.destination.Targets;
+import io.e3fx.keyspace.destination.WantedPuts;
+import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
-import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds plans by comparing the wanted entries with the current entries of a keyspace. Never writes. Immutable.
@@ -45,54 +46,65 @@ public final class Planner {
     /**
      * Reads the current entries at the target keys, and plans one put per source entry. This method blocks.
      *
-     * @param omitted the data that could not be read and is therefore missing from the sources
-     * @param readAt when the sources were read
-     * @throws TooLargeException if the existing values are too large to keep in memory
+     * @param files receives the plan, which then owns them
      */
-    public Plan plan(Plan.Kind kind, List<PlanSource> sources, Plan.Unreadable omitted, Instant readAt)
-            throws EtcdException, InterruptedException {
-        Targets targets = destination.read(sources, progress);
-        Set<Key> written = new HashSet<>();
-        List<PlanItem<KeyEntry>> puts = targets.puts().stream()
-                .map(item -> {
-                    if (item.targetState() != TargetState.BLOCKED && !written.add(item.target())) {
-                        return item.blocked(Blocked.Reason.DUPLICATE);
-                    }
-                    return item.existing()
-                                    .filter(current -> isAlreadyCopied(item.source(), current, kind))
-                                    .isPresent()
-                            ? new PlanItem<>(
-                                    item.source(), item.target(), TargetState.SAME, item.existing(), Optional.empty())
-                            : item;
-                })
-                .toList();
-
-        Set<Long> leases = kind.isRestore() ? liveLeases(puts) : Set.of();
-        return new Plan(
-                        kind,
-                        sources,
-                        targets.with(puts),
-                        List.of(),
-                        Optional.empty(),
-                        OnExisting.SKIP,
-                        readAt,
-                        leases,
-                        omitted)
-                .withUnreadableTargets(targets.unreadable());
-    }
-
-    private static boolean isAlreadyCopied(KeyEntry source, KeyEntry target, Plan.Kind kind) {
-        return kind != Plan.Kind.MOVE
-                && source.value().equals(target.value())
-                && (kind == Plan.Kind.FROM_FILE
-                        || (!source.expires() && !target.expires())
-                        || Plan.sharesLease(source, target, kind));
-    }
-
-    private Set<Long> liveLeases(List<PlanItem<KeyEntry>> puts) throws EtcdException, InterruptedException {
+    public Plan plan(PlanOrigin origin, WantedPuts wanted, DiskLists files) throws EtcdException, InterruptedException {
         Optional<Revisions> revisions = destination.keys().revisions();
-        return revisions.isPresent()
-                ? revisions.get().liveLeases(Plan.writtenLeases(puts).collect(Collectors.toSet()))
-                : Set.of();
+        PutIndex index = new PutIndex(origin, wanted.trees(), revisions.isPresent());
+        Collector found = new Collector(origin, index, files.create(new PlanItemCodec()));
+        Targets targets = destination.read(wanted, found::add, progress).with(Collections.unmodifiableList(found.puts));
+        if (origin.kind().isRestore()) {
+            index.setLiveLeases(
+                    revisions.isPresent() ? revisions.get().liveLeases(found.restoredLeases) : Set.of(), found.puts);
+        }
+        return new Plan(
+                origin.withUnreadableTargets(targets.unreadable()),
+                new PlannedPuts(targets, index),
+                PlannedDeletes.NONE,
+                OnExisting.SKIP,
+                files);
+    }
+
+    /** Stores puts that arrive sorted by target. */
+    private static final class Collector {
+        private final PlanOrigin origin;
+        private final PutIndex index;
+        private final List<PlanItem<KeyEntry>> puts;
+        private final Set<Long> restoredLeases = new HashSet<>();
+        private @Nullable Key lastTarget;
+
+        Collector(PlanOrigin origin, PutIndex index, List<PlanItem<KeyEntry>> puts) {
+            this.origin = origin;
+            this.index = index;
+            this.puts = puts;
+        }
+
+        void add(PlanItem<KeyEntry> read) {
+            PlanItem<KeyEntry> item = read.targetState() == TargetState.BLOCKED ? read : decide(read);
+            puts.add(item);
+            index.add(item);
+            if (origin.kind().isRestore() && item.isWritable() && item.source().lease() != 0) {
+                restoredLeases.add(item.source().lease());
+            }
+        }
+
+        private PlanItem<KeyEntry> decide(PlanItem<KeyEntry> item) {
+            if (item.target().equals(lastTarget)) {
+                return item.blocked(Blocked.Reason.DUPLICATE);
+            }
+            lastTarget = item.target();
+            return item.existing().isPresent()
+                            && isAlreadyCopied(item.source(), item.existing().get())
+                    ? new PlanItem<>(item.source(), item.target(), TargetState.SAME, item.existing(), Optional.empty())
+                    : item;
+        }
+
+        private boolean isAlreadyCopied(KeyEntry source, KeyEntry target) {
+            return origin.kind() != Plan.Kind.MOVE
+                    && source.value().equals(target.value())
+                    && (origin.kind() == Plan.Kind.FROM_FILE
+                            || (!source.expires() && !target.expires())
+                            || origin.sharesLease(source, target));
+        }
     }
 }

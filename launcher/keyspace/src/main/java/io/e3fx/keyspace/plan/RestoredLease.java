@@ -2,6 +2,7 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.kv.Ttl;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,6 +16,25 @@ import java.util.Set;
  * @param otherLease the lease that the key is attached to now, if that is not its former one; otherwise 0
  */
 public record RestoredLease(Ttl ttl, boolean isGone, long otherLease) {
+    /**
+     * Counts the keys that need consent, by reason.
+     *
+     * @param permanent those whose lease is gone, and that get none
+     * @param replaced those whose lease is gone, and that get a new one
+     * @param taken those that are now on another lease
+     */
+    public record Counts(long permanent, long replaced, long taken) {
+        public static Counts of(List<RestoredLease> leases) {
+            long gone = leases.stream().filter(RestoredLease::isGone).count();
+            long permanent = leases.stream()
+                    .filter(lease -> lease.isGone() && lease.ttl().equals(Ttl.NONE))
+                    .count();
+            return new Counts(
+                    permanent,
+                    gone - permanent,
+                    leases.stream().filter(lease -> lease.otherLease() != 0).count());
+        }
+    }
 
     /**
      * Decides for one key. A key that gets its former lease is skipped if that lease expires before the write, so a

@@ -4,13 +4,16 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.ReadBounds;
-import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Walk;
+import io.e3fx.keyspace.destination.KeyEntryCodec;
+import io.e3fx.keyspace.disk.DiskLists;
+import io.e3fx.keyspace.disk.LazyList;
+import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.DeleteCount.AtLeast;
 import io.e3fx.keyspace.plan.DeleteCount.Exact;
@@ -19,77 +22,123 @@ import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.v2.V2Destination;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** Counts the keys and subdirectories that a delete would remove from the key tree. */
+/** Finds the keys that a delete would remove from the key tree. */
 public final class DeleteCounter {
-    private DeleteCounter() {}
+    private final List<Write> deletes;
+    private final Consumer<ReadProgress> progress;
+    private int doneCount;
+    private int totalCount;
+
+    private DeleteCounter(List<Write> deletes, Consumer<ReadProgress> progress) {
+        this.deletes = deletes;
+        this.progress = progress;
+    }
 
     public static DeleteCount count(KeyAccess access, List<Write> deletes) throws EtcdException, InterruptedException {
-        return count(access, deletes, _ -> {});
+        try (DeletePreview preview = preview(access, deletes, _ -> {})) {
+            return preview.count();
+        }
     }
 
     /**
-     * Counts the keys. The result ends at the first prefix that cannot be counted exactly. Blocks.
+     * Lists the keys, except those that were written after the {@code maxRevision} of their prefix. Blocks.
      *
      * @param progress called on any thread
      */
-    public static DeleteCount count(KeyAccess access, List<Write> deletes, Consumer<ReadProgress> progress)
+    public static DeletePreview preview(KeyAccess access, List<Write> deletes, Consumer<ReadProgress> progress)
             throws EtcdException, InterruptedException {
-        BulkReads<KeyAccess> bulk = access.inBulk();
-        List<Write.DeletePrefix> prefixes = deletes.stream()
-                .filter(Write.DeletePrefix.class::isInstance)
-                .map(Write.DeletePrefix.class::cast)
-                .toList();
-        SubtreeReads reads = new SubtreeReads(
-                bulk.keys(), prefixes.size(), SubtreeReads.UNBOUNDED, SubtreeReads.Detail.NAMES, progress);
-        int keys = deletes.size() - prefixes.size();
-        int directories = 0;
-        boolean isUndoable = true;
-        for (DeleteCount count : bulk.map(prefixes, prefix -> count(bulk.keys(), reads, prefix))) {
-            if (!(count instanceof Exact exact)) {
-                return count instanceof AtLeast(int entries) ? new AtLeast(keys + directories + entries) : count;
-            }
-            keys += exact.keys();
-            directories += exact.subdirectories();
-            isUndoable &= exact.isUndoable();
-        }
-        return new Exact(keys, directories, isUndoable);
+        DeleteCounter counter = new DeleteCounter(deletes, progress);
+        return access.revisions().isPresent()
+                ? DiskLists.fill(files -> counter.list(access.inBulk(), files))
+                : DeletePreview.unlisted(deletes, counter.countV2(access));
     }
 
-    /**
-     * Counts the keys that one prefix delete removes. Keys written after the delete's {@code maxRevision} are excluded,
-     * unless the prefix has too many keys to read individually. Blocks.
-     */
-    private static DeleteCount count(KeyAccess keys, SubtreeReads reads, Write.DeletePrefix delete)
-            throws EtcdException, InterruptedException {
-        ReadBounds undoable = JournalLimits.defaults().captureBounds();
-        Optional<Revisions> revisions = keys.revisions();
-        TreePath directory = TreePath.deletedBy(delete);
-        Subtree affected;
-        try {
-            affected = reads.read(directory, revisions.isPresent() ? undoable : V2Destination.COUNTED);
-        } catch (TooLargeException tooLarge) {
-            return revisions.isPresent()
-                    ? new Exact(Math.toIntExact(revisions.get().count(delete)), 0, false)
-                    : new AtLeast(tooLarge.count() - 1);
+    private DeletePreview list(BulkReads<KeyAccess> bulk, DiskLists files) throws EtcdException, InterruptedException {
+        try (Spool<KeyEntry> found =
+                new Spool<>(new KeyEntryCodec(), key -> key.key().bytes().size())) {
+            Map<Boolean, List<Integer>> indexes = IntStream.range(0, deletes.size())
+                    .boxed()
+                    .collect(Collectors.partitioningBy(i -> deletes.get(i) instanceof Write.DeletePrefix));
+            List<Integer> prefixes = indexes.getOrDefault(true, List.of());
+            List<Integer> singles = indexes.getOrDefault(false, List.of());
+            // Until a directory has been read, it counts as one key.
+            totalCount = prefixes.size();
+            for (Optional<PartlyUnreadable> denied : bulk.map(prefixes, index -> scan(bulk.keys(), index, found))) {
+                if (denied.isPresent()) {
+                    return DeletePreview.unlisted(deletes, denied.get());
+                }
+            }
+            List<KeyEntry> inside = files.create(new KeyEntryCodec());
+            IntStream.Builder owners = IntStream.builder();
+            singles.forEach(owners::add);
+            for (Spool.Item<KeyEntry> item : found) {
+                inside.add(item.entry());
+                owners.add((int) item.rank());
+            }
+            List<Write> keys = new LazyList<>(
+                    singles.size() + inside.size(),
+                    i -> i < singles.size()
+                            ? deletes.get(singles.get(i))
+                            : inside.get(i - singles.size()).deleteIfUnchanged());
+            return new DeletePreview(deletes, new Exact(keys.size(), 0, true), keys, owners.build(), files);
         }
+    }
+
+    private Optional<PartlyUnreadable> scan(KeyAccess keys, int index, Spool<KeyEntry> found)
+            throws EtcdException, InterruptedException {
+        Write.DeletePrefix delete = (Write.DeletePrefix) deletes.get(index);
+        Walk walk = new Walk(List.of(TreePath.deletedBy(delete)), Walk.Mode.SUBTREE, false);
+        AtomicReference<ReadProgress> last = new AtomicReference<>(new ReadProgress(ReadProgress.Stage.LOADING, 0, 1));
+        SelectionScan scan = new SelectionScan(walk, false, now -> advance(last.getAndSet(now), now), (_, row) -> {
+            if (row.modRevision() <= delete.maxRevision().orElse(Long.MAX_VALUE)) {
+                found.add(row.path().bytes(), index, row.entry());
+            }
+        });
         // A user with a permission on the prefix /a/ may still be unable to read the key /a. Do not report that key as
         // unreadable, because the delete of /a/ skips it.
-        Optional<KeyRange> unreadable = affected.unreadable().stream()
+        return scan.read(keys).unreadable().stream()
                 .filter(range -> !range.contains(delete.key()))
-                .findFirst();
-        if (unreadable.isPresent()) {
-            return new PartlyUnreadable(delete, unreadable.get());
+                .findFirst()
+                .map(range -> new PartlyUnreadable(delete, range));
+    }
+
+    private synchronized void advance(ReadProgress before, ReadProgress now) {
+        doneCount += now.doneCount() - before.doneCount();
+        totalCount += now.totalCount() - before.totalCount();
+        progress.accept(new ReadProgress(ReadProgress.Stage.LOADING, doneCount, totalCount));
+    }
+
+    /** The result ends at the first directory that cannot be counted exactly. */
+    private DeleteCount countV2(KeyAccess access) throws EtcdException, InterruptedException {
+        ReadBounds undoable = JournalLimits.defaults().captureBounds();
+        List<TreePath> tops = deletes.stream()
+                .filter(Write.DeletePrefix.class::isInstance)
+                .map(delete -> TreePath.deletedBy((Write.DeletePrefix) delete))
+                .toList();
+        int keys = deletes.size() - tops.size();
+        int directories = 0;
+        boolean isUndoable = true;
+        for (TreePath top : tops) {
+            int before = keys + directories;
+            try {
+                Subtree tree = access.subtree(
+                        top,
+                        V2Destination.COUNTED,
+                        count -> progress.accept(new ReadProgress(ReadProgress.Stage.LOADING, before + count, 0)));
+                keys += tree.keys().size();
+                directories += Math.max(0, tree.prefixCount(top) - 1);
+                isUndoable &= tree.size(top) <= undoable.maxNodes() && tree.valueBytes() <= undoable.maxValueBytes();
+            } catch (TooLargeException tooLarge) {
+                return new AtLeast(before + tooLarge.count() - 1);
+            }
         }
-        List<KeyEntry> entries = affected.entries();
-        long unchanged = entries.stream()
-                .filter(key -> key.modRevision() <= delete.maxRevision().orElse(Long.MAX_VALUE))
-                .count();
-        int directories = affected.prefixCount(directory);
-        boolean fitsJournal = entries.size() + directories <= undoable.maxNodes()
-                && entries.stream().mapToLong(KeyEntry::valueBytes).sum() <= undoable.maxValueBytes();
-        return new Exact((int) unchanged, Math.max(0, directories - 1), revisions.isPresent() || fitsJournal);
+        return new Exact(keys, directories, isUndoable);
     }
 }

@@ -37,7 +37,7 @@ public final class SelectedNodes {
                     .filter(path -> !mayBeDirectories.contains(path))
                     .map(TreePath::key)
                     .toList();
-            return new SelectedNodes(bulk.keys(), lookup.read(plain, _ -> {}));
+            return new SelectedNodes(bulk.keys(), lookup.read(plain));
         } catch (EtcdException _) {
             // Each path is then read separately, which shows which ones fail.
             return new SelectedNodes(bulk.keys(), Map.of());

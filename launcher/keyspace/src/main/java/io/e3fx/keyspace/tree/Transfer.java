@@ -3,7 +3,6 @@ package io.e3fx.keyspace.tree;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.Plan.Kind;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -66,13 +65,27 @@ public record Transfer(Kind kind, List<Route> routes) {
 
     /** Returns the paths that are not nested in another of the given paths. */
     public static List<TreePath> outermost(List<TreePath> paths) {
-        List<TreePath> roots = new ArrayList<>();
-        for (TreePath path : paths.stream().distinct().sorted().toList()) {
-            if (roots.stream().noneMatch(above -> path.isAtOrBelow(above))) {
-                roots.add(path);
+        Set<TreePath> all = new HashSet<>(paths);
+        return paths.stream()
+                .distinct()
+                .filter(path -> !isBelowAny(path, all))
+                .sorted()
+                .toList();
+    }
+
+    static boolean isBelowAny(TreePath path, Set<TreePath> directories) {
+        TreePath above = path;
+        while (!above.isRoot()) {
+            above = above.parent();
+            if (directories.contains(above)) {
+                return true;
             }
         }
-        return roots;
+        return false;
+    }
+
+    List<TreePath> sources() {
+        return routes.stream().map(Route::source).toList();
     }
 
     /**

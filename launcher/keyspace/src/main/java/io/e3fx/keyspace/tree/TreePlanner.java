@@ -2,29 +2,39 @@ package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.BulkReads;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.LeaseTime;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Walk;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.FlatDestination;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanItemCodec;
 import io.e3fx.keyspace.destination.PlanSource;
+import io.e3fx.keyspace.destination.WantedPuts;
 import io.e3fx.keyspace.destination.tree.TreeSource;
+import io.e3fx.keyspace.disk.DiskLists;
+import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.FileContents;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyFiles;
 import io.e3fx.keyspace.formats.KeyNaming;
-import io.e3fx.keyspace.formats.LeftoverItems;
+import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanOrigin;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.task.ReadProgress;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import io.e3fx.keyspace.v2.HiddenKeys;
 import io.e3fx.keyspace.v2.V2Destination;
 import io.e3fx.keyspace.v2.V2Targets;
@@ -33,14 +43,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
- * Translates selections in the key tree into keys and ranges for the {@link Planner}. Never writes. All methods block,
- * and throw {@link TooLargeException} if the keys exceed the limits. Immutable.
+ * Translates selections in the key tree into keys and ranges for the {@link Planner}. Never writes. All methods block.
+ * They throw {@link TooLargeException} if a plan from or to v2 exceeds the limits. The caller closes what they return.
+ * Immutable.
  */
 public final class TreePlanner {
     /** Whether a comparison includes keys that exist only at the destination. */
@@ -48,6 +58,12 @@ public final class TreePlanner {
         /** Compares only the keys that exist at the source. */
         SOURCE_ONLY,
         BOTH
+    }
+
+    /** Reads the TTLs that a scan at a past revision lacks. */
+    @FunctionalInterface
+    public interface LeaseTimes {
+        Map<Long, LeaseTime> read(List<Long> leases) throws EtcdException, InterruptedException;
     }
 
     private final KeyAccess keys;
@@ -78,18 +94,28 @@ public final class TreePlanner {
 
     /** Plans a transfer from any keyspace. */
     public Plan plan(KeyAccess source, Transfer transfer) throws EtcdException, InterruptedException {
-        Instant startedAt = clock.instant();
-        List<Subtree> sources = read(
-                source, transfer.routes().stream().map(Transfer.Route::source).toList(), storesTtls(transfer.kind()));
-        return plan(transfer, new WantedEntries(sources, List.of()), startedAt);
+        return DiskLists.fill(files -> plan(source, transfer, _ -> Map.of(), files));
     }
 
     /** Plans a transfer whose sources have just been read. */
     public Plan plan(Transfer transfer, WantedEntries wanted) throws EtcdException, InterruptedException {
-        return plan(transfer, wanted, clock.instant());
+        return DiskLists.fill(files -> plan(transfer, wanted, clock.instant(), files));
     }
 
-    private Plan plan(Transfer transfer, WantedEntries wanted, Instant readAt)
+    private Plan plan(KeyAccess source, Transfer transfer, LeaseTimes leases, DiskLists files)
+            throws EtcdException, InterruptedException {
+        Instant startedAt = clock.instant();
+        if (source.revisions().isEmpty() || keys.revisions().isEmpty()) {
+            List<Subtree> trees = new SubtreeReads(source, bounds, progress).read(transfer.sources());
+            return plan(transfer, new WantedEntries(trees, List.of()), startedAt, files);
+        }
+        try (ScannedSource scanned = new ScannedSource(transfer, startedAt)) {
+            PlanOrigin origin = scanned.read(source, progress);
+            return planner().plan(origin, scanned.puts(leases), files);
+        }
+    }
+
+    private Plan plan(Transfer transfer, WantedEntries wanted, Instant readAt, DiskLists files)
             throws EtcdException, InterruptedException {
         List<Subtree> sources = wanted.sources();
         List<PlanSource> routed = new ArrayList<>();
@@ -102,8 +128,25 @@ public final class TreePlanner {
                 List.of(),
                 sources.stream().anyMatch(Subtree::omitsHiddenKeys),
                 wanted.skippedFiles());
-        Plan plan = new Planner(destination(keys), progress).plan(transfer.kind(), routed, unreadable, readAt);
+        boolean hasPrefixes = routed.stream().anyMatch(PlanSource::hasPrefixes);
+        PlanOrigin origin = new PlanOrigin(transfer.kind(), readAt, unreadable, hasPrefixes);
+        Plan plan = planner().plan(origin, WantedPuts.of(routed), files);
         return plan.with(V2Targets.adapt(plan.targets(), routed));
+    }
+
+    private Planner planner() {
+        return new Planner(destination(keys), progress);
+    }
+
+    /** Plans the import of a file into this v3 keyspace. */
+    public Plan planImport(SpooledFile file, Plan.Kind kind) throws EtcdException, InterruptedException {
+        return DiskLists.fill(files -> planImport(file, kind, files));
+    }
+
+    private Plan planImport(SpooledFile file, Plan.Kind kind, DiskLists files)
+            throws EtcdException, InterruptedException {
+        Instant now = clock.instant();
+        return planner().plan(new PlanOrigin(kind, now), WantedPuts.inPlace(file.entries(now), file.keyCount()), files);
     }
 
     /** Returns the destination that plans write to: a v3 or a v2 one, depending on the connection's API. */
@@ -114,106 +157,113 @@ public final class TreePlanner {
     /** Compares a file or a folder of files with this keyspace. The items of a list become keys. */
     public Differences compareFile(Path file, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)
             throws InvalidFileException, EtcdException, InterruptedException {
-        return compareFile(KeyFiles.read(file, naming.separator()), naming, directory, kind, scope);
+        return compareFile(file, ListMode.KEYS, naming, directory, kind, scope);
     }
 
     /**
-     * Compares the contents of a file or a folder of files with this keyspace.
+     * Compares a file or a folder of files with this keyspace.
      *
      * @param directory the destination, as the user typed it
      * @param kind {@code FROM_FILE} to keep leases, or {@code IMPORT} to give every key the TTL in the file
      */
     public Differences compareFile(
-            FileContents contents, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)
+            Path file, ListMode lists, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)
             throws InvalidFileException, EtcdException, InterruptedException {
-        Instant now = clock.instant();
         Bytes prefix = naming.prefix(directory);
         TreePath top = naming.top(prefix);
-        KeyNaming.Wanted wanted = naming.wanted(contents, prefix, top, now);
-        Losses leftovers = naming.hasTextPaths()
-                ? Losses.NONE
-                : LeftoverItems.find(keys.inBulk(), wanted.listEnds(), naming.separator());
-        return compare(
-                Transfer.to(kind, top, top),
-                wanted.subtree(),
-                wanted.mayOmit(),
-                contents.losses().plus(wanted.losses()).plus(leftovers),
-                scope);
+        if (keys.revisions().isPresent()) {
+            try (SpooledFile spooled = new SpooledFile(file, directory, naming.separator(), lists)) {
+                Losses losses = spooled.losses().plus(spooled.leftoverItems(keys.inBulk()));
+                return DiskLists.fill(files -> {
+                    Differences found = new Differences(planImport(spooled, kind, files), losses);
+                    return scope == Scope.BOTH ? withDestination(found, top, spooled::mayOmit, files) : found;
+                });
+            }
+        }
+        FileContents contents = KeyFiles.read(file, naming.separator(), lists);
+        KeyNaming.Wanted wanted = naming.wanted(contents, prefix, top, clock.instant());
+        WantedEntries entries = new WantedEntries(List.of(wanted.subtree()), List.of());
+        return DiskLists.fill(files -> {
+            Plan plan = plan(Transfer.to(kind, top, top), entries, clock.instant(), files);
+            Differences found = new Differences(plan, contents.losses().plus(wanted.losses()));
+            return scope == Scope.BOTH ? withDestination(found, top, wanted.mayOmit(), files) : found;
+        });
     }
 
     /** Compares a directory in the source keyspace with the target directory in this keyspace. */
     public Differences compareDirectory(KeyAccess source, Plan.Kind kind, Transfer.Route route, Scope scope)
             throws EtcdException, InterruptedException {
-        Subtree wanted = read(source, List.of(route.source()), storesTtls(kind)).getFirst();
-        Predicate<TreePath> mayOmit = key -> route.mayComeFrom(key, wanted.unreadable())
-                || (wanted.omitsHiddenKeys() && HiddenKeys.isUnlisted(route.target(), key));
-        return compare(new Transfer(kind, List.of(route)), wanted, mayOmit, Losses.NONE, scope);
+        return DiskLists.fill(files -> {
+            Plan plan = plan(source, new Transfer(kind, List.of(route)), _ -> Map.of(), files);
+            Predicate<TreePath> mayOmit =
+                    key -> route.mayComeFrom(key, plan.unreadable().source())
+                            || (plan.unreadable().hasHiddenKeys() && HiddenKeys.isUnlisted(route.target(), key));
+            Differences found = new Differences(plan, Losses.NONE);
+            return scope == Scope.BOTH ? withDestination(found, route.target(), mayOmit, files) : found;
+        });
     }
 
     /** Compares paths of a snapshot with the same paths in this keyspace. */
     public Differences compareSnapshot(KeyAccess snapshot, List<TreePath> paths)
             throws EtcdException, InterruptedException {
-        return compareInPlace(snapshot, Plan.Kind.FROM_SNAPSHOT, paths);
+        return compareSnapshot(snapshot, paths, _ -> Map.of());
+    }
+
+    /** Compares a past revision of a snapshot. The TTLs are needed to replace leases that no longer exist. */
+    public Differences compareSnapshot(KeyAccess past, List<TreePath> paths, LeaseTimes leases)
+            throws EtcdException, InterruptedException {
+        return compareInPlace(past, Plan.Kind.FROM_SNAPSHOT, paths, leases);
     }
 
     /** Compares paths at an earlier revision with their current state. Past TTLs are unknown. */
     public Differences compareRevision(KeyAccess past, List<TreePath> paths)
             throws EtcdException, InterruptedException {
-        return compareInPlace(past, Plan.Kind.RESTORE, paths);
+        return compareInPlace(past, Plan.Kind.RESTORE, paths, _ -> Map.of());
     }
 
-    private Differences compareInPlace(KeyAccess source, Plan.Kind kind, List<TreePath> paths)
+    private Differences compareInPlace(KeyAccess source, Plan.Kind kind, List<TreePath> paths, LeaseTimes leases)
             throws EtcdException, InterruptedException {
         Transfer transfer = new Transfer(
                 kind, paths.stream().map(path -> new Transfer.Route(path, path)).toList());
-        return new Differences(plan(source, transfer), Losses.NONE);
+        return DiskLists.fill(files -> new Differences(plan(source, transfer, leases, files), Losses.NONE));
     }
 
     /**
-     * Compares the wanted keys with this keyspace.
+     * Adds the keys that exist only in this keyspace.
      *
      * @param mayOmit matches the keys that reading the source may have missed, such as hidden or unreadable keys; their
-     *     absence from {@code wanted} proves nothing
+     *     absence from the source proves nothing
      */
-    private Differences compare(
-            Transfer transfer, Subtree wanted, Predicate<TreePath> mayOmit, Losses losses, Scope scope)
+    private Differences withDestination(Differences found, TreePath top, Predicate<TreePath> mayOmit, DiskLists files)
             throws EtcdException, InterruptedException {
-        Plan plan = plan(transfer, new WantedEntries(List.of(wanted), List.of()));
-        if (scope == Scope.SOURCE_ONLY) {
-            return new Differences(plan, losses);
-        }
-        try {
-            Subtree current = read(keys, List.of(transfer.routes().getFirst().target()), false)
-                    .getFirst();
-
-            Set<Key> uncertain = current.keys().stream()
-                    .map(KeyRow::path)
-                    .filter(mayOmit)
-                    .map(TreePath::key)
-                    .collect(Collectors.toSet());
-            return Differences.of(plan, current.entries(), current.unreadable(), uncertain, losses);
+        try (Spool<PlanItem<KeyEntry>> current = PlanItemCodec.newSpool()) {
+            List<KeyRange> unreadable = readDestination(top, row -> {
+                PlanItem<KeyEntry> key = PlanItem.inPlace(row.entry());
+                current.add(
+                        row.path().bytes(),
+                        0,
+                        mayOmit.test(row.path()) ? key.blocked(Blocked.Reason.UNKNOWN_AT_SOURCE) : key);
+            });
+            return found.withDestination(current.entries().iterator(), unreadable, files);
         } catch (EtcdException failure) {
             if (!Planner.isMissing(failure)) {
                 throw failure;
             }
-            return new Differences(plan, losses);
+            return found;
         }
     }
 
-    /** Whether copies may get new leases with the TTLs of their sources. The other kinds reuse the sources' leases. */
-    private static boolean storesTtls(Plan.Kind kind) {
-        return kind == Plan.Kind.IMPORT || kind == Plan.Kind.FROM_SNAPSHOT;
-    }
-
-    private List<Subtree> read(KeyAccess source, List<TreePath> paths, boolean wantsTtls)
+    /** Streams the keys at and below a path, and returns the unreadable ranges. */
+    private List<KeyRange> readDestination(TreePath top, Consumer<KeyRow> sink)
             throws EtcdException, InterruptedException {
-        BulkReads<KeyAccess> bulk = source.inBulk();
-        SubtreeReads reads = new SubtreeReads(
-                bulk.keys(),
-                paths.size(),
-                bounds,
-                wantsTtls ? SubtreeReads.Detail.TTLS : SubtreeReads.Detail.VALUES,
-                progress);
-        return bulk.map(paths, path -> reads.read(path, SubtreeReads.UNBOUNDED));
+        if (keys.revisions().isPresent()) {
+            return new SelectionScan(Walk.subtree(top), false, progress, (_, row) -> sink.accept(row))
+                    .read(keys)
+                    .unreadable();
+        }
+        Subtree tree =
+                new SubtreeReads(keys, bounds, progress).read(List.of(top)).getFirst();
+        tree.keys().forEach(sink);
+        return tree.unreadable();
     }
 }

@@ -21,14 +21,15 @@ import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
-import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.destination.Targets;
+import io.e3fx.keyspace.destination.WantedPuts;
 import io.e3fx.keyspace.destination.tree.TreeSource;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -51,18 +52,23 @@ public record V2Destination(KeyAccess keys) implements Destination {
     public static final ReadBounds COUNTED = new ReadBounds(100_001, 256L << 20);
 
     @Override
-    public Targets read(List<PlanSource> wanted, Consumer<ReadProgress> progress)
+    public Targets read(WantedPuts wanted, Consumer<PlanItem<KeyEntry>> sink, Consumer<ReadProgress> progress)
             throws EtcdException, InterruptedException {
-        List<TreeSource> sources = TreeSource.of(wanted);
+        List<TreeSource> sources = TreeSource.of(wanted.trees());
         List<Routed<KeyEntry>> puts =
                 sources.stream().flatMap(V2Destination::puts).toList();
         List<Routed<DirectoryNode>> directories =
                 sources.stream().flatMap(V2Destination::directories).toList();
         Map<TreePath, KeyNode> existing = existing(
                 sources, targets(Stream.concat(puts.stream(), directories.stream())), targets(directories.stream()));
+        puts.stream()
+                .map(item -> planItem(item, existing))
+                .sorted(Comparator.comparing(PlanItem::target))
+                .forEachOrdered(sink);
         return new V2Targets(
                 sources,
-                puts.stream().map(item -> planItem(item, existing)).toList(),
+                List.of(),
+                List.of(),
                 List.of(),
                 directories.stream().map(item -> planItem(item, existing)).toList(),
                 true);

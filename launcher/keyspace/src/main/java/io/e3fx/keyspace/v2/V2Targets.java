@@ -31,12 +31,14 @@ import java.util.stream.Stream;
  * The targets of a plan whose source or destination is a v2 store. Such a store has real directories, which may be
  * empty or have a TTL.
  *
+ * @param cleared the keys that the user has taken out of the plan
  * @param writesDirectories whether the directories are written; false for a v3 destination, where a directory is only a prefix
  *     and cannot have a TTL
  */
 public record V2Targets(
         List<TreeSource> sources,
         List<PlanItem<KeyEntry>> puts,
+        List<PlanItem<KeyEntry>> cleared,
         List<KeyRange> unreadable,
         List<PlanItem<DirectoryNode>> directories,
         boolean writesDirectories)
@@ -55,24 +57,26 @@ public record V2Targets(
                         .map(directory -> new PlanItem<>(
                                 directory, source.targetOf(directory).key(), TargetState.FREE)))
                 .toList();
-        return stored.isEmpty() ? targets : new V2Targets(sources, targets.puts(), targets.unreadable(), stored, false);
+        return stored.isEmpty()
+                ? targets
+                : new V2Targets(sources, targets.puts(), List.of(), targets.unreadable(), stored, false);
     }
 
     @Override
     public Targets with(List<PlanItem<KeyEntry>> others) {
-        return new V2Targets(sources, others, unreadable, directories, writesDirectories);
+        return new V2Targets(sources, others, cleared, unreadable, directories, writesDirectories);
     }
 
     @Override
-    public Stream<? extends PlanItem<?>> items() {
-        return Stream.concat(directories.stream(), puts.stream());
+    public Targets leaving(List<PlanItem<KeyEntry>> keys) {
+        return new V2Targets(sources, puts, keys, unreadable, directories, writesDirectories);
     }
 
     @Override
-    public Targets only(Set<Key> keys) {
-        List<PlanItem<KeyEntry>> selected = PlanItem.writable(puts, keys);
+    public Targets only(List<PlanItem<KeyEntry>> selected) {
         Set<Key> above = ancestors(paths(selected, TreeSource::targetOf));
-        return new V2Targets(sources, selected, unreadable, PlanItem.writable(directories, above), writesDirectories);
+        return new V2Targets(
+                sources, selected, cleared, unreadable, PlanItem.writable(directories, above), writesDirectories);
     }
 
     @Override
@@ -98,7 +102,8 @@ public record V2Targets(
                 directories.stream().filter(isPossible).toList();
         List<PlanItem<DirectoryNode>> skipped =
                 directories.stream().filter(isPossible.negate()).toList();
-        Set<Key> kept = sourceAncestors(puts.skipped(), skipped.stream());
+        Set<Key> kept = sourceAncestors(
+                Stream.concat(puts.skipped().stream(), cleared.stream()).toList(), skipped.stream());
         Predicate<PlanItem<DirectoryNode>> hasNoSkippedContents =
                 item -> !kept.contains(item.source().key());
         // Report a skipped directory only if nothing inside it is already reported as skipped.

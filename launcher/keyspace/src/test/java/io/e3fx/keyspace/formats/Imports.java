@@ -18,7 +18,7 @@ final class Imports {
     static Map<Bytes, Bytes> of(Path file, String directory, char separator) throws InvalidFileException {
         Map<Bytes, Bytes> command = new TreeMap<>();
         try (SpooledFile keys = new SpooledFile(file, directory, separator)) {
-            keys.batches(Instant.EPOCH).forEach(batch -> add(batch, command));
+            add(keys.entries(Instant.EPOCH).toList(), command);
         }
         KeyNaming naming = new KeyNaming(false, separator);
         Bytes prefix = naming.prefix(directory);

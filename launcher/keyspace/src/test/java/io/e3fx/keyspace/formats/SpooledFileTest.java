@@ -88,9 +88,9 @@ class SpooledFileTest {
     private static List<FileEntry> read(Path file, String prefix) throws InvalidFileException {
         List<FileEntry> entries = new ArrayList<>();
         try (SpooledFile keys = new SpooledFile(file, prefix, '/')) {
-            keys.batches(Instant.EPOCH)
-                    .forEach(batch -> batch.forEach(entry -> entries.add(
-                            new FileEntry(entry.key().bytes(), entry.value().orElseThrow()))));
+            keys.entries(Instant.EPOCH)
+                    .forEach(entry -> entries.add(
+                            new FileEntry(entry.key().bytes(), entry.value().orElseThrow())));
         }
         return entries;
     }

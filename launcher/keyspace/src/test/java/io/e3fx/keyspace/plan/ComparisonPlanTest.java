@@ -11,8 +11,6 @@ import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.keyspace.formats.FileContents;
-import io.e3fx.keyspace.formats.KeyFiles;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.Loss;
@@ -185,7 +183,8 @@ class ComparisonPlanTest {
     }
 
     @Test
-    void directoriesInPreviewCountTowardsSizeLimit() {
+    void directoriesInV2PreviewCountTowardsSizeLimit() {
+        here.use(ApiVersion.V2);
         here.put("/a/b/c/d/e", "1");
         TreePlanner planner = new TreePlanner(here, new OperationLimits(new ReadBounds(4, 100), 1, 1, 1), kit.clock());
         Transfer.Route route = new Transfer.Route(TreePath.of("/a"), TreePath.of("/copy"));
@@ -223,9 +222,9 @@ class ComparisonPlanTest {
         here.use(api);
         here.put("/app/list", "[1]");
         here.put("/app/mine", "x");
-        FileContents skipped =
-                KeyFiles.read(Files.writeString(home.resolve("a.json"), "{\"list\":[1],\"k\":1}"), '/', ListMode.SKIP);
-        assertThat(kinds(planner().compareFile(skipped, naming(), "/app", Plan.Kind.FROM_FILE, Scope.BOTH)))
+        Path skipped = Files.writeString(home.resolve("a.json"), "{\"list\":[1],\"k\":1}");
+        assertThat(kinds(planner()
+                        .compareFile(skipped, ListMode.SKIP, naming(), "/app", Plan.Kind.FROM_FILE, Scope.BOTH)))
                 .isEqualTo(Map.of("/app/k", Kind.NEW, "/app/list", Kind.BLOCKED, "/app/mine", Kind.ONLY_IN_TARGET));
 
         String limited = "{\"kvs\":[{\"key\":\"%s\",\"value\":\"\"}],\"more\":true,\"count\":3}"

@@ -1,12 +1,9 @@
 package io.e3fx.keyspace.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
-import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.Job;
@@ -83,14 +80,10 @@ class FarPlansTest {
     }
 
     @Test
-    void selectedDirectoriesAreReadConcurrentlyWithinCommonBounds() {
+    void selectedDirectoriesAreReadTogether() {
         Transfer each = Transfer.into(Plan.Kind.MOVE, directories, TreePath.of("/t"), '/');
 
         assertThat(within(20, () -> planner.plan(each)).keyCount()).isEqualTo(KEYS);
-
-        TreePlanner bounded =
-                new TreePlanner(keys, new OperationLimits(new ReadBounds(2 * KEYS - 1, 1 << 20), 1, 1, 1), kit.clock());
-        kit.clock().call(() -> assertThatThrownBy(() -> bounded.plan(each)).isInstanceOf(TooLargeException.class));
     }
 
     @Test

@@ -47,7 +47,7 @@ class FileImportPlannerTest {
         Files.writeString(folder.resolve("a.json"), "{}");
         keys.put("/t/a.json", "old");
         Plan plan = plan("d", "a.json");
-        assertThat(PlanRows.of(plan))
+        assertThat(PlanRows.of(plan, '/'))
                 .extracting(row -> row.target() + " " + row.item().targetState())
                 .containsExactlyInAnyOrder("/t/d FREE", "/t/d/inside FREE", "/t/a.json TAKEN");
         assertThat(plan.unreadable().files()).isEmpty();
@@ -59,7 +59,7 @@ class FileImportPlannerTest {
         Files.writeString(folder.resolve("ten"), "0123456789");
         Files.writeString(folder.resolve("eleven"), "0123456789x");
         Plan plan = plan("bytes", "ten", "eleven", "missing");
-        assertThat(PlanRows.of(plan)).extracting(PlanRows.Row::target).containsExactly(TreePath.of("/t/ten"));
+        assertThat(PlanRows.of(plan, '/')).extracting(PlanRows.Row::target).containsExactly(TreePath.of("/t/ten"));
         assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("bytes", "eleven", "missing");
     }
 
@@ -77,7 +77,7 @@ class FileImportPlannerTest {
         Files.writeString(Files.createDirectories(folder.resolve("d/.git")).resolve("HEAD"), "ref");
         Files.writeString(folder.resolve("d/.DS_Store"), "");
         Plan plan = plan("d");
-        assertThat(PlanRows.of(plan)).extracting(PlanRows.Row::target).containsExactly(TreePath.of("/t/d"));
+        assertThat(PlanRows.of(plan, '/')).extracting(PlanRows.Row::target).containsExactly(TreePath.of("/t/d"));
         assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("d/.git", "d/.DS_Store");
     }
 
@@ -89,7 +89,7 @@ class FileImportPlannerTest {
         Files.createSymbolicLink(folder.resolve("d/..data"), data.getFileName());
         Files.createSymbolicLink(folder.resolve("d/db"), Path.of("..data/db"));
         Plan plan = plan("d");
-        assertThat(PlanRows.of(plan))
+        assertThat(PlanRows.of(plan, '/'))
                 .map(row -> row.target().toString())
                 .containsExactlyInAnyOrder("/t/d", "/t/d/db", "/t/d/db/port");
         assertThat(plan.unreadable().files()).isEmpty();

@@ -112,7 +112,7 @@ class PlanRunTest {
         keys.put("/b/k", "old");
         keys.put("/b/d", "a key where a directory shall be");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
-        assertThat(PlanRows.of(plan))
+        assertThat(PlanRows.of(plan, '/'))
                 .extracting(row -> row.target() + " " + row.item().targetState())
                 .containsExactlyInAnyOrder("/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
@@ -124,15 +124,13 @@ class PlanRunTest {
     }
 
     @Test
-    void v3PlanHasOnlyKeysAndItsPreviewAddsDirectories() throws Exception {
+    void v3PlanHasOnlyKeys() throws Exception {
         keys.put("/a/d/k", "1");
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(plan.puts()).extracting(PlanItem::target).containsExactly(Key.of("/b/d/k"));
         assertThat(plan.targets()).isInstanceOf(Targets.Flat.class);
         assertThat(plan.canSkipPreview()).isFalse();
-        assertThat(PlanRows.of(plan))
-                .extracting(PlanRows.Row::target)
-                .containsExactly(TreePath.of("/b"), TreePath.of("/b/d"), TreePath.of("/b/d/k"));
+        assertThat(PlanRows.of(plan, '/')).extracting(PlanRows.Row::target).containsExactly(TreePath.of("/b/d/k"));
     }
 
     @Test
@@ -141,7 +139,7 @@ class PlanRunTest {
         keys.put("/x/k", "1");
         keys.put("/a", "a key");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/x"), TreePath.of("/a/b/c")));
-        assertThat(PlanRows.of(plan))
+        assertThat(PlanRows.of(plan, '/'))
                 .allSatisfy(row -> assertThat(row.item().blocker().map(TaskFailure.Blocked::cause))
                         .contains(Key.of("/a")));
         assertThat(plan.count(PlanItem.TargetState.BLOCKED)).isEqualTo(2);
@@ -249,12 +247,11 @@ class PlanRunTest {
         assertThat(keys.paths()).isEmpty();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void planningFailsAboveKeyLimitOrByteLimit(ApiVersion api) throws Exception {
-        keys.use(api);
+    @Test
+    void v2PlanningFailsAboveKeyLimitOrByteLimit() throws Exception {
+        keys.use(ApiVersion.V2);
         keys.putMany(9, i -> "/a/" + i, "");
-        assertThat(PlanRows.of(plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")))))
+        assertThat(PlanRows.of(plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b"))), '/'))
                 .hasSize(10);
         keys.put("/c", "");
         Transfer both = Transfer.into(Kind.COPY, List.of(TreePath.of("/a"), TreePath.of("/c")), TreePath.of("/t"), '/');
@@ -358,15 +355,15 @@ class PlanRunTest {
     }
 
     @Test
-    void previewListsDirectoryAndKeyOfSameNameSeparately() throws Exception {
+    void previewListsTheKeyThatHasTheNameOfItsDirectory() throws Exception {
         keys.put("/a", "own");
         keys.put("/a/k", "1");
         keys.put("/b", "taken");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(plan.puts()).extracting(PlanItem::target).containsExactlyInAnyOrder(Key.of("/b"), Key.of("/b/k"));
-        assertThat(PlanRows.of(plan))
+        assertThat(PlanRows.of(plan, '/'))
                 .extracting(row -> row.target().label() + " " + row.item().targetState())
-                .containsExactly("/b FREE", "k FREE", "(/b) TAKEN");
+                .containsExactly("/b TAKEN", "k FREE");
     }
 
     /** Omits directories, which only v2 writes. */

@@ -65,6 +65,9 @@ public final class ImportCommand implements Callable<Integer> {
 
     private static final int MAX_SHOWN_FAILURES = 10;
 
+    /** The Kubernetes guard looks at the neighbors of one in this many keys. */
+    private static final int KEYS_PER_SAMPLE = 4096;
+
     private final CommandContext context;
     private final ProgressLine progress;
 
@@ -152,24 +155,30 @@ public final class ImportCommand implements Callable<Integer> {
                 progress) {
             keys.losses().describe(ENGLISH).forEach(context::warn);
             keys.leftoverItems(client.keys().inBulk()).describe(ENGLISH).forEach(context::warn);
-            FileImport run =
-                    new FileImport(keys, setsTtls ? Plan.Kind.IMPORT : Plan.Kind.FROM_FILE, client, () -> false);
-            run.onProgress(done -> progress.show("Checked", done, keys.keyCount()));
-            preview(run, client, target);
-            if (!isDryRun) {
-                int count = planned.count(KeyTally.Effect.UPDATE);
-                if (count > 0) {
-                    yes.confirm(
-                            context, "the current " + (count == 1 ? "value of 1 key" : "values of " + count + " keys"));
-                }
-                run.onProgress(done -> progress.show("Processed", done, keys.keyCount()));
-                apply(run);
-            }
+            importKeys(keys, client, target);
             return ExitCode.OK;
         } catch (InvalidFileException e) {
             throw rejected(e.describe(ENGLISH));
         } catch (EtcdException | UncheckedIOException e) {
             throw rejected(FailureText.of(e));
+        }
+    }
+
+    private void importKeys(SpooledFile keys, V3Client client, Target target)
+            throws EtcdException, InterruptedException, CommandFailure, IOException {
+        try (FileImport run =
+                new FileImport(keys, setsTtls ? Plan.Kind.IMPORT : Plan.Kind.FROM_FILE, client, () -> false)) {
+            run.onProgress(done -> progress.show("Checked", done, keys.keyCount()));
+            preview(run, client, target);
+            if (isDryRun) {
+                return;
+            }
+            int count = planned.count(KeyTally.Effect.UPDATE);
+            if (count > 0) {
+                yes.confirm(context, "the current " + (count == 1 ? "value of 1 key" : "values of " + count + " keys"));
+            }
+            run.onProgress(done -> progress.show("Processed", done, keys.keyCount()));
+            apply(run);
         }
     }
 
@@ -198,11 +207,13 @@ public final class ImportCommand implements Callable<Integer> {
                 allowsKubernetes ? Optional.empty() : Optional.of(bounds -> new ValueSample(client, bounds)), () -> {});
         WritableKeys writable = client.accounts().writableKeys();
         Consumer<Plan> check = plan -> {
-            planned = planned.plus(plan.tally());
-            size = size.plus(plan.size());
-            ignoredTtlCount += plan.ignoredTtlCount();
-            detachedCount += plan.detachedCount();
-            samples.add(client.keys().locate(plan.puts().getFirst().target()));
+            planned = plan.tally();
+            size = plan.size();
+            ignoredTtlCount = plan.ignoredTtlCount();
+            detachedCount = plan.detachedCount();
+            for (int i = 0; i < plan.keyCount(); i += KEYS_PER_SAMPLE) {
+                samples.add(client.keys().locate(plan.puts().get(i).target()));
+            }
             for (PlanItem<KeyEntry> item : plan.puts()) {
                 item.existing().ifPresent(guard::observe);
                 preview(item, writable);
@@ -299,7 +310,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     private boolean write(FileImport run) {
         try {
-            return run.apply(batch -> applied = applied.plus(batch), failure -> fail(TransferTexts.describe(failure)));
+            return run.apply(tally -> applied = tally, failure -> fail(TransferTexts.describe(failure)));
         } catch (EtcdException | UncheckedIOException e) {
             progress.clear();
             context.warn(FailureText.of(e));

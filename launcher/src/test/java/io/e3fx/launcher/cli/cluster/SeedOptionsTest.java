@@ -16,7 +16,7 @@ class SeedOptionsTest {
     void seedPrefixIsPrependedToKeysAndRequiresSeed(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("root.yaml"), "app: {a: 1}");
         try (SpooledFile keys = read("--seed=" + file, "--seed-prefix=/")) {
-            assertThat(keys.batches(Instant.EPOCH).iterator().next())
+            assertThat(keys.entries(Instant.EPOCH))
                     .map(entry -> entry.key().bytes().text())
                     .containsExactly("/app/a");
         }

@@ -2,7 +2,6 @@ package io.e3fx.keyspace.destination.tree;
 
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.destination.PlanItem;
@@ -15,21 +14,9 @@ import java.util.stream.Stream;
  * below {@code target}. Immutable.
  */
 public record TreeSource(Subtree subtree, TreePath top, TreePath target) implements PlanSource {
-    /**
-     * Converts plan sources to trees, which previews and the v2 API need. If a source is a flat list of keys, its keys
-     * are split into paths at slashes.
-     */
+    /** Returns plan sources as the trees that they are, for previews and the v2 API. */
     public static List<TreeSource> of(List<PlanSource> sources) {
-        return sources.stream()
-                .map(source -> source instanceof TreeSource tree ? tree : split((Flat) source))
-                .toList();
-    }
-
-    private static TreeSource split(Flat source) {
-        List<KeyRow> rows = source.entries().stream()
-                .map(entry -> KeyRow.of(entry, TreePath.SLASH))
-                .toList();
-        return new TreeSource(Subtree.of(rows), TreePath.ROOT, TreePath.ROOT);
+        return sources.stream().map(TreeSource.class::cast).toList();
     }
 
     public TreePath targetOf(KeyNode node) {

@@ -1,4 +1,4 @@
-package io.e3fx.keyspace.formats;
+package io.e3fx.keyspace.disk;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.disk.TemporaryFile;
@@ -6,13 +6,14 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,37 +21,41 @@ import org.jspecify.annotations.Nullable;
  * that only the user can read. One thread adds all entries; after that any thread may iterate. I/O errors and
  * interruption surface as {@link UncheckedIOException}.
  */
-final class Spool implements Iterable<Spool.Item>, AutoCloseable {
+public final class Spool<T> implements Iterable<Spool.Item<T>>, AutoCloseable {
 
     /** Items are sorted by {@code sortKey}, then by {@code rank}. */
-    record Item(Bytes sortKey, long rank, FileEntry entry) {}
+    public record Item<T>(Bytes sortKey, long rank, T entry) {}
 
     private static final int MAX_BUFFERED_BYTES = 4 << 20;
     private static final int ITEM_OVERHEAD_BYTES = 200;
-    private static final long NO_TTL = -1;
-    private static final Comparator<Item> ORDER =
-            Comparator.comparing(Item::sortKey).thenComparingLong(Item::rank);
 
     private record Run(long offset, int count) {}
 
-    private final List<Item> buffer = new ArrayList<>();
+    private final Comparator<Item<T>> order =
+            Comparator.<Item<T>, Bytes>comparing(Item::sortKey).thenComparingLong(Item::rank);
+    private final Codec<T> codec;
+    private final ToLongFunction<T> heapBytes;
+    private final List<Item<T>> buffer = new ArrayList<>();
     private final List<Run> runs = new ArrayList<>();
     private long bufferedBytes;
 
     /** Null until the first spill. */
     private @Nullable TemporaryFile file;
 
-    synchronized void add(Bytes sortKey, long rank, FileEntry entry) {
-        buffer.add(new Item(sortKey, rank, entry));
-        bufferedBytes += ITEM_OVERHEAD_BYTES
-                + sortKey.size()
-                + entry.name().size()
-                + entry.value().size();
+    /** Creates a spool. {@code heapBytes} estimates the size of an entry. */
+    public Spool(Codec<T> codec, ToLongFunction<T> heapBytes) {
+        this.codec = codec;
+        this.heapBytes = heapBytes;
+    }
+
+    public synchronized void add(Bytes sortKey, long rank, T entry) {
+        buffer.add(new Item<>(sortKey, rank, entry));
+        bufferedBytes += ITEM_OVERHEAD_BYTES + sortKey.size() + heapBytes.applyAsLong(entry);
         if (bufferedBytes > MAX_BUFFERED_BYTES) {
             try {
                 spill();
             } catch (IOException e) {
-                throw new UncheckedIOException(e);
+                throw TemporaryFile.failure(e);
             }
         }
     }
@@ -58,36 +63,34 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
     private void spill() throws IOException {
         TemporaryFile target = file == null ? new TemporaryFile() : file;
         file = target;
-        buffer.sort(ORDER);
+        buffer.sort(order);
         runs.add(new Run(target.size(), buffer.size()));
         DataOutputStream out = new DataOutputStream(target.append());
-        for (Item item : buffer) {
-            write(out, item.sortKey());
+        for (Item<T> item : buffer) {
+            Codec.writeBytes(out, item.sortKey());
             out.writeLong(item.rank());
-            write(out, item.entry().name());
-            write(out, item.entry().value());
-            out.writeLong(item.entry().ttl().map(Duration::toSeconds).orElse(NO_TTL));
+            codec.write(out, item.entry());
         }
         out.flush();
         buffer.clear();
         bufferedBytes = 0;
     }
 
-    private static void write(DataOutputStream out, Bytes bytes) throws IOException {
-        out.writeInt(bytes.size());
-        out.write(bytes.toArray());
+    /** Returns the entries in order. */
+    public Stream<T> entries() {
+        return StreamSupport.stream(spliterator(), false).map(Item::entry);
     }
 
     @Override
-    public synchronized Iterator<Item> iterator() {
+    public synchronized Iterator<Item<T>> iterator() {
         try {
             if (file != null && !buffer.isEmpty()) {
                 spill();
             }
-            buffer.sort(ORDER);
+            buffer.sort(order);
             return file == null ? List.copyOf(buffer).iterator() : new Merge(file, runs);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw TemporaryFile.failure(e);
         }
     }
 
@@ -98,7 +101,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         }
     }
 
-    private static final class Merge implements Iterator<Item> {
+    private final class Merge implements Iterator<Item<T>> {
         private final PriorityQueue<Cursor> cursors = new PriorityQueue<>(
                 Comparator.comparing((Cursor cursor) -> cursor.sortKey).thenComparingLong(cursor -> cursor.rank));
 
@@ -114,20 +117,20 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         }
 
         @Override
-        public Item next() {
+        public Item<T> next() {
             Cursor cursor = cursors.remove();
             try {
-                Item item = new Item(cursor.sortKey, cursor.rank, cursor.entry());
+                Item<T> item = new Item<>(cursor.sortKey, cursor.rank, codec.read(cursor.in));
                 advance(cursor);
                 return item;
             } catch (IOException e) {
-                throw new UncheckedIOException(e);
+                throw TemporaryFile.failure(e);
             }
         }
 
         private void advance(Cursor cursor) throws IOException {
             if (cursor.remaining-- > 0) {
-                cursor.sortKey = cursor.bytes();
+                cursor.sortKey = Codec.readBytes(cursor.in);
                 cursor.rank = cursor.in.readLong();
                 cursors.add(cursor);
             }
@@ -144,20 +147,6 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         Cursor(TemporaryFile file, Run run) {
             in = new DataInputStream(file.readFrom(run.offset()));
             remaining = run.count();
-        }
-
-        FileEntry entry() throws IOException {
-            Bytes name = bytes();
-            Bytes value = bytes();
-            long seconds = in.readLong();
-            return new FileEntry(
-                    name, value, seconds == NO_TTL ? Optional.empty() : Optional.of(Duration.ofSeconds(seconds)));
-        }
-
-        Bytes bytes() throws IOException {
-            byte[] bytes = new byte[in.readInt()];
-            in.readFully(bytes);
-            return Bytes.of(bytes);
         }
     }
 }

@@ -1,0 +1,67 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * What is known about the source of a plan. Immutable.
+ *
+ * @param readAt when the source was read, for computing remaining TTLs
+ * @param hasPrefixes whether the user selected a directory rather than individual keys
+ * @param movedDirectories the source directories of a v3 move, with the revision at which they were read
+ * @param isMoved whether a key at the destination is also a source of this v3 move
+ */
+public record PlanOrigin(
+        Plan.Kind kind,
+        Instant readAt,
+        Plan.Unreadable unreadable,
+        boolean hasPrefixes,
+        List<Write.DeletePrefix> movedDirectories,
+        Predicate<KeyEntry> isMoved) {
+    /** Creates the origin of anything but a v3 move. */
+    public PlanOrigin(Plan.Kind kind, Instant readAt, Plan.Unreadable unreadable, boolean hasPrefixes) {
+        this(kind, readAt, unreadable, hasPrefixes, List.of(), _ -> false);
+    }
+
+    /** Creates the origin of a complete list of keys. */
+    public PlanOrigin(Plan.Kind kind, Instant readAt) {
+        this(kind, readAt, Plan.Unreadable.NONE, false);
+    }
+
+    PlanOrigin withUnreadableTargets(List<KeyRange> ranges) {
+        Plan.Unreadable both =
+                new Plan.Unreadable(unreadable.source(), ranges, unreadable.hasHiddenKeys(), unreadable.files());
+        return new PlanOrigin(kind, readAt, both, hasPrefixes, movedDirectories, isMoved);
+    }
+
+    boolean isVacated(PlanItem<KeyEntry> item) {
+        return item.existing().filter(isMoved).isPresent();
+    }
+
+    boolean sharesLease(KeyEntry source, KeyEntry target) {
+        return kind != Plan.Kind.IMPORT && source.lease() != 0 && source.lease() == target.lease();
+    }
+
+    boolean keepsTtl(PlanItem<KeyEntry> item) {
+        return kind == Plan.Kind.FROM_FILE
+                && item.targetState() == TargetState.TAKEN
+                && !item.source().expires()
+                && item.existing().filter(KeyEntry::expires).isPresent();
+    }
+
+    Optional<RestoredLease> restoredLease(PlanItem<?> item, Set<Long> liveLeases) {
+        long former = item.source().lease();
+        long current = item.existing().map(KeyEntry::lease).orElse(0L);
+        return kind.isRestore() && item.isWritable() && (former != 0 || current != 0)
+                ? Optional.of(RestoredLease.of(former, item.source().ttl(), current, liveLeases))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,35 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.task.KeyTally;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The guarded deletes of a plan. Immutable.
+ *
+ * @param writes returns a list that may be on disk
+ * @param count the number of keys that they remove; absent until they have been counted
+ */
+public record PlannedDeletes(Supplier<List<Write>> writes, int keyCount, int prefixCount, Optional<DeleteCount> count) {
+    static final PlannedDeletes NONE = of(List.of());
+
+    static PlannedDeletes of(List<Write> deletes) {
+        List<Write> writes = List.copyOf(deletes);
+        int prefixes = (int)
+                writes.stream().filter(Write.DeletePrefix.class::isInstance).count();
+        return new PlannedDeletes(() -> writes, writes.size() - prefixes, prefixes, Optional.empty());
+    }
+
+    PlannedDeletes with(DeleteCount counted) {
+        return new PlannedDeletes(writes, keyCount, prefixCount, Optional.of(counted));
+    }
+
+    KeyTally tally() {
+        return count.orElse(null) instanceof DeleteCount.Exact exact && exact.keys() > 0
+                ? KeyTally.of(KeyTally.Effect.DELETE, exact.keys())
+                : KeyTally.of(KeyTally.Effect.DELETE, keyCount)
+                        .plus(KeyTally.of(KeyTally.Effect.DELETE_TREE, prefixCount));
+    }
+}

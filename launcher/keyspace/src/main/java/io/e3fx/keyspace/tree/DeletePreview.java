@@ -1,0 +1,96 @@
+package io.e3fx.keyspace.tree;
+
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.disk.DiskLists;
+import io.e3fx.keyspace.disk.LazyList;
+import io.e3fx.keyspace.plan.DeleteCount;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlannedDeletes;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The keys that a delete removes, of which the user can clear some. Only reading a key blocks. Immutable. */
+public final class DeletePreview implements AutoCloseable {
+    private final List<Write> deletes;
+    private final DeleteCount count;
+    private final List<Write> keys;
+
+    /** For each key, the index of the delete that covers it. */
+    private final int[] owners;
+
+    private final int[] keyCounts;
+    private final BitSet prefixes = new BitSet();
+    private final DiskLists files;
+
+    DeletePreview(List<Write> deletes, DeleteCount count, List<Write> keys, IntStream owners, DiskLists files) {
+        this.deletes = deletes;
+        this.count = count;
+        this.keys = keys;
+        this.owners = owners.toArray();
+        this.files = files;
+        keyCounts = new int[deletes.size()];
+        for (int owner : this.owners) {
+            keyCounts[owner]++;
+        }
+        for (int i = 0; i < deletes.size(); i++) {
+            prefixes.set(i, deletes.get(i) instanceof Write.DeletePrefix);
+        }
+    }
+
+    /** Returns the preview of deletes of single keys. Does not block. */
+    public static DeletePreview ofKeys(List<Write> deletes) {
+        return new DeletePreview(
+                deletes,
+                new DeleteCount.Exact(deletes.size(), 0, true),
+                deletes,
+                IntStream.range(0, deletes.size()),
+                new DiskLists());
+    }
+
+    static DeletePreview unlisted(List<Write> deletes, DeleteCount count) {
+        return new DeletePreview(deletes, count, List.of(), IntStream.empty(), new DiskLists());
+    }
+
+    public DeleteCount count() {
+        return count;
+    }
+
+    /** Returns the keys; none if a directory is partly unreadable, or in v2, where it may have hidden keys. */
+    public List<Key> keys() {
+        return new LazyList<>(keys.size(), i -> keys.get(i).key());
+    }
+
+    /** Returns the plan that keeps the keys with these indexes. Their directories are deleted key by key. */
+    public Plan planWithout(BitSet cleared) {
+        BitSet kept = cleared.get(0, owners.length);
+        BitSet whole = prefixes.get(0, deletes.size());
+        kept.stream().forEach(row -> whole.clear(owners[row]));
+        if (kept.isEmpty()) {
+            int prefixCount = whole.cardinality();
+            return Plan.deleting(
+                    new PlannedDeletes(() -> deletes, deletes.size() - prefixCount, prefixCount, Optional.of(count)),
+                    files);
+        }
+        int total = owners.length - kept.cardinality();
+        int singles = total - whole.stream().map(owner -> keyCounts[owner]).sum();
+        Optional<DeleteCount> rest = Optional.of(new DeleteCount.Exact(total, 0, true));
+        return Plan.deleting(new PlannedDeletes(() -> writes(whole, kept), singles, whole.cardinality(), rest), files);
+    }
+
+    private List<Write> writes(BitSet whole, BitSet kept) {
+        List<Write> first = LazyList.of(whole.stream(), deletes::get);
+        List<Write> rest = LazyList.of(
+                IntStream.range(0, owners.length).filter(row -> !kept.get(row) && !whole.get(owners[row])), keys::get);
+        return new LazyList<>(
+                first.size() + rest.size(), i -> i < first.size() ? first.get(i) : rest.get(i - first.size()));
+    }
+
+    /** Releases the files, which the plans share. Blocks. */
+    @Override
+    public void close() {
+        files.close();
+    }
+}

@@ -14,8 +14,6 @@ import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Subtree;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -227,35 +225,8 @@ public final class ClusterLeases {
         }
     }
 
-    /**
-     * Adds the current TTLs to keys that were read at an earlier revision, because such a read returns no TTLs. A key
-     * whose lease no longer exists keeps the lease ID and has no TTL.
-     */
-    public Subtree withTtls(Subtree past) throws EtcdException, InterruptedException {
-        Map<Long, LeaseTime> times = polls.withPriority(Priority.TASK)
-                .times(past.keys().stream()
-                        .map(KeyRow::lease)
-                        .filter(lease -> lease != 0)
-                        .distinct()
-                        .toList());
-        List<KeyRow> keys = past.keys().stream()
-                .map(key ->
-                        withTtl(key, Optional.ofNullable(times.get(key.lease())).map(LeaseTime::remaining)))
-                .toList();
-        return new Subtree.Flat(keys, past.unreadable());
-    }
-
-    private KeyRow withTtl(KeyRow key, Optional<Duration> ttl) {
-        return new KeyRow(
-                key.path(),
-                new KeyEntry(
-                        key.entry().key(),
-                        key.value(),
-                        ttl.map(scheduler.instant()::plus),
-                        ttl,
-                        key.modRevision(),
-                        key.createRevision(),
-                        key.lease(),
-                        key.entry().version()));
+    /** Reads the TTLs that a read at an earlier revision does not return. Omits leases that no longer exist. */
+    public Map<Long, LeaseTime> timesForTask(List<Long> ids) throws EtcdException, InterruptedException {
+        return polls.withPriority(Priority.TASK).times(ids);
     }
 }

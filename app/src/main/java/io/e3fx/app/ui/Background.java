@@ -142,7 +142,8 @@ public final class Background {
         };
     }
 
-    private void execute(Runnable task) {
+    /** Runs work that has no result, such as closing a large temporary file. */
+    public void execute(Runnable task) {
         try {
             executor.execute(task);
         } catch (RejectedExecutionException _) {

@@ -18,6 +18,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Role;
 import io.e3fx.client.auth.User;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.DirectoryNode;
@@ -326,15 +327,24 @@ final class ReadFeatures {
                         column.isNewest() == column.node().map(FlatKeys::entry).equals(Optional.of(committed)));
     }
 
-    /** Adds the current TTLs to keys, as a restore from a past revision does. */
+    /** Reads the current TTLs of keys, as a restore from a past revision does. */
     static void pastTtls(Cell cell) {
         cell.read(() -> {
             Subtree past = cell.session()
                     .keys()
                     .subtree(TreePath.of("/app/dir"), OperationLimits.defaults().readBounds(), _ -> {});
-            assertThat(cell.session().leases().orElseThrow().withTtls(past).keys())
-                    .hasSize(cell.readable("/app/dir").size())
-                    .allMatch(key -> key.expiration().isPresent() == (key.lease() != 0));
+            List<Long> leases = past.entries().stream()
+                    .map(KeyEntry::lease)
+                    .filter(lease -> lease != 0)
+                    .distinct()
+                    .toList();
+            assertThat(past.keys()).hasSize(cell.readable("/app/dir").size());
+            assertThat(cell.session()
+                            .leases()
+                            .orElseThrow()
+                            .timesForTask(leases)
+                            .keySet())
+                    .isEqualTo(Set.copyOf(leases));
         });
     }
 

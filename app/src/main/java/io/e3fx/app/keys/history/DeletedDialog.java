@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.history;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.keys.operations.PlanWarnings;
 import io.e3fx.app.keys.operations.RestoredLeaseTexts;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.history.Deletion;
@@ -14,15 +15,17 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.RestoredLease;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
 import javafx.beans.Observable;
@@ -44,7 +47,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
 
     private static final Duration FILTER_DELAY = Duration.ofMillis(150);
 
-    private final Consumer<Plan> restore;
+    private final BiConsumer<Plan, List<TreePath>> restore;
     private final ObjLongConsumer<TreePath> travel;
     private final TreePath top = page.cluster().keys().top();
     private final TextField scope = ui.input("scope", "", Styles.SMALL);
@@ -72,9 +75,10 @@ final class DeletedDialog extends PastDialog<Deletions> {
      * Creates the dialog and starts searching for deleted keys.
      *
      * @param path a key, or the directory that contained the keys
-     * @param restore receives the plan that restores the keys
+     * @param restore receives the plan, which it must close, and its keys
      */
-    DeletedDialog(Page page, TreePath path, ObjLongConsumer<TreePath> travel, Consumer<Plan> restore) {
+    DeletedDialog(
+            Page page, TreePath path, ObjLongConsumer<TreePath> travel, BiConsumer<Plan, List<TreePath>> restore) {
 
         super(page, "deleted");
         this.path = path;
@@ -303,33 +307,33 @@ final class DeletedDialog extends PastDialog<Deletions> {
      */
     private void restore(List<DeletedKey> selection) {
         List<DeletedKey> wanted = List.copyOf(selection);
-        if (valueBytes(wanted) > (long) DeletedValues.MAX_RESTORE_MIB << 20) {
-            showError(ui.text("tooLarge", DeletedValues.MAX_RESTORE_MIB));
-            return;
-        }
         showError("");
         content().setDisable(true);
         action().setDisable(true);
         PastRevisions revisions = page.session().pastRevisions().orElseThrow();
         FxMailbox mailbox = page.context().background().mailbox();
         IntConsumer progress = count -> mailbox.post(() -> summary.setText(ui.text("reading", count, wanted.size())));
+        Set<Long> live = leases.live();
+        Instant now = page.context().clock().instant();
         restoring.request(
-                () -> DeletedValues.read(revisions, wanted, progress),
-                this::valuesRead,
+                () -> DiskLists.fill(files -> DeletedValues.read(revisions, wanted, files, progress)
+                        .map(values -> Plan.restoring(values, live, now, files))),
+                plan -> planned(plan, wanted),
                 failure -> notRestored(ui.text(
                         "failed",
                         failure.is(EtcdException.Reason.COMPACTED)
                                 ? page.text("past.compacted")
-                                : page.context().failureMessages().apply(failure))));
+                                : PlanWarnings.failure(failure, page.context()))));
     }
 
-    private void valuesRead(Optional<List<KeyEntry>> values) {
-        if (values.isEmpty()) {
+    private void planned(Optional<Plan> plan, List<DeletedKey> wanted) {
+        if (plan.isEmpty()) {
             notRestored(ui.text("incomplete"));
         } else {
             close();
-            restore.accept(Plan.restoring(
-                    values.get(), leases.live(), page.context().clock().instant()));
+            restore.accept(
+                    plan.get(),
+                    wanted.stream().map(key -> key.key().asPlainPath()).toList());
         }
     }
 

@@ -7,6 +7,8 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.keyspace.destination.KeyEntryCodec;
+import io.e3fx.keyspace.disk.DiskLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,12 +17,6 @@ import java.util.function.IntConsumer;
 
 /** Reads the values of deleted keys. Each key is read at the last revision before its deletion. */
 final class DeletedValues {
-
-    /**
-     * The maximum total size of the values in one restore. The size is limited because the values stay in memory for
-     * undo.
-     */
-    static final int MAX_RESTORE_MIB = 256;
 
     /** The maximum number of keys to read in one request. The client would split a larger one. */
     private static final int MAX_BATCH_KEYS = 64;
@@ -38,12 +34,13 @@ final class DeletedValues {
      * @param progress receives the number of keys read so far, on any thread
      * @return absent if the cluster did not return every key, for example because a permission was revoked
      */
-    static Optional<List<KeyEntry>> read(PastRevisions revisions, List<DeletedKey> keys, IntConsumer progress)
+    static Optional<List<KeyEntry>> read(
+            PastRevisions revisions, List<DeletedKey> keys, DiskLists files, IntConsumer progress)
             throws EtcdException, InterruptedException {
         if (keys.isEmpty()) {
             return Optional.of(List.of());
         }
-        List<KeyEntry> nodes = new ArrayList<>();
+        List<KeyEntry> nodes = files.create(new KeyEntryCodec());
         BulkReads<KeyAccess> bulk =
                 revisions.keysAt(keys.getFirst().lastRevision()).inBulk();
         AtomicInteger readCount = new AtomicInteger();

@@ -118,11 +118,7 @@ public final class HistoryCommands {
         new DeletedDialog(page, path, this::travelTo, this::restore).show();
     }
 
-    private void restore(Plan plan) {
-        List<TreePath> paths = plan.puts().stream()
-                .map(item -> item.target())
-                .map(page.session().access()::path)
-                .toList();
+    private void restore(Plan plan, List<TreePath> paths) {
         TreePath first = paths.getFirst();
         TreePath path = paths.stream().reduce(first, DeletedDialog::commonPath);
 

@@ -39,6 +39,7 @@ final class DifferencesDialog extends RequestDialog {
     private final TextField directory = new TextField();
     private final CheckBox includeTargetOnly;
     private final Label warnings = message("");
+    private final Label atomicity = message("");
 
     /**
      * Creates the dialog.
@@ -63,7 +64,7 @@ final class DifferencesDialog extends RequestDialog {
         model = new DifferencesViewModel(context.background());
         ComparisonView comparison = Nodes.grow(new ComparisonView(context.background(), texts));
         DifferencesView view =
-                Nodes.grow(new DifferencesView(model, page.session().access().separator(), texts, comparison));
+                Nodes.grow(new DifferencesView(model, page.session().access().separator(), context, comparison));
         directory.setId("differences-directory");
         directory.setText(side.suggestedDirectory(page.cluster()));
         includeTargetOnly = page.controls("differences").checkBox("both", scope == Scope.BOTH);
@@ -76,7 +77,7 @@ final class DifferencesDialog extends RequestDialog {
         }
         fields.getChildren().forEach(field -> HBox.setHgrow(field, Priority.ALWAYS));
         VBox.setVgrow(content(), Priority.ALWAYS);
-        append(view, warnings);
+        append(view, warnings, atomicity);
         if (isReadOnly) {
             view.hideSelection();
         }
@@ -105,7 +106,7 @@ final class DifferencesDialog extends RequestDialog {
     @Override
     protected void send() {
         if (model.stateProperty().get() instanceof State.Found && !isReadOnly) {
-            model.plan().ifPresent(plan -> {
+            model.takePlan().ifPresent(plan -> {
                 close();
                 start.accept(side.subject(directory.getText().strip()), plan);
             });
@@ -136,6 +137,9 @@ final class DifferencesDialog extends RequestDialog {
     private void showAction() {
         State state = model.stateProperty().get();
         KeyTally selected = model.selectedProperty().get();
+        atomicity.setText(
+                model.plan().map(plan -> PlanWarnings.atomicity(plan, texts)).orElse(""));
+        Nodes.show(atomicity, !isReadOnly && !atomicity.getText().isEmpty());
         setDestructive(!isReadOnly && selected.isDestructive());
         action().setText(
                         state instanceof State.Found found && !isReadOnly
@@ -148,7 +152,7 @@ final class DifferencesDialog extends RequestDialog {
     private String actionText(State.Found found, KeyTally selected) {
         if (!side.isFixed()
                 && selected.equals(KeyTally.NONE)
-                && found.rows().stream().anyMatch(row -> row.difference().kind().isApplicable())) {
+                && !found.applicableRows().isEmpty()) {
             return texts.get("differences.noneSelected");
         }
         int updated = selected.count(KeyTally.Effect.UPDATE);

@@ -1,14 +1,17 @@
 package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.format.ByteKind;
-import io.e3fx.app.keys.importexport.DifferencesViewModel.Row;
 import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
 import io.e3fx.app.keys.operations.PlanWarnings;
 import io.e3fx.app.keys.operations.RestoredLeaseTexts;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.undo.ChangeTexts;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PagedList;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
@@ -24,8 +27,10 @@ import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.text.Durations;
 import io.e3fx.text.Sizes;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.collections.FXCollections;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
@@ -39,14 +44,20 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     private static final double KEY_COLUMN_WIDTH = 460;
     private static final double LEASE_COLUMN_WIDTH = 330;
 
+    /** The texts of a difference, without its values, which may be large. */
+    private record Line(int row, Kind kind, String key, String here, String wanted, String lease) {}
+
     private final DifferencesViewModel model;
+    private final Background background;
+    private final Latest valueReads;
     private final char separator;
     private final Texts texts;
     private final Label summary = Nodes.paragraph("", "dialog-sentence");
     private final CheckBox all;
-    private final Table<Row> table;
+    private final Table<Integer> table;
     private final ComparisonView comparison;
     private final LossesView losses;
+    private Optional<PagedList<Line>> lines = Optional.empty();
     private boolean isSelectable = true;
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -55,10 +66,12 @@ public final class DifferencesView extends VBox implements AutoCloseable {
      *
      * @param comparison shows the line diff; closed with this view
      */
-    public DifferencesView(DifferencesViewModel model, char separator, Texts texts, ComparisonView comparison) {
+    public DifferencesView(DifferencesViewModel model, char separator, PageContext context, ComparisonView comparison) {
         this.model = model;
         this.separator = separator;
-        this.texts = texts;
+        texts = context.texts();
+        background = context.background();
+        valueReads = new Latest(background);
         this.comparison = comparison;
         getStyleClass().add("plan");
         summary.setId("differences-summary");
@@ -66,13 +79,18 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         Controls ui = new Controls(texts, "differences");
         all = ui.checkBox("all", false);
         all.setOnAction(_ -> model.selectAll(all.isSelected()));
-        table = ui.<Row>table("table", "accessible")
-                .column("kind", 110, row -> ui.text(row.difference().kind().name()), this::drawKind)
-                .column("key", KEY_COLUMN_WIDTH, row -> row.difference().key().toString(separator))
-                .column("here", 145, row -> targetPreview(row.difference()))
-                .column("wanted", 145, row -> wantedPreview(row.difference()))
-                .column("lease", LEASE_COLUMN_WIDTH, this::leaseText);
-        Nodes.onKey(table, KeyCode.SPACE, () -> table.selected().ifPresent(DifferencesView::toggle));
+        table = ui.<Integer>table("table", "accessible")
+                .column("kind", 110, text(line -> ui.text(line.kind().name())), this::drawKind)
+                .column("key", KEY_COLUMN_WIDTH, text(Line::key))
+                .column("here", 145, text(Line::here))
+                .column("wanted", 145, text(Line::wanted))
+                .column("lease", LEASE_COLUMN_WIDTH, text(Line::lease));
+        Nodes.onKey(
+                table, KeyCode.SPACE, () -> table.selected().flatMap(this::line).ifPresent(this::toggle));
+        subscriptions.add(model.cleared().rowsProperty().subscribe(cleared -> {
+            all.setSelected(cleared.isEmpty());
+            table.redraw();
+        }));
         getChildren().addAll(summary, losses, all, table, comparison);
         subscriptions.add(model.stateProperty().subscribe(this::show));
         subscriptions.add(model.progressProperty()
@@ -84,6 +102,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     @Override
     public void close() {
         subscriptions.close();
+        valueReads.cancel();
         comparison.close();
         model.close();
     }
@@ -93,9 +112,34 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         isSelectable = false;
     }
 
-    private static void toggle(Row row) {
-        row.included()
-                .set(row.difference().kind().isApplicable() && !row.included().get());
+    private void toggle(Line line) {
+        if (line.kind().isApplicable()) {
+            model.cleared().toggle(line.row());
+        }
+    }
+
+    private Optional<Line> line(int index) {
+        return lines.flatMap(shown -> shown.row(index));
+    }
+
+    private Function<Integer, String> text(Function<Line, String> column) {
+        return index -> line(index).map(column).orElse("");
+    }
+
+    /** Called in the background. */
+    private Line readLine(State.Found found, int index) {
+        int row = found.rows().get(index);
+        KeyDifference difference = found.differences().get(row);
+        return new Line(
+                row,
+                difference.kind(),
+                difference.key().toString(separator),
+                targetPreview(difference),
+                wantedPreview(difference),
+                difference
+                        .lease()
+                        .map(lease -> RestoredLeaseTexts.row(lease, texts))
+                        .orElse(""));
     }
 
     private String targetPreview(KeyDifference difference) {
@@ -111,13 +155,6 @@ public final class DifferencesView extends VBox implements AutoCloseable {
             return preview(difference.current(), true);
         }
         return preview(difference.wanted(), !isSelectable || difference.lease().isEmpty());
-    }
-
-    private String leaseText(Row row) {
-        return row.difference()
-                .lease()
-                .map(lease -> RestoredLeaseTexts.row(lease, texts))
-                .orElse("");
     }
 
     private String preview(Optional<KeyEntry> node, boolean showsTtl) {
@@ -143,19 +180,19 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         if (state instanceof State.Found found) {
             summary.setText(found.rows().isEmpty() ? texts.get("differences.none") : counts(found));
             losses.show(found.differences().losses());
-            all.setSelected(found.rows().stream()
-                    .filter(row -> row.difference().kind().isApplicable())
-                    .allMatch(row -> row.included().get()));
-            showLeaseColumn(isSelectable
-                    && found.rows().stream()
-                            .anyMatch(row -> row.difference().lease().isPresent()));
-            table.getItems().setAll(found.rows());
+            showLeaseColumn(isSelectable && found.differences().plan().hasRestoredLeases());
+            PagedList<Line> paged = new PagedList<>(background, found.rows().size(), index -> readLine(found, index));
+            paged.loadsProperty().addListener((_, _, _) -> table.redraw());
+            lines = Optional.of(paged);
+            table.setItems(paged);
             double height = Math.clamp(found.rows().size() * ROW_HEIGHT + 44, 100, 240);
             table.setMinHeight(height);
             table.setPrefHeight(height);
         } else {
             summary.setText(texts.get("transfer.reading"));
-            table.getItems().clear();
+            table.getSelectionModel().clearSelection();
+            table.setItems(FXCollections.observableArrayList());
+            lines = Optional.empty();
         }
     }
 
@@ -184,22 +221,30 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         return texts.get(
                 "differences.count." + kind,
                 found.count(kind),
-                found.rows().stream()
-                        .map(Row::difference)
-                        .filter(row -> row.kind() == kind && kind == Kind.BLOCKED)
-                        .findFirst()
-                        .map(this::targetPreview)
+                found.firstBlocker()
+                        .map(blocked -> ChangeTexts.blocked(blocked, separator, texts))
                         .orElse(""));
     }
 
     private void showSelected() {
-        Optional<KeyDifference> difference =
-                table.selected().map(Row::difference).filter(row -> row.kind() == Kind.CHANGED);
-        Nodes.show(comparison, difference.isPresent());
-        difference.ifPresent(row -> comparison.show(
-                texts.get("differences.compare", row.key().toString(separator)),
-                value(row.current()),
-                value(row.wanted())));
+        valueReads.cancel();
+        if (model.stateProperty().get() instanceof State.Found found
+                && table.selected().isPresent()) {
+            int row = found.rows().get(table.selected().orElseThrow());
+            valueReads.run(() -> found.differences().get(row), this::showValues);
+        } else {
+            Nodes.show(comparison, false);
+        }
+    }
+
+    private void showValues(KeyDifference row) {
+        Nodes.show(comparison, row.kind() == Kind.CHANGED);
+        if (row.kind() == Kind.CHANGED) {
+            comparison.show(
+                    texts.get("differences.compare", row.key().toString(separator)),
+                    value(row.current()),
+                    value(row.wanted()));
+        }
     }
 
     private static Bytes value(Optional<KeyEntry> node) {
@@ -207,11 +252,18 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     /** Shows the kind of difference, with a check box if it can be applied. */
-    private void drawKind(Labeled cell, Row row) {
-        Kind kind = row.difference().kind();
+    private void drawKind(Labeled cell, int index) {
+        line(index).ifPresent(line -> drawKind(cell, line));
+    }
+
+    private void drawKind(Labeled cell, Line line) {
+        Kind kind = line.kind();
         if (isSelectable && kind.isApplicable()) {
-            CheckBox box = new CheckBox(cell.getText());
-            box.selectedProperty().bindBidirectional(row.included());
+            // Reuse the cell's check box, so that a redraw does not replace it during a click.
+            CheckBox box = (CheckBox) cell.getProperties().computeIfAbsent(CheckBox.class, _ -> new CheckBox());
+            box.setText(cell.getText());
+            box.setSelected(!model.cleared().get().get(line.row()));
+            box.setOnAction(_ -> toggle(line));
             box.setFocusTraversable(false);
             cell.setText(null);
             cell.setGraphic(box);

@@ -1,26 +1,25 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.keys.operations.ClearedRows;
 import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
+import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.plan.Differences;
-import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.ReadProgress;
-import java.util.Comparator;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import javafx.beans.property.BooleanProperty;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.SimpleBooleanProperty;
 
 /** Holds the differences and the user's selection of those to apply. Confined to the FX thread. */
 public final class DifferencesViewModel implements AutoCloseable {
@@ -35,13 +34,31 @@ public final class DifferencesViewModel implements AutoCloseable {
         /**
          * The comparison is complete.
          *
-         * @param rows the differences, applicable ones first
+         * @param rows the row numbers of the differences, applicable ones first
          */
-        record Found(Differences differences, List<Row> rows) implements State {
+        record Found(Differences differences, List<Integer> rows, Optional<Blocked> firstBlocker) implements State {
+            /** Blocks. */
+            static Found of(Differences differences) {
+                int blocked = differences.rows(Kind.BLOCKED).nextSetBit(0);
+                return new Found(
+                        differences,
+                        LazyList.of(differences.rowsByKind(), row -> row),
+                        blocked < 0
+                                ? Optional.empty()
+                                : differences.get(blocked).blocker());
+            }
+
             public int count(Kind kind) {
-                return (int) rows.stream()
-                        .filter(row -> row.difference().kind() == kind)
-                        .count();
+                return differences.rows(kind).cardinality();
+            }
+
+            BitSet applicableRows() {
+                BitSet applicable = new BitSet();
+                Stream.of(Kind.values())
+                        .filter(Kind::isApplicable)
+                        .map(differences::rows)
+                        .forEach(applicable::or);
+                return applicable;
             }
         }
 
@@ -51,24 +68,26 @@ public final class DifferencesViewModel implements AutoCloseable {
         record InvalidFile(InvalidFileException failure) implements State {}
     }
 
-    /**
-     * A row of the table.
-     *
-     * @param included whether to apply the difference
-     */
-    public record Row(KeyDifference difference, BooleanProperty included) {}
-
+    private final Background background;
+    private final ClearedRows cleared = new ClearedRows();
     private final Latest work;
-    private final FxMailbox mailbox;
     private final ReadOnlyObjectWrapper<Optional<ReadProgress>> progress =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private long listenerCount;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Nothing());
     private final ReadOnlyObjectWrapper<KeyTally> selected = new ReadOnlyObjectWrapper<>(KeyTally.NONE);
 
+    /** The differences whose files this model must release. */
+    private Optional<Differences> owned = Optional.empty();
+
     public DifferencesViewModel(Background background) {
         work = new Latest(background);
-        mailbox = background.mailbox();
+        this.background = background;
+        cleared.rowsProperty().addListener((_, _, _) -> count());
+    }
+
+    ClearedRows cleared() {
+        return cleared;
     }
 
     public ReadOnlyObjectProperty<State> stateProperty() {
@@ -89,7 +108,7 @@ public final class DifferencesViewModel implements AutoCloseable {
     public Consumer<ReadProgress> newProgressListener() {
         long number = ++listenerCount;
         progress.set(Optional.empty());
-        return read -> mailbox.post(() -> {
+        return read -> background.mailbox().post(() -> {
             if (number == listenerCount && state.get() instanceof State.Reading) {
                 progress.set(Optional.of(read));
             }
@@ -98,12 +117,13 @@ public final class DifferencesViewModel implements AutoCloseable {
 
     /** Starts a comparison and cancels the previous one. */
     public void compare(Callable<Differences> comparison) {
+        release();
         state.set(new State.Reading());
         work.<Runnable>request(
                 () -> {
                     try {
-                        Differences differences = comparison.call();
-                        return () -> show(differences);
+                        State.Found found = State.Found.of(comparison.call());
+                        return () -> show(found);
                     } catch (InvalidFileException failure) {
                         return () -> state.set(new State.InvalidFile(failure));
                     } catch (EtcdException | InterruptedException | RuntimeException e) {
@@ -119,51 +139,52 @@ public final class DifferencesViewModel implements AutoCloseable {
     /** Discards the differences and cancels any running comparison. */
     public void reset() {
         work.cancel();
+        release();
         state.set(new State.Nothing());
         selected.set(KeyTally.NONE);
     }
 
-    private void show(Differences differences) {
-        List<Row> rows = differences.list().stream()
-                .sorted(Comparator.comparing(KeyDifference::kind))
-                .map(difference -> new Row(difference, new SimpleBooleanProperty(difference.isPreselected())))
-                .toList();
-        selected.set(KeyTally.NONE);
-        for (Row row : rows) {
-            row.difference().kind().effect().ifPresent(effect -> {
-                count(effect, row.included().get() ? 1 : 0);
-                row.included().subscribe((_, isSelected) -> count(effect, isSelected ? 1 : -1));
-            });
-        }
-        state.set(new State.Found(differences, rows));
+    private void show(State.Found found) {
+        owned = Optional.of(found.differences());
+        cleared.set(found.differences().optionalRows());
+        count();
+        state.set(found);
     }
 
-    private void count(KeyTally.Effect effect, int change) {
-        selected.set(selected.get().plus(KeyTally.of(effect, change)));
+    private void count() {
+        selected.set(plan().map(Plan::tally).orElse(KeyTally.NONE));
     }
 
     /** Selects or deselects all applicable differences. */
     public void selectAll(boolean isSelected) {
-        if (state.get() instanceof State.Found(var _, var rows)) {
-            rows.stream()
-                    .filter(row -> row.difference().kind().isApplicable())
-                    .forEach(row -> row.included().set(isSelected));
+        if (state.get() instanceof State.Found found) {
+            cleared.select(found.applicableRows(), isSelected);
         }
     }
 
     /** Returns the plan that applies the selected differences; absent if none are selected. */
     public Optional<Plan> plan() {
-        return state.get() instanceof State.Found(Differences differences, var rows)
-                        && !selected.get().equals(KeyTally.NONE)
-                ? Optional.of(differences.planFor(rows.stream()
-                        .filter(row -> row.included().get())
-                        .map(row -> row.difference().key())
-                        .collect(Collectors.toSet())))
-                : Optional.empty();
+        return owned.map(differences -> differences.planWithout(cleared.get()))
+                .filter(plan -> !plan.tally().equals(KeyTally.NONE));
+    }
+
+    /** Like {@link #plan}, but the plan outlives this model, and the caller must close it. */
+    Optional<Plan> takePlan() {
+        Optional<Plan> plan = plan();
+        if (plan.isPresent()) {
+            owned = Optional.empty();
+        }
+        return plan;
+    }
+
+    private void release() {
+        owned.ifPresent(differences -> background.execute(differences::close));
+        owned = Optional.empty();
     }
 
     @Override
     public void close() {
         work.cancel();
+        release();
     }
 }

@@ -9,7 +9,6 @@ import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.keyspace.formats.KeyFiles;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.plan.Differences;
@@ -65,10 +64,7 @@ final class FileSide implements ComparisonSide {
     public Optional<Callable<Differences>> comparisonTask(TreePlanner planner, String directory, Scope scope) {
         Plan.Kind kind = setsTtls.isSelected() ? Plan.Kind.IMPORT : Plan.Kind.FROM_FILE;
         ListMode mode = lists.getValue();
-        return pathField
-                .path()
-                .map(file -> () -> planner.compareFile(
-                        KeyFiles.read(file, naming.separator(), mode), naming, directory, kind, scope));
+        return pathField.path().map(file -> () -> planner.compareFile(file, mode, naming, directory, kind, scope));
     }
 
     /** For the root, suggests what its export strips: the separator if every key starts with it, or else nothing. */

@@ -3,9 +3,11 @@ package io.e3fx.app.keys.operations;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PagedList;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -15,14 +17,21 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.tree.DeleteCounter;
+import io.e3fx.keyspace.tree.DeletePreview;
 import io.e3fx.keyspace.tree.PlanRows;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.stage.Window;
 
@@ -36,7 +45,7 @@ final class DeleteDialog extends RequestDialog {
         /** The current v3 revision; absent for v2. Blocks. */
         OptionalLong revision() throws EtcdException, InterruptedException;
 
-        /** Runs the confirmed plan as a task. */
+        /** Runs the confirmed plan as a task, and closes it. */
         void deleteAll(Plan plan);
 
         /**
@@ -56,6 +65,9 @@ final class DeleteDialog extends RequestDialog {
     private Plan plan;
     private boolean isCounting;
 
+    /** The preview whose files this dialog must release. */
+    private Optional<DeletePreview> owned = Optional.empty();
+
     /**
      * Asks whether to delete the given nodes. Keys are deleted only if still unchanged, and directories are deleted
      * recursively.
@@ -71,23 +83,28 @@ final class DeleteDialog extends RequestDialog {
         markDestructive();
 
         message.setId("delete-sentence");
-        append(paths(nodes.stream().map(KeyNode::path).toList(), context.texts()), message);
         onClosed(counting::cancel);
-        if (nodes.stream().anyMatch(DirectoryNode.class::isInstance)) {
+        onClosed(() -> owned.ifPresent(preview -> context.background().execute(preview::close)));
+        Texts texts = context.texts();
+        if (isOneKey() || plan.deletesPrefixes()) {
+            append(paths(nodes.stream().map(KeyNode::path).toList(), texts));
+        }
+        append(message);
+        if (isOneKey()) {
+            String condition = texts.get(
+                    "delete.key.sentence", Texts.number(nodes.getFirst().modRevision()));
+            message.setText(texts.join(condition, undoNote("delete.keys.undoable")));
+        } else if (plan.deletesPrefixes()) {
             count();
         } else {
-            Texts texts = context.texts();
-            String condition = isOneKey()
-                    ? texts.get(
-                            "delete.key.sentence", Texts.number(nodes.getFirst().modRevision()))
-                    : texts.get("delete.keys.sentence");
-            message.setText(texts.join(condition, undoNote("delete.keys.undoable")));
+            show(DeletePreview.ofKeys(plan.deletes()), this::describeKeys);
         }
     }
 
     @Override
     protected void send() {
         if (!isOneKey()) {
+            owned = Optional.empty();
             close();
             actions.deleteAll(plan);
             return;
@@ -123,11 +140,11 @@ final class DeleteDialog extends RequestDialog {
     private void countAt(OptionalLong current) {
         revision = current;
         plan = PlanRows.deleting(nodes, revision);
-        Plan uncounted = plan;
+        List<Write> deletes = plan.deletes();
         isCounting = true;
         counting.request(
-                () -> uncounted.with(DeleteCounter.count(access, uncounted.deletes(), this::showProgress)),
-                this::showCount,
+                () -> DeleteCounter.preview(access, deletes, this::showProgress),
+                preview -> show(preview, () -> describe(plan.deleteCount().orElseThrow())),
                 failure -> showMessage(
                         Planner.isMissing(failure) ? context.failureMessages().apply(failure) : uncounted(failure),
                         false));
@@ -142,10 +159,43 @@ final class DeleteDialog extends RequestDialog {
         });
     }
 
-    private void showCount(Plan counted) {
-        plan = counted;
-        DeleteCount count = plan.deleteCount().orElseThrow();
-        showMessage(describe(count), !(count instanceof DeleteCount.PartlyUnreadable));
+    private void show(DeletePreview preview, Supplier<String> description) {
+        owned = Optional.of(preview);
+        List<Key> keys = preview.keys();
+        ClearedRows cleared = new ClearedRows();
+        if (!keys.isEmpty()) {
+            char separator = nodes.getFirst().path().separator();
+            PagedList<KeyCheckList.Line> lines = new PagedList<>(
+                    context.background(),
+                    keys.size(),
+                    i -> new KeyCheckList.Line(keys.get(i).toString(separator), Icon.KEY, OptionalInt.of(i)));
+            List<Node> parts = content().getChildren();
+            parts.add(parts.indexOf(message), new KeyCheckList("delete", lines, cleared, context.texts()));
+        }
+        scope().add(cleared.rowsProperty().subscribe(rows -> {
+            plan = preview.planWithout(rows);
+            showMessage(description.get(), !(preview.count() instanceof DeleteCount.PartlyUnreadable));
+            if (plan.tally().equals(KeyTally.NONE)) {
+                action().setText(context.texts().get("differences.noneSelected"));
+                action().setDisable(true);
+            }
+        }));
+    }
+
+    private String describeKeys() {
+        Texts texts = context.texts();
+        action().setText(plan.tally().plannedText(texts));
+        return texts.join(texts.get("delete.keys.sentence"), atomicity(), undoNote("delete.keys.undoable"));
+    }
+
+    private String atomicity() {
+        Texts texts = context.texts();
+        if (access.revisions().isEmpty()) {
+            return plan.deletes().size() > 1 ? texts.get("plan.notAtomic") : "";
+        }
+        return plan.deletesPrefixes() && !plan.needsSeveralTransactions()
+                ? texts.get("delete.atomic")
+                : PlanWarnings.atomicity(plan, texts);
     }
 
     private void showMessage(String text, boolean isCounted) {
@@ -155,7 +205,10 @@ final class DeleteDialog extends RequestDialog {
     }
 
     private String uncounted(EtcdException failure) {
-        return context.texts().get("delete.uncounted", context.failureMessages().apply(failure));
+        return DiskLists.isDiskFailure(failure)
+                ? PlanWarnings.failure(failure, context)
+                : context.texts()
+                        .get("delete.uncounted", context.failureMessages().apply(failure));
     }
 
     private String describe(DeleteCount count) {
@@ -163,14 +216,9 @@ final class DeleteDialog extends RequestDialog {
         return switch (count) {
             case DeleteCount.Exact(int keys, int directories, boolean isUndoable) -> {
                 action().setText(texts.get("delete.directory.counted", keys, directories));
-                // A v3 directory that is too large for undo is also too large to delete key by key, so it is deleted as
-                // a whole. If any of its keys has been written since they were counted, nothing is deleted.
-                boolean isAllOrNothing = revision.isPresent() && !isUndoable;
                 yield texts.join(
-                        texts.get(
-                                isAllOrNothing ? "delete.directory.large" : "delete.directory.sentence",
-                                keys,
-                                directories),
+                        texts.get("delete.directory.sentence", keys, directories),
+                        atomicity(),
                         isUndoable ? undoNote("delete.undoable") : texts.get("delete.final"));
             }
             case DeleteCount.AtLeast(int seen) ->

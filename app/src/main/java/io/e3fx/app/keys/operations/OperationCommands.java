@@ -34,7 +34,6 @@ import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.FileImportPlanner;
-import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.keyspace.tree.SelectedNodes;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
@@ -268,10 +267,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    /** Applies a plan as a task. Asks first if the plan will not fit the quota, or the cluster is production. */
+    /** Applies a plan as a task, and closes it. Asks first if it will not fit the quota, or the cluster is production. */
     public void run(TaskLabel label, Plan plan, Runnable whenAllDone) {
-        Function<KeyAccess, Job> work =
-                keys -> new PlanRun(TreePlanner.destination(keys), plan, LIMITS, context.clock());
+        Function<KeyAccess, Job> work = keys -> monitor -> {
+            try (plan) {
+                return new PlanRun(TreePlanner.destination(keys), plan, LIMITS, context.clock()).run(monitor);
+            }
+        };
         page.safeguard().beforeWriting(plan.size(), () -> run(label, plan.tally(), work, whenAllDone));
     }
 
@@ -455,12 +457,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         cluster::isDirectory,
                         importPlanner,
                         context,
-                        plan -> start(request, plan))
+                        (plan, target) -> start(request, plan, target))
                 .show();
     }
 
-    private void start(TransferDialog.Request request, Plan plan) {
-        TreePath target = PlanRows.of(plan).getFirst().target();
+    private void start(TransferDialog.Request request, Plan plan, TreePath target) {
         TaskLabel label = new TaskLabel(
                 request.activity(),
                 request.sources().getFirst()

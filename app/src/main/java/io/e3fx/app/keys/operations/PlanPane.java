@@ -3,21 +3,23 @@ package io.e3fx.app.keys.operations;
 import static io.e3fx.app.ui.RequestDialog.message;
 
 import io.e3fx.app.keys.undo.ChangeTexts;
-import io.e3fx.app.ui.Controls;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PagedList;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.tree.PlanRows;
+import io.e3fx.text.Sizes;
+import java.util.BitSet;
 import java.util.List;
-import javafx.collections.FXCollections;
+import java.util.OptionalInt;
 import javafx.scene.control.CheckBox;
-import javafx.scene.control.Labeled;
-import javafx.scene.control.ListView;
+import javafx.scene.control.Label;
 import javafx.scene.control.RadioButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.VBox;
@@ -25,29 +27,28 @@ import javafx.scene.layout.VBox;
 /** Previews a plan and asks how to handle keys that already exist. */
 final class PlanPane extends VBox {
 
-    private static final double ROW_HEIGHT = 28;
-
     private final Plan plan;
     private final Texts texts;
+    private final int directoryCount;
     private final ToggleGroup choices = new ToggleGroup();
+    private final ClearedRows cleared = new ClearedRows();
     private final CheckBox includesLeased = new CheckBox();
+    private final Label summary = message("");
+    private final Label taken = message("");
+    private final Label atomicity = message("");
 
-    PlanPane(Plan plan, boolean isFiles, Texts texts) {
+    PlanPane(Plan plan, List<PlanRows.Row> rows, boolean isFiles, PageContext context) {
         this.plan = plan;
-        this.texts = texts;
+        texts = context.texts();
+        directoryCount = rows.size() - plan.keyCount();
         getStyleClass().add("plan");
-        List<PlanRows.Row> rows = PlanRows.of(plan);
-        int directoryCount = rows.size() - plan.keyCount();
-        getChildren().add(message(texts.get("plan.summary", plan.keyCount(), directoryCount, plan.valueBytes())));
-        ListView<PlanRows.Row> items = new Controls(texts, "plan").list("items", this::draw);
-        items.setItems(FXCollections.observableList(rows));
-        items.setFixedCellSize(ROW_HEIGHT);
-        items.setPrefHeight(Math.clamp(rows.size() * ROW_HEIGHT + 6, 62, 190));
-
-        getChildren().add(items);
-        int taken = plan.count(TargetState.TAKEN);
-        if (taken > 0) {
-            getChildren().add(message(texts.get("plan.taken", taken)));
+        summary.setId("plan-summary");
+        atomicity.setId("plan-atomicity");
+        cleared.set(plan.rowsNeedingConsent());
+        PagedList<KeyCheckList.Line> lines = new PagedList<>(context.background(), rows.size(), i -> line(rows.get(i)));
+        getChildren().addAll(summary, new KeyCheckList("plan", lines, cleared, texts));
+        if (plan.count(TargetState.TAKEN) > 0) {
+            getChildren().add(taken);
             for (OnExisting choice : OnExisting.values()) {
                 RadioButton button = new RadioButton(texts.get("plan." + choice));
                 button.setId("plan-" + choice);
@@ -57,19 +58,24 @@ final class PlanPane extends VBox {
                 getChildren().add(button);
             }
         }
+        addWarnings(isFiles);
+        getChildren().add(atomicity);
+        onChoice(this::showTotals);
+    }
+
+    private void addWarnings(boolean isFiles) {
         String warnings = PlanWarnings.of(plan, texts);
         if (!warnings.isEmpty()) {
             getChildren().add(message(warnings));
         }
-        int leased = plan.leasesNeedingConsent().size();
-        if (leased > 0) {
+        BitSet leased = plan.rowsNeedingConsent();
+        if (!leased.isEmpty()) {
             includesLeased.setId("plan-leased");
-            includesLeased.setText(texts.get("plan.includeLeased", leased));
+            includesLeased.setText(texts.get("plan.includeLeased", leased.cardinality()));
+            includesLeased.setOnAction(_ -> cleared.select(leased, includesLeased.isSelected()));
             getChildren().add(includesLeased);
         }
-        long blocked = plan.puts().stream()
-                .filter(item -> item.targetState() == TargetState.BLOCKED)
-                .count();
+        int blocked = plan.rows(TargetState.BLOCKED).cardinality();
         if (blocked > 0) {
             getChildren().add(message(texts.get("plan.blocked", blocked)));
         }
@@ -81,21 +87,38 @@ final class PlanPane extends VBox {
                             plan.unreadable().files().size(),
                             String.join(", ", plan.unreadable().files().subList(0, named)))));
         }
-        if (directoryCount > 0 && !isFiles) {
+        if (plan.hasPrefixes() && !isFiles) {
             String omitted = plan.unreadable().hasHiddenKeys() ? "plan.hidden." : "plan.later.";
             getChildren().add(message(texts.get(omitted + (plan.kind() == Plan.Kind.MOVE ? "move" : "copy"))));
         }
     }
 
+    private void showTotals() {
+        Plan selected = plan();
+        summary.setText(
+                plan.sources().isEmpty()
+                        ? texts.get("plan.summary.keys", selected.keyCount(), Sizes.text(selected.valueBytes()))
+                        : texts.get("plan.summary", selected.keyCount(), directoryCount, selected.valueBytes()));
+        taken.setText(texts.get("plan.taken", selected.count(TargetState.TAKEN)));
+        includesLeased.setSelected(!plan.rowsNeedingConsent().intersects(cleared.get()));
+        atomicity.setText(PlanWarnings.atomicity(selected, texts));
+        Nodes.show(atomicity, !atomicity.getText().isEmpty());
+    }
+
+    /** Whether there is nothing to run, for example because the user has cleared every key. */
+    boolean isEmpty() {
+        return plan.keyCount() > 0 ? plan().keyCount() == 0 : !plan.hasTargets();
+    }
+
     /** Runs the action now, and whenever {@link #plan} changes. */
     void onChoice(Runnable action) {
         var _ = choices.selectedToggleProperty().subscribe(_ -> action.run());
-        var _ = includesLeased.selectedProperty().subscribe(action);
+        var _ = cleared.rowsProperty().subscribe((_, _) -> action.run());
     }
 
-    /** Returns the plan with the selected policy for existing keys. */
+    /** Returns the plan with the selected keys, and the selected policy for existing keys. */
     Plan plan() {
-        return (includesLeased.isSelected() ? plan : plan.withoutKeysNeedingConsent()).with(onExisting());
+        return plan.without(cleared.get()).with(onExisting());
     }
 
     /**
@@ -108,7 +131,8 @@ final class PlanPane extends VBox {
                 : (OnExisting) choices.getSelectedToggle().getUserData();
     }
 
-    private void draw(Labeled cell, PlanRows.Row row) {
+    /** Called in the background. */
+    private KeyCheckList.Line line(PlanRows.Row row) {
         PlanItem<?> item = row.item();
         String note = switch (item.targetState()) {
             case FREE -> "";
@@ -118,16 +142,16 @@ final class PlanPane extends VBox {
                         + ChangeTexts.blocked(
                                 item.blocker().orElseThrow(), row.target().separator(), texts);
         };
-        cell.setText(row.target()
+        String text = row.target()
                 + note
                 + plan.restoredLease(item)
                         .map(lease -> "   " + RestoredLeaseTexts.row(lease, texts))
-                        .orElse(""));
-        cell.setGraphic(new IconView(
-                switch (item.targetState()) {
-                    case FREE, SAME, MERGED -> item.source() instanceof DirectoryNode ? Icon.DIRECTORY : Icon.KEY;
-                    case TAKEN -> Icon.WARNING;
-                    case BLOCKED -> Icon.ERROR;
-                }));
+                        .orElse("");
+        Icon icon = switch (item.targetState()) {
+            case FREE, SAME, MERGED -> item.source() instanceof DirectoryNode ? Icon.DIRECTORY : Icon.KEY;
+            case TAKEN -> Icon.WARNING;
+            case BLOCKED -> Icon.ERROR;
+        };
+        return new KeyCheckList.Line(text, icon, item.isWritable() ? row.putIndex() : OptionalInt.empty());
     }
 }

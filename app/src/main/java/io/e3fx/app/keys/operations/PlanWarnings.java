@@ -5,6 +5,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.ReadProgress;
@@ -20,6 +21,12 @@ public final class PlanWarnings {
 
     /** Explains why planning failed. */
     public static String failure(EtcdException failure, PageContext context) {
+        if (failure.is(EtcdException.Reason.COMPACTED)) {
+            return context.texts().get("plan.compacted");
+        }
+        if (DiskLists.isDiskFailure(failure)) {
+            return context.texts().get("plan.disk", failure.details());
+        }
         return failure instanceof TooLargeException tooLarge
                 ? context.texts().get("transfer.tooLarge", tooLarge.count())
                 : context.failureMessages().apply(failure);
@@ -49,11 +56,16 @@ public final class PlanWarnings {
                 : texts.get(name, ranges.size(), ranges.size() > MAX_NAMED_RANGES ? named + ", \u2026" : named);
     }
 
+    /** Says that the plan is not atomic; empty if it fits one transaction. */
+    public static String atomicity(Plan plan, Texts texts) {
+        return plan.needsSeveralTransactions() ? texts.get("plan.notAtomic") : "";
+    }
+
     /** All warnings as one paragraph; empty if there are none. */
     public static String of(Plan plan, Texts texts) {
         int unrenewed = plan.unrenewedCount();
         int detached = plan.kind().isRestore() ? 0 : plan.detachedCount();
-        long kept = plan.puts().stream().filter(plan::keepsTtl).count();
+        int kept = plan.keptTtlCount();
         int ignored = plan.ignoredTtlCount();
         return texts.join(
                 unreadable(plan, texts),

@@ -27,14 +27,13 @@ public final class RestoredLeaseTexts {
 
     /** Returns the consequences of restoring keys with these leases; empty if none of them needs consent. */
     public static String warning(List<RestoredLease> leases, Texts texts) {
-        long gone = leases.stream().filter(RestoredLease::isGone).count();
-        long permanent = leases.stream()
-                .filter(lease -> lease.isGone() && lease.ttl().equals(Ttl.NONE))
-                .count();
-        long taken = leases.stream().filter(lease -> lease.otherLease() != 0).count();
+        return warning(RestoredLease.Counts.of(leases), texts);
+    }
+
+    static String warning(RestoredLease.Counts keys, Texts texts) {
         return texts.join(
-                permanent == 0 ? "" : texts.get("restore.warning.permanent", permanent),
-                gone == permanent ? "" : texts.get("restore.warning.replaced", gone - permanent),
-                taken == 0 ? "" : texts.get("restore.warning.taken", taken));
+                keys.permanent() == 0 ? "" : texts.get("restore.warning.permanent", keys.permanent()),
+                keys.replaced() == 0 ? "" : texts.get("restore.warning.replaced", keys.replaced()),
+                keys.taken() == 0 ? "" : texts.get("restore.warning.taken", keys.taken()));
     }
 }

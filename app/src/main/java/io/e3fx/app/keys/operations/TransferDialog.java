@@ -16,10 +16,12 @@ import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.keyspace.tree.Transfer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javafx.scene.Node;
@@ -86,11 +88,13 @@ final class TransferDialog extends RequestDialog {
         Plan plan(Transfer transfer, Consumer<ReadProgress> progress) throws EtcdException, InterruptedException;
     }
 
+    private record Preview(Plan plan, List<PlanRows.Row> rows, TreePath firstTarget) {}
+
     private final Request request;
     private final ConnectionSettings targetSettings;
     private final Predicate<TreePath> isDirectory;
     private final PlanSource computePlan;
-    private final Consumer<Plan> start;
+    private final BiConsumer<Plan, TreePath> start;
     private final PageContext context;
     private final TextField destination = new TextField();
     private final VBox shown = Nodes.column("plan");
@@ -98,11 +102,14 @@ final class TransferDialog extends RequestDialog {
     private final Latest planning;
     private Optional<PlanPane> planned = Optional.empty();
 
+    /** The preview whose files this dialog must release. */
+    private Optional<Preview> owned = Optional.empty();
+
     /**
      * Creates the dialog.
      *
      * @param targetSettings the destination's connection
-     * @param start receives the plan once the user accepts it
+     * @param start receives the accepted plan, which it must close, and its first target
      */
     TransferDialog(
             Window owner,
@@ -111,7 +118,7 @@ final class TransferDialog extends RequestDialog {
             Predicate<TreePath> isDirectory,
             PlanSource computePlan,
             PageContext context,
-            Consumer<Plan> start) {
+            BiConsumer<Plan, TreePath> start) {
         super(
                 owner,
                 Icon.COPY,
@@ -136,6 +143,7 @@ final class TransferDialog extends RequestDialog {
                         destination),
                 shown);
         onClosed(planning::cancel);
+        onClosed(this::release);
     }
 
     private static String title(Request request, Texts texts) {
@@ -171,13 +179,28 @@ final class TransferDialog extends RequestDialog {
             preview();
         } else if (!planned.get().plan().keysWithLostBytes().isEmpty() && !proceedAnyway.isSelected()) {
             showError(text("transfer.lost.tick"));
-        } else {
+        } else if (planned.get().isEmpty()) {
             close();
-            planned.map(PlanPane::plan).filter(Plan::hasTargets).ifPresent(start);
+        } else {
+            accept(planned.get().plan());
         }
     }
 
+    private void accept(Plan plan) {
+        owned.ifPresent(preview -> {
+            owned = Optional.empty();
+            close();
+            start.accept(plan, preview.firstTarget());
+        });
+    }
+
+    private void release() {
+        owned.ifPresent(preview -> context.background().execute(preview.plan()::close));
+        owned = Optional.empty();
+    }
+
     private void clearPlan() {
+        release();
         planned = Optional.empty();
         shown.getChildren().clear();
         action().setText(text("transfer.look"));
@@ -202,7 +225,7 @@ final class TransferDialog extends RequestDialog {
         Label reading = Nodes.label(text("transfer.reading"), "remark");
         shown.getChildren().setAll(reading);
         planning.request(
-                () -> computePlan.plan(
+                () -> read(
                         transfer,
                         progress -> context.background()
                                 .mailbox()
@@ -220,24 +243,39 @@ final class TransferDialog extends RequestDialog {
                 });
     }
 
+    /** Called in the background. */
+    private Preview read(Transfer transfer, Consumer<ReadProgress> progress)
+            throws EtcdException, InterruptedException {
+        Plan plan = computePlan.plan(transfer, progress);
+        List<PlanRows.Row> rows = PlanRows.of(plan, targetSettings.separator());
+        // The first route of dropped files may have been skipped.
+        boolean hasTree = !plan.sources().isEmpty() && !rows.isEmpty();
+        return new Preview(
+                plan,
+                rows,
+                hasTree
+                        ? rows.getFirst().target()
+                        : transfer.routes().getFirst().target());
+    }
+
     private void endReading() {
         action().setDisable(false);
         destination.setDisable(false);
         shown.getChildren().clear();
     }
 
-    private void onPlanned(Plan plan) {
+    private void onPlanned(Preview preview) {
         endReading();
-        if (plan.canSkipPreview()) {
-            close();
-            start.accept(plan.with(OnExisting.STOP));
+        owned = Optional.of(preview);
+        if (preview.plan().canSkipPreview()) {
+            accept(preview.plan().with(OnExisting.STOP));
         } else {
-            show(plan);
+            show(preview.plan(), preview.rows());
         }
     }
 
-    private void show(Plan plan) {
-        PlanPane pane = new PlanPane(plan, request.activity() == Activity.FILES, context.texts());
+    private void show(Plan plan, List<PlanRows.Row> rows) {
+        PlanPane pane = new PlanPane(plan, rows, request.activity() == Activity.FILES, context);
         planned = Optional.of(pane);
         shown.getChildren().setAll(pane);
         if (!plan.keysWithLostBytes().isEmpty()) {

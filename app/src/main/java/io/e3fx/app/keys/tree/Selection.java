@@ -20,8 +20,8 @@ public record Selection(
         Optional<LineId> cursor, Optional<LineId> anchor, Set<TreePath> keys, int omittedCount, boolean isPartial) {
 
     /**
-     * The maximum number of selected keys. The limit keeps selecting fast, and a plan cannot hold more keys anyway. To
-     * act on more keys, the user selects their directory.
+     * The maximum number of selected keys. The limit keeps selecting fast. To act on more keys, the user
+     * selects their directory.
      */
     static final int MAX_KEYS = 10_000;
 

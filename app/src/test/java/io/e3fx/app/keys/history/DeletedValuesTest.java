@@ -11,6 +11,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
@@ -89,7 +90,8 @@ class DeletedValuesTest {
     }
 
     private Optional<List<KeyEntry>> read(List<DeletedKey> deleted) throws EtcdException, InterruptedException {
-        return DeletedValues.read(new EtcdRevisions((V3Client) keys.client(), V3Client::keys), deleted, _ -> {});
+        return DeletedValues.read(
+                new EtcdRevisions((V3Client) keys.client(), V3Client::keys), deleted, new DiskLists(), _ -> {});
     }
 
     private static DeletedKey deleted(String key, long revision, int valueBytes) {

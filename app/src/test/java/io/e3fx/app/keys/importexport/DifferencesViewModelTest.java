@@ -43,7 +43,7 @@ class DifferencesViewModelTest {
         runComparison();
         State.Found found = (State.Found) model.stateProperty().get();
         assertThat(found.rows())
-                .extracting(row -> row.difference().kind())
+                .extracting(row -> found.differences().get(row).kind())
                 .containsExactly(Kind.NEW, Kind.ONLY_IN_TARGET, Kind.SAME);
         assertThat(model.selectedProperty().get().plannedText(Texts.load())).isEqualTo("Create 1 key");
         assertThat(model.plan().orElseThrow().deletes()).isEmpty();

@@ -34,9 +34,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
 import javafx.scene.AccessibleAttribute;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AutoClose;
@@ -137,13 +140,23 @@ class DialogsTest {
     }
 
     @Test
-    void warnsThatLargeDirectoryDeleteIsAllOrNothing(FxRobot robot) {
+    void clearingAKeyOfALargeDirectoryUpdatesTheDelete(FxRobot robot) {
+        keys.use(ApiVersion.V3);
         keys.putMany(10_001, number -> "/d/" + number, "1");
         KeyNode directory = keys.node("/d").orElseThrow();
         var actions = new Nothing(OptionalLong.of(Long.MAX_VALUE));
         robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, actions).show());
         assertThat(robot.lookup("#delete-sentence").queryLabeled().getText())
-                .contains("10,001 keys", "nothing in that directory is deleted");
+                .contains("10,001 keys", "is atomic")
+                .doesNotContain("cannot be undone");
+        ListView<Integer> list = robot.lookup("#delete-items").queryListView();
+        robot.interact(() -> {
+            list.requestFocus();
+            list.getSelectionModel().selectLast();
+        });
+        robot.type(KeyCode.SPACE);
+        assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 10,000 keys");
+        assertThat(robot.lookup("#delete-sentence").queryLabeled().getText()).contains("not atomic");
     }
 
     @Test
@@ -165,6 +178,24 @@ class DialogsTest {
                 List.of(keys.node("/a").orElseThrow(), keys.node("/b").orElseThrow());
         robot.interact(() -> new DeleteDialog(stage, both, keys, context, new Nothing()).show());
         assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 2 keys");
+    }
+
+    @Test
+    void transferOmitsTheKeyWhoseCheckBoxIsCleared(FxRobot robot, @TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("a"), "1");
+        Files.writeString(folder.resolve("b"), "2");
+        List<Plan> started = drop(robot, folder, TreePath.of("/d"));
+        robot.interact(() -> robot.lookup("#plan-items").query().getScene().snapshot(null));
+        CheckBox first = robot.lookup("#plan-items .check-box")
+                .match((Node box) -> box.getAccessibleText().endsWith("/a"))
+                .query();
+        robot.interact(first::fire);
+        Button action = robot.lookup("#dialog-action").queryButton();
+        assertThat(action.getText()).isEqualTo("Copy 1 key");
+        robot.interact(action::fire);
+        assertThat(started.getFirst().puts())
+                .singleElement()
+                .matches(put -> put.target().toString().endsWith("/b"));
     }
 
     @Test
@@ -206,7 +237,7 @@ class DialogsTest {
                         _ -> true,
                         (transfer, progress) -> planner.plan(transfer, files.read(transfer, _ -> {})),
                         context,
-                        started::add)
+                        (plan, _) -> started.add(plan))
                 .show());
         return started;
     }

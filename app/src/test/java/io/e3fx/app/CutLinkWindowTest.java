@@ -2,29 +2,103 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class CutLinkWindowTest extends KitWindow {
+    private static final int KEYS = 100;
+
+    @BeforeEach
+    void fill() {
+        IntStream.range(0, KEYS).forEach(i -> put("/jobs/" + i, "job " + i));
+    }
 
     @Test
-    void deleteWithoutResponseIsReportedAsUnknown() {
-        put("/jobs/1", "a");
-        put("/jobs/2", "b");
+    void unknownDeleteIsSettledAndCanBeUndone() {
+        select(AppCommand.DELETE);
+        confirmAndCut();
+        driver.open("changes");
+        driver.click("#changes-tasks");
+        assertThat(cluster.entries()).isEmpty();
+        assertThat(texts())
+                .contains("100 items may have been changed")
+                .doesNotContain("Nothing was changed", "skipped or failed");
+
+        reconnect();
+        assertThat(texts()).contains("Deleted 100 keys. Nothing is left").doesNotContain("may have been changed");
+        assertThat(driver.isUsable("#interrupted-continue")).isFalse();
+        driver.click("#interrupted-undo");
+
+        assertThat(cluster.entries()).hasSize(KEYS);
+        assertThat(texts()).doesNotContain("Interrupted");
+    }
+
+    @Test
+    void interruptedMoveIsContinuedAndUndoneAfterARestart() throws Throwable {
+        moveAndCut();
+        restart(() -> {
+            assertThat(home.resolve("journal").toFile().list()).hasSize(1);
+            cluster.member("m1").start();
+            cluster.compact(cluster.revision());
+        });
+        connect();
+        assertThat(texts()).contains("Moved 64 keys. 36 keys are left");
+
+        driver.click("#interrupted-continue");
+        assertThat(IntStream.range(0, KEYS)).allMatch(i -> get("/done/" + i).equals("job " + i));
+        driver.choose(ChangesTool.UNDO);
+
+        assertThat(IntStream.range(0, KEYS)).allMatch(i -> get("/jobs/" + i).equals("job " + i));
+        assertThat(cluster.entries()).hasSize(KEYS);
+        restart(() -> assertThat(home.resolve("journal")).isEmptyDirectory());
+    }
+
+    @Test
+    void dismissedMoveCanStillBeContinuedFromTheChanges() {
+        moveAndCut();
+        reconnect();
+        driver.click("#interrupted-dismiss");
+        assertThat(texts()).doesNotContain("Interrupted");
+
+        driver.open("changes");
+        assertThat(texts()).contains("/done/0");
+        driver.click("#changes-continue");
+
+        assertThat(get("/done/99")).isEqualTo("job 99");
+    }
+
+    private void moveAndCut() {
+        select(AppCommand.RENAME);
+        driver.enter("#transfer-place", "/done");
+        driver.click("#dialog-action");
+        // The first attempt is one transaction, which the member rejects as too large.
+        cluster.traffic().beforeNext(SentRequest::isWrite, () -> {});
+        confirmAndCut();
+    }
+
+    private void select(AppCommand command) {
         connect();
         driver.reveal("/jobs");
-        driver.choose(AppCommand.DELETE);
+        driver.choose(command);
+    }
+
+    private void confirmAndCut() {
         cluster.traffic().dropNextResponse(SentRequest::isWrite, cluster.member("m1")::kill);
         driver.click("#dialog-action");
         driver.advance(Duration.ofSeconds(90));
-        driver.open("changes");
-        driver.click("#changes-tasks");
+    }
 
-        assertThat(cluster.entries()).isEmpty();
-        assertThat(String.join("\n", driver.texts()))
-                .contains("2 items may have been changed")
-                .doesNotContain("Nothing was changed", "skipped or failed");
+    private void reconnect() {
+        cluster.member("m1").start();
+        driver.advance(Duration.ofSeconds(30));
+    }
+
+    private String texts() {
+        return String.join("\n", driver.texts());
     }
 }

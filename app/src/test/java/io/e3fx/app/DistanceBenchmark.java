@@ -5,11 +5,7 @@ import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.search.SearchTool;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
-import io.e3fx.client.ApiVersion;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,14 +20,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
@@ -139,7 +132,7 @@ class DistanceBenchmark {
         for (Duration roundTrip :
                 isFirst ? List.of(Duration.ZERO, FarTasks.ROUND_TRIP) : List.of(FarTasks.ROUND_TRIP)) {
             etcd.link().setRoundTrip(roundTrip);
-            try (App app = new App(robot)) {
+            try (TimedApp app = new TimedApp(robot, folder)) {
                 app.open(etcd);
                 FarTasks tasks = new FarTasks(app.driver, app::time);
                 Map<String, Double> rows = new LinkedHashMap<>();
@@ -160,7 +153,7 @@ class DistanceBenchmark {
         try (FarEtcd etcd = new FarEtcd(folder.resolve("busy"));
                 FarEtcd other = new FarEtcd(folder.resolve("other"))) {
             etcd.put("/config/shown", "before");
-            try (App app = new App(robot)) {
+            try (TimedApp app = new TimedApp(robot, folder)) {
                 app.open(etcd);
                 app.driver.reveal("/config/shown");
                 app.driver.await("the value", () -> app.driver.value().equals("before"));
@@ -168,7 +161,7 @@ class DistanceBenchmark {
                 etcd.put("/config/shown", "after");
                 app.driver.await("the new value", LONG, () -> app.driver.value().equals("after"));
             }
-            try (App app = new App(robot)) {
+            try (TimedApp app = new TimedApp(robot, folder)) {
                 app.open(etcd);
                 app.open(other);
                 measureTraffic("a hidden tab", etcd);
@@ -190,7 +183,7 @@ class DistanceBenchmark {
     void findAmongLargeValues(FxRobot robot) throws Exception {
         try (FarEtcd etcd = new FarEtcd(
                         folder.resolve("large"), LOGS_RESPONSE_SIZES, "--snapshot-count=10", "--enable-pprof");
-                App app = new App(robot)) {
+                TimedApp app = new TimedApp(robot, folder)) {
             etcd.fill(SMALL_VALUES, "/app/pods/%06d"::formatted, 1_000);
             etcd.fill(LARGE_VALUES, "/app/releases/%04d"::formatted, 300_000);
             etcd.put("/app/settings/needle", "a needle");
@@ -349,46 +342,5 @@ class DistanceBenchmark {
             }
         }
         return found;
-    }
-
-    /** A new window with new settings. */
-    private static final class App implements AutoCloseable {
-        private final Wiring wiring;
-        private final ProcessDriver driver;
-
-        App(FxRobot robot) throws IOException {
-            Path home = Files.createTempDirectory(folder, "app");
-            wiring = FxExtension.onFx(() -> {
-                Stage stage = new Stage();
-                stage.setX(0);
-                stage.setY(0);
-                return new Wiring(stage, Optional.of(home), Settings.defaults());
-            });
-            robot.interact(wiring.window()::show);
-            driver = new ProcessDriver(robot, wiring);
-        }
-
-        void open(FarEtcd etcd) {
-            var access =
-                    ConnectionSettings.of(Endpoint.parseList(etcd.link().url())).with(ApiVersion.V3);
-            driver.robot().interact(() -> wiring.window().openRemote(access));
-            driver.requireLive(ApiVersion.V3);
-        }
-
-        Duration time(String what, Runnable action, Callable<Boolean> condition) {
-            long startNanos = System.nanoTime();
-            driver.robot().interact(action);
-            driver.await(what, LONG, condition);
-            return Duration.ofNanos(System.nanoTime() - startNanos);
-        }
-
-        @Override
-        public void close() {
-            try {
-                driver.close();
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 }

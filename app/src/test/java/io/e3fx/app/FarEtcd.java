@@ -5,6 +5,8 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.DeleteRangeRequest;
@@ -107,6 +109,17 @@ final class FarEtcd implements AutoCloseable {
 
     private static PutRequest.Builder putRequest(String key, ByteString value) {
         return PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(value);
+    }
+
+    long countBelow(String directory) throws EtcdException, InterruptedException {
+        return client.keys()
+                .count(List.of(TreePath.of(directory).range()))
+                .count()
+                .keys();
+    }
+
+    KeyAccess keys() {
+        return client.keys();
     }
 
     /** Deletes the keys below a directory, and returns their number. */

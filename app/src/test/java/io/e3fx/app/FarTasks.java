@@ -6,7 +6,6 @@ import io.e3fx.app.keys.browser.LinesPane;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.keyspace.plan.OperationLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -95,7 +94,6 @@ final class FarTasks {
         return roundTrips;
     }
 
-    /** Previews a copy. If there are too many keys to copy, the task ends when the dialog says so. */
     double previewCopy(int services) {
         selectServices();
         driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_TO));
@@ -110,10 +108,7 @@ final class FarTasks {
                     driver.robot().lookup("#dialog-action").queryButton().fire();
                 },
                 () -> driver.isUsable("#dialog-action"));
-        closeDialog(
-                services < OperationLimits.defaults().readBounds().maxNodes()
-                        ? String.format(Locale.ROOT, "Copy %,d keys", services)
-                        : "The selection is too large");
+        closeDialog(String.format(Locale.ROOT, "Copy %,d keys", services));
         return roundTrips;
     }
 

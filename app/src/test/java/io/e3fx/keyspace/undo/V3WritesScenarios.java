@@ -235,24 +235,6 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void failedDirectoryDeleteCountsAllItsKeysAsFailed() throws Exception {
-        List.of("/d/1", "/d/2", "/d/3").forEach(key -> put(key, "v"));
-        OptionalLong previewed = OptionalLong.of(revision());
-        put("/d/3", "theirs");
-        OperationLimits tooSmall = new OperationLimits(new ReadBounds(2, 100), 1, 5, 100);
-
-        TaskReport report = new PlanRun(
-                        TreePlanner.destination(task(Activity.DELETE)),
-                        PlanRows.deleting(List.of(read("/d")), previewed),
-                        tooSmall,
-                        clock)
-                .run(MONITOR);
-
-        assertThat(report.applied()).isEqualTo(KeyTally.NONE);
-        assertThat(report.failedCount()).isEqualTo(3);
-    }
-
-    @Test
     void reattachesRestoredKeyToSurvivingLease() throws Exception {
         long alive = putLeased("/restored/alive");
         other.leases().revoke(putLeased("/restored/revoked"));

@@ -69,7 +69,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         undo = ui.button("undo", Icon.REVERT, () -> undoOrRedo(Direction.UNDO));
         redo = ui.button("redo", Icon.RESTART, () -> undoOrRedo(Direction.REDO));
         resume = ui.button("continue", () -> resumable().ifPresent(actions::resume));
-        details = new EntryPane(texts, actions, comparison);
+        details = new EntryPane(texts, actions, comparison, model.background());
         table = ui.<JournalEntry>table("table", "accessible")
                 .column("time", 95, entry -> TIME.format(entry.at().atZone(ZoneId.systemDefault())))
                 .column(

@@ -3,9 +3,12 @@ package io.e3fx.app.keys.undo;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.copyas.RequestText.Program;
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PagedList;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
@@ -16,9 +19,9 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.text.Durations;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import javafx.collections.FXCollections;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
@@ -46,9 +49,13 @@ public final class EntryPane extends VBox implements AutoCloseable {
     /** The maximum displayed length of a value. Longer values are truncated, because they would make the pane slow. */
     private static final int SHOWN_CHARACTERS = 20_000;
 
+    private record Line(String text, Icon icon) {}
+
     private final ChangeTexts texts;
     private final Actions actions;
-    private final ListView<JournalEntry.Item> items;
+    private final Background background;
+    private final Latest reading;
+    private final ListView<Integer> items;
     private final MenuButton copyAs;
     private final ToggleButton compare = new ToggleButton();
     private final ComparisonView comparison;
@@ -56,8 +63,12 @@ public final class EntryPane extends VBox implements AutoCloseable {
     private final Side after;
     private final HBox sides;
     private Optional<JournalEntry> shown = Optional.empty();
+    private Optional<PagedList<Line>> lines = Optional.empty();
+    private Optional<Change> change = Optional.empty();
 
-    EntryPane(ChangeTexts texts, Actions actions, ComparisonView comparison) {
+    EntryPane(ChangeTexts texts, Actions actions, ComparisonView comparison, Background background) {
+        this.background = background;
+        reading = new Latest(background);
         this.texts = texts;
         this.actions = actions;
         this.comparison = comparison;
@@ -65,6 +76,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
         setMinWidth(260);
         Controls ui = texts.controls("changes");
         items = ui.list("items", this::draw);
+        items.setFixedCellSize(28);
         items.setPrefHeight(110);
         items.setMinHeight(60);
         before = new Side("changes.before");
@@ -80,52 +92,75 @@ public final class EntryPane extends VBox implements AutoCloseable {
         HBox footer = new HBox(compare, Nodes.spacer(), copyAs);
         footer.getStyleClass().add("entry-foot");
         getChildren().addAll(items, sides, comparison, footer);
-        items.getSelectionModel().selectedItemProperty().subscribe(_ -> showItem());
+        items.getSelectionModel().selectedItemProperty().subscribe(_ -> readItem());
     }
 
     void show(Optional<JournalEntry> entry) {
         int selected = items.getSelectionModel().getSelectedIndex();
         boolean isSame = entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number)) && entry.isPresent();
+        // A running task changes its entry many times a second. Its list is reloaded when it has ended.
+        if (isSame && entry.get().isBusy() && shown.orElseThrow().isBusy()) {
+            return;
+        }
         shown = entry;
-        // A journal entry can have very many items, so the next two statements avoid iterating over them. Clearing the
-        // selection keeps JavaFX from searching the new items for the selected one. Wrapping the list avoids a copy.
+        List<JournalEntry.Item> all = entry.map(JournalEntry::items).orElse(List.of());
+        PagedList<Line> paged = new PagedList<>(background, all.size(), index -> line(all.get(index)));
+        var _ = paged.loadsProperty().subscribe((_, _) -> items.refresh());
+        lines = Optional.of(paged);
         items.getSelectionModel().clearSelection();
-        items.setItems(FXCollections.observableList(
-                entry.<List<JournalEntry.Item>>map(JournalEntry::items).orElse(List.of())));
-        Nodes.show(items, entry.filter(now -> now.items().size() > 1).isPresent());
+        items.setItems(paged);
+        Nodes.show(items, all.size() > 1);
         items.getSelectionModel().select(isSame && selected >= 0 ? selected : 0);
-        showItem();
+        readItem();
     }
 
     /** Reveals the selected key in the main window. */
     void openKey() {
-        item().ifPresent(item -> actions.open(item.change()));
+        change.ifPresent(actions::open);
     }
 
-    private Optional<JournalEntry.Item> item() {
-        return Optional.ofNullable(items.getSelectionModel().getSelectedItem())
-                .or(() -> shown.map(entry -> entry.items().getFirst()));
+    private void readItem() {
+        int index = Math.max(0, items.getSelectionModel().getSelectedIndex());
+        Optional<JournalEntry> entry = shown;
+        reading.run(() -> entry.flatMap(found -> read(found, index)), found -> {
+            change = found;
+            showItem();
+        });
+    }
+
+    private static Optional<Change> read(JournalEntry entry, int index) {
+        try {
+            return Optional.of(entry.items().get(index).change());
+        } catch (UncheckedIOException _) {
+            // The entry has been evicted meanwhile, or its file was deleted.
+            return Optional.empty();
+        }
     }
 
     private void copyAs(Program program) {
-        item().flatMap(item -> item.change().request()).ifPresent(request -> actions.copyAs(request, program));
+        change.flatMap(Change::request).ifPresent(request -> actions.copyAs(request, program));
     }
 
-    private void draw(Labeled cell, JournalEntry.Item item) {
-        Change change = item.change();
+    private Line line(JournalEntry.Item item) {
+        Change.Kind kind = item.change().kind();
         String state = switch (item.state()) {
-            case DONE -> "";
-            case NOT_APPLIED -> ", " + texts.get("changes.state.notApplied");
-            case UNKNOWN -> ", " + texts.get("changes.state.UNSETTLED");
-            case UNDONE -> ", " + texts.get("changes.state.undone");
-            case REJECTED -> ", " + texts.get("changes.state.rejected");
+            case DONE -> texts.kind(kind);
+            case UNDONE -> texts.kind(kind) + ", " + texts.get("changes.state.undone");
+            case REJECTED -> texts.kind(kind) + ", " + texts.get("changes.state.rejected");
+            case NOT_APPLIED -> texts.get("changes.state.notApplied");
+            case UNKNOWN -> texts.get("changes.state.UNSETTLED");
         };
-        cell.setText(texts.key(change.key()) + "   " + texts.kind(change.kind()) + state);
-        cell.setGraphic(ChangeTexts.icon(change.kind()).view());
+        return new Line(texts.key(item.change().key()) + "   " + state, ChangeTexts.icon(kind));
+    }
+
+    private void draw(Labeled cell, int index) {
+        lines.flatMap(paged -> paged.row(index)).ifPresent(line -> {
+            cell.setText(line.text());
+            cell.setGraphic(line.icon().view());
+        });
     }
 
     private void showItem() {
-        Optional<Change> change = item().map(JournalEntry.Item::change);
         copyAs.setDisable(change.flatMap(Change::request).isEmpty());
         before.show(change.flatMap(Change::before));
         after.show(change.flatMap(Change::after));
@@ -143,6 +178,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
 
     @Override
     public void close() {
+        reading.cancel();
         comparison.close();
     }
 

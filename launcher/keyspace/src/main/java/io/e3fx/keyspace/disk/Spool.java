@@ -1,7 +1,6 @@
 package io.e3fx.keyspace.disk;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.keyspace.disk.TemporaryFile;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

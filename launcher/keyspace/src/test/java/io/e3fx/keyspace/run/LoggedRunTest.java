@@ -1,0 +1,338 @@
+package io.e3fx.keyspace.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.KeyTally.Effect;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.JournalHolder;
+import io.e3fx.keyspace.undo.JournalLimits;
+import io.e3fx.keyspace.undo.JournaledKeys;
+import io.e3fx.keyspace.undo.LoggedEntry;
+import io.e3fx.keyspace.undo.OwnWrites;
+import io.e3fx.keyspace.undo.UndoRun;
+import io.e3fx.os.OperatingSystem;
+import io.e3fx.os.SystemError;
+import io.e3fx.testkit.KitKeys;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LoggedRunTest {
+    private static final OperationLimits LIMITS = OperationLimits.defaults();
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final TreePlanner planner = new TreePlanner(keys, LIMITS, kit.clock());
+    private final OwnWrites ownWrites = new OwnWrites();
+    private final List<String> unreadable = new ArrayList<>();
+    private IntConsumer onProgress = _ -> {};
+    private boolean isDiskFull;
+    private JournalHolder journal;
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void fill() {
+        keys.putMany(200, i -> "/a/" + i, "secret");
+        journal = new JournalHolder(
+                JournalLimits.defaults(), () -> new FillingDisk(store("").create()), () -> {});
+    }
+
+    @Test
+    void oldValuesAreOnDiskBeforeTheWriteAndDeletedWithTheTab() throws Exception {
+        List<String> atWrite = new ArrayList<>();
+        keys.traffic()
+                .beforeNext(
+                        SentRequest::isWrite,
+                        () -> atWrite.add(contentOf(file().toFile(), StandardCharsets.ISO_8859_1)));
+        assertThat(run(delete()).isAllDone()).isTrue();
+
+        assertThat(atWrite)
+                .singleElement()
+                .asString()
+                .startsWith("e3fx journal 1\n")
+                .contains("/a/199", "secret");
+        if (!OperatingSystem.current().isWindows()) {
+            assertThat(Files.getPosixFilePermissions(file())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
+        journal.close();
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void nextStartDeletesTheFinishedLogsOfAKilledApp() {
+        run(delete());
+        new JournalFolder(folder).sweep();
+
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void fullDiskRejectsTheRunBeforeItsFirstWrite() throws Exception {
+        long revision = keys.cluster().revision();
+        isDiskFull = true;
+
+        assertThat(run(move()).failures()).singleElement().isInstanceOf(TaskFailure.LogFailed.class);
+        assertThat(keys.cluster().revision()).isEqualTo(revision);
+        assertThat(journal.journal().entries()).isEmpty();
+    }
+
+    @Test
+    void diskThatFillsStopsTheRunAndUndoStillWorks() throws Exception {
+        TaskReport report = interruptMove();
+
+        assertThat(report.end()).isEqualTo(TaskReport.End.STOPPED);
+        assertThat(report.applied()).isEqualTo(KeyTally.of(Effect.MOVE, 64));
+        assertThat(undo().applied()).isEqualTo(report.applied());
+        assertThat(keys.paths()).hasSize(201).allMatch(path -> path.startsWith("/a"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void busyDirectoryKeepsAndCountsNewerKeys(boolean isMove) throws Exception {
+        Plan plan = isMove ? move() : delete();
+        keys.put("/a/7", "changed");
+        keys.put("/a/early", "added");
+        keys.traffic().beforeNext(SentRequest::isWrite, () -> keys.put("/a/late", "added"));
+
+        TaskReport report = run(plan);
+
+        assertThat(report.applied()).isEqualTo(KeyTally.of(isMove ? Effect.MOVE : Effect.DELETE, 199));
+        assertThat(report.failedCount()).isEqualTo(3);
+        assertThat(keys.paths())
+                .filteredOn(path -> path.startsWith("/a/"))
+                .containsExactly("/a/7", "/a/early", "/a/late");
+    }
+
+    @Test
+    void quietDirectoryIsDeletedAtomicallyAndUndoRevivesOnlyItsKeys() {
+        long revision = keys.cluster().revision();
+        keys.traffic().beforeNext(SentRequest::isWrite, () -> keys.delete("/a/7"));
+
+        assertThat(run(delete()).applied()).isEqualTo(KeyTally.of(Effect.DELETE, 199));
+        assertThat(keys.cluster().revision()).isEqualTo(revision + 2);
+        keys.cluster().compact(revision + 2);
+        assertThat(undo().applied()).isEqualTo(KeyTally.of(Effect.CREATE, 199));
+        assertThat(keys.value("/a/7")).isEmpty();
+    }
+
+    @Test
+    void keysShareTheirNewLeaseAcrossBatchesAndARestart() throws Exception {
+        KitKeys source = new KitKeys(kit, ApiVersion.V3);
+        source.putMany(Mutation.MAX_ATOMIC_OPS + 500, i -> "/s/m" + i, "");
+        long lease = source.cluster().grantLease(Duration.ofHours(1));
+        List.of("/s/a", "/s/m5", "/s/z").forEach(key -> source.cluster().put(key, "", lease));
+        long other = source.cluster().grantLease(Duration.ofHours(1));
+        List.of("/s/m6", "/s/y").forEach(key -> source.cluster().put(key, "", other));
+        onProgress = done -> isDiskFull = done > 0;
+        run(kit.clock()
+                .call(() -> planner.plan(source, Transfer.to(Plan.Kind.IMPORT, TreePath.of("/s"), TreePath.of("/t")))));
+
+        restart("");
+        assertThat(run(journaled().continuation(entry()))).matches(TaskReport::isAllDone);
+
+        assertThat(keys.cluster().entries().stream()
+                        .filter(pair -> pair.lease() != 0)
+                        .collect(Collectors.groupingBy(pair -> pair.lease(), Collectors.counting()))
+                        .values())
+                .containsExactlyInAnyOrder(3L, 2L);
+    }
+
+    @Test
+    void runIsNotResumedInAnotherHistory() throws Exception {
+        interruptMove();
+        KitKeys other = new KitKeys(kit, ApiVersion.V3);
+        other.putMany(200, i -> "/a/" + i, "another cluster");
+        other.put("/later", "");
+        restart("");
+
+        assertThat(journaled(other).settle(entry())).isFalse();
+
+        assertThat(journal.journal().entries()).isEmpty();
+        restart("through another address");
+        assertThat(journaled().settle(entry())).isTrue();
+        assertThat(entry().summary().report().applied()).isEqualTo(KeyTally.of(Effect.MOVE, 64));
+    }
+
+    @Test
+    void tornEndIsIgnoredButCorruptionIsReported() throws Exception {
+        interruptMove();
+        Files.write(file(), new byte[] {0, 0, 1, 0, 1, 2, 3, 4, 'O'}, StandardOpenOption.APPEND);
+        restart("");
+        assertThat(entry().summary().openCount()).isEqualTo(64);
+
+        byte[] bytes = Files.readAllBytes(file());
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(file(), bytes);
+        restart("");
+
+        assertThat(unreadable).singleElement().asString().contains("corrupt");
+        assertThat(journal.journal().entries()).isEmpty();
+        assertThat(file()).hasBinaryContent(bytes);
+    }
+
+    @Test
+    void readsTheRecordedFileOfFormat1() throws Exception {
+        try (InputStream recorded = LoggedRunTest.class.getResourceAsStream("format-1.unfinished")) {
+            Files.copy(recorded, folder.resolve("id_1.unfinished"));
+        }
+        restart("");
+
+        assertThat(entry().summary().openCount()).isEqualTo(64);
+        assertThat(run(journaled().continuation(entry())).applied()).isEqualTo(KeyTally.of(Effect.MOVE, 200));
+        assertThat(keys.value("/b/199")).contains("secret");
+    }
+
+    /** Fills the disk after the first transaction, whose outcome therefore does not reach the file. */
+    private TaskReport interruptMove() throws Exception {
+        onProgress = done -> isDiskFull = isDiskFull || done > 0;
+        return run(move());
+    }
+
+    private void restart(String addresses) {
+        journal = new JournalHolder(JournalLimits.defaults(), store(addresses), () -> {});
+        journal.recover((_, failure) -> unreadable.add(failure.getMessage()));
+    }
+
+    private LogStore store(String addresses) {
+        return new JournalFolder(folder).of(() -> "id", addresses);
+    }
+
+    private Path file() {
+        return folder.toFile().listFiles()[0].toPath();
+    }
+
+    private LoggedEntry entry() {
+        return journal.journal().logged().getLast();
+    }
+
+    private Plan move() throws Exception {
+        return planner.plan(Transfer.to(Plan.Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
+    }
+
+    private Plan delete() {
+        return Plan.deleting(List.of(
+                TreePath.of("/a").deleteAll(OptionalLong.of(keys.cluster().revision()))));
+    }
+
+    private JournaledKeys journaled() {
+        return journaled(keys);
+    }
+
+    private JournaledKeys journaled(KitKeys cluster) {
+        return new JournaledKeys(cluster, journal, JournalLimits.defaults(), kit.clock(), _ -> {}, ownWrites);
+    }
+
+    private TaskReport undo() {
+        return run(new UndoRun(journaled(), entry(), Direction.UNDO));
+    }
+
+    private TaskReport run(Plan plan) {
+        JournaledKeys task = journaled().asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
+        try (plan) {
+            return run(new PlanRun(TreePlanner.destination(task), plan, LIMITS, kit.clock()));
+        }
+    }
+
+    private TaskReport run(Job job) {
+        return kit.clock()
+                .call(() -> job.run(new Job.Monitor() {
+                    @Override
+                    public boolean isCancelled() {
+                        return false;
+                    }
+
+                    @Override
+                    public void progress(int doneCount, int totalCount) {
+                        onProgress.accept(doneCount);
+                    }
+                }));
+    }
+
+    private final class FillingDisk implements LogFile {
+        private final LogFile file;
+
+        FillingDisk(LogFile file) {
+            this.file = file;
+        }
+
+        @Override
+        public long freeBytes() throws IOException {
+            return isDiskFull ? 0 : file.freeBytes();
+        }
+
+        @Override
+        public void write(long offset, byte[] bytes) throws IOException {
+            if (isDiskFull) {
+                throw new IOException(SystemError.NO_SPACE.text());
+            }
+            file.write(offset, bytes);
+        }
+
+        @Override
+        public Path location() {
+            return file.location();
+        }
+
+        @Override
+        public long size() {
+            return file.size();
+        }
+
+        @Override
+        public byte[] read(long offset, int length) throws IOException {
+            return file.read(offset, length);
+        }
+
+        @Override
+        public void keep() throws IOException {
+            file.keep();
+        }
+
+        @Override
+        public void release() throws IOException {
+            file.release();
+        }
+
+        @Override
+        public void close() {
+            file.close();
+        }
+    }
+}

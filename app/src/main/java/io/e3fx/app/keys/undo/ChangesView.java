@@ -54,6 +54,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     private final Button redo;
     private final Button resume;
     private BiPredicate<Long, Direction> isAllowed = (_, _) -> true;
+private boolean isReplacingRows;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
@@ -105,11 +106,14 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         Optional<Long> other = table.getSelectionModel().getSelectedIndex() > 0
                 ? table.selected().map(JournalEntry::number)
                 : Optional.empty();
+        // Replacing the rows clears the selection for a moment, which must not reload the details.
+isReplacingRows = true;
         table.getItems().setAll(journal.entries().reversed());
         other.flatMap(journal::entry)
                 .ifPresentOrElse(
                         table.getSelectionModel()::select,
                         () -> table.getSelectionModel().selectFirst());
+isReplacingRows = false;
         Nodes.show(empty, journal.entries().isEmpty());
         showSelected();
     }
@@ -120,6 +124,9 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     }
 
     private void showSelected() {
+if (isReplacingRows) {
+return;
+}
         Optional<JournalEntry> selected = table.selected();
         details.show(selected);
         Nodes.show(resume, resumable().isPresent());

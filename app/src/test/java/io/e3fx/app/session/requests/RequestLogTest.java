@@ -62,6 +62,13 @@ class RequestLogTest {
     }
 
     @Test
+    void transactionWithoutLoggedBodyIsNotRepeatable() {
+        log.ended(exchange("POST", "/v3/kv/txn", Optional.empty()));
+
+        assertThat(logged.getFirst().isRepeatable()).isFalse();
+    }
+
+    @Test
     void omitsOversizedBody() {
         log.ended(exchange("PUT", "/v2/keys/a", Optional.of("value=" + "x".repeat(RequestLog.MAX_BODY_LENGTH))));
         assertThat(logged.getFirst().request().body()).isEmpty();

@@ -29,6 +29,9 @@ import java.util.OptionalInt;
 /** Sends one gRPC call to one endpoint, over persistent connections. Thread-safe. */
 final class GrpcTransport implements V3Transport {
 
+    /** Larger transactions are logged without their bodies, because converting those to JSON slows a bulk task. */
+    private static final int MAX_LOGGED_OPS = 64;
+
     private static final int PREFIX_BYTES = 5;
     private static final int OK = 200;
 
@@ -171,7 +174,8 @@ final class GrpcTransport implements V3Transport {
         URI shown = URI.create(endpoint + rpc.gatewayPath());
         // Do not log the body of an authenticate request, because it contains the password.
         boolean isLogged = !options.listener().equals(RequestListener.NONE)
-                && !(requests.getFirst() instanceof AuthenticateRequest);
+                && !(requests.getFirst() instanceof AuthenticateRequest)
+&& !(requests.getFirst() instanceof TxnRequest txn && txn.getSuccessCount() > MAX_LOGGED_OPS);
         Optional<String> text = isLogged ? Optional.of(MessageJson.text(requests.getFirst())) : Optional.empty();
         options.listener().sending("POST", shown, text);
         long startedAt = options.scheduler().nanoTime();

@@ -4,6 +4,7 @@ import io.e3fx.client.Bytes;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,6 +61,10 @@ public final class Spool<T> implements Iterable<Spool.Item<T>>, AutoCloseable {
     }
 
     private void spill() throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            // A parser does not notice that it was cancelled.
+            throw new InterruptedIOException();
+        }
         TemporaryFile target = file == null ? new TemporaryFile() : file;
         file = target;
         buffer.sort(order);

@@ -42,11 +42,6 @@ public final class Background {
         });
     }
 
-    /** Runs work that has no result. The app waits for it before it exits. */
-    public void run(Runnable work) {
-        executor.execute(work);
-    }
-
     /**
      * Runs work that changes nothing in the cluster, and calls {@code done} or {@code failed} on the FX thread.
      *

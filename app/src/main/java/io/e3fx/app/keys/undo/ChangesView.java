@@ -54,7 +54,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     private final Button redo;
     private final Button resume;
     private BiPredicate<Long, Direction> isAllowed = (_, _) -> true;
-private boolean isReplacingRows;
+    private boolean isReplacingRows;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
@@ -107,13 +107,13 @@ private boolean isReplacingRows;
                 ? table.selected().map(JournalEntry::number)
                 : Optional.empty();
         // Replacing the rows clears the selection for a moment, which must not reload the details.
-isReplacingRows = true;
+        isReplacingRows = true;
         table.getItems().setAll(journal.entries().reversed());
         other.flatMap(journal::entry)
                 .ifPresentOrElse(
                         table.getSelectionModel()::select,
                         () -> table.getSelectionModel().selectFirst());
-isReplacingRows = false;
+        isReplacingRows = false;
         Nodes.show(empty, journal.entries().isEmpty());
         showSelected();
     }
@@ -124,9 +124,9 @@ isReplacingRows = false;
     }
 
     private void showSelected() {
-if (isReplacingRows) {
-return;
-}
+        if (isReplacingRows) {
+            return;
+        }
         Optional<JournalEntry> selected = table.selected();
         details.show(selected);
         Nodes.show(resume, resumable().isPresent());

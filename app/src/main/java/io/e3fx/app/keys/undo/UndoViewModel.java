@@ -183,12 +183,12 @@ public final class UndoViewModel implements AutoCloseable {
 
     /** Leaves an interrupted run as it is. It can be continued or undone until the tab is closed. */
     void dismiss(LoggedEntry entry) {
-        background.run(entry.log()::dismiss);
+        background.execute(entry.log()::dismiss);
     }
 
     /** Adds the cluster's unfinished runs to the journal. A file that cannot be read is reported on the FX thread. */
     void recover(BiConsumer<Path, IOException> unreadable) {
-        background.run(() -> journalHolder.recover(
+        background.execute(() -> journalHolder.recover(
                 (file, failure) -> background.mailbox().post(() -> unreadable.accept(file, failure))));
     }
 
@@ -196,7 +196,7 @@ public final class UndoViewModel implements AutoCloseable {
     @Override
     public void close() {
         journalHolder.abandon();
-        background.run(journalHolder::close);
+        background.execute(journalHolder::close);
     }
 
     private void changed() {

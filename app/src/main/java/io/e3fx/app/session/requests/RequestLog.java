@@ -64,7 +64,8 @@ public final class RequestLog implements RequestListener {
 
     private static LoggedRequest.BodyState state(Exchange exchange) {
         String body = exchange.body().orElse("");
-        boolean isOmitted = exchange.body().isEmpty() && exchange.url().getPath().equals("/v3/kv/txn");
+        boolean isOmitted =
+                exchange.body().isEmpty() && exchange.url().getPath().equals("/v3/kv/txn");
         if (isOmitted || body.length() > MAX_BODY_LENGTH) {
             return LoggedRequest.BodyState.TOO_LARGE;
         }

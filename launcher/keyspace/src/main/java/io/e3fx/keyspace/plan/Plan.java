@@ -63,6 +63,8 @@ public final class Plan implements AutoCloseable {
     /** etcd's default {@code --max-txn-ops}. */
     private static final int MAX_TXN_OPS = 128;
 
+    private static final int OP_OVERHEAD_BYTES = 64;
+
     private final PlanOrigin origin;
     private final PlannedPuts puts;
     private final PlannedDeletes deletes;
@@ -243,13 +245,16 @@ public final class Plan implements AutoCloseable {
     public boolean needsSeveralTransactions() {
         BitSet written = writtenRows();
         long putOps = written.cardinality() * (kind() == Kind.MOVE ? 2L : 1L);
-        // A prefix has a transaction of its own.
-        long deleteOps = deletes.keyCount() + (long) MAX_TXN_OPS * deletes.prefixCount();
+        long deleteOps = deletes.keyCount() + 2L * deletes.prefixCount();
         if (putOps + deleteOps > (puts.index().hasTransactions() ? MAX_TXN_OPS : 1)) {
             return true;
         }
-        boolean hasStages = (putOps > 0 && deleteOps > 0) || written.intersects(puts.rows(Mark.VACATED));
-        return hasStages || (written.cardinality() > 1 && size().bytes() > PlanSize.MAX_REQUEST_BYTES);
+        // Each operation names its key three times: in the compare, and in both branches.
+        long valueBytes = puts.index().valueBytes(written);
+        long keyBytes = (size().bytes() - valueBytes) * (kind() == Kind.MOVE ? 6 : 3);
+        boolean isTooLarge =
+                valueBytes + keyBytes + OP_OVERHEAD_BYTES * (putOps + deleteOps) > PlanSize.MAX_REQUEST_BYTES;
+        return written.intersects(puts.rows(Mark.VACATED)) || (written.cardinality() + deleteOps > 1 && isTooLarge);
     }
 
     private BitSet writtenRows() {

@@ -20,8 +20,11 @@ import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.TxnRequest;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -52,6 +55,9 @@ final class MutationRun {
 
     /** An upper bound on the protobuf overhead of a compare, a put and a range. */
     private static final int OVERHEAD_BYTES = 64;
+
+    /** What etcd adds to the size of each put when it checks the quota. */
+    private static final int QUOTA_OVERHEAD_BYTES = 256;
 
     /** The most transactions in one round. It bounds what is still written after a stop has been requested. */
     static final int MAX_ROUND_TXNS = 16;
@@ -138,6 +144,7 @@ final class MutationRun {
             }
         }
         try {
+            checkOpsLimit();
             while (!pending.isEmpty() && !isAborted && !isStopped.getAsBoolean()) {
                 List<List<Integer>> round = nextRound();
                 if (!round.isEmpty()) {
@@ -151,6 +158,32 @@ final class MutationRun {
                     .filter(index -> !reportedGroups.get(index))
                     .mapToObj(index -> new Step(index, writes(index).getFirst(), unknown))
                     .toList());
+        }
+    }
+
+    /**
+     * Asks with a read whether the server accepts a large mutation's number of operations. etcd checks a write against
+     * the quota before it rejects it as too large, so merely trying it could raise NOSPACE.
+     */
+    private void checkOpsLimit() throws InterruptedException {
+        if (maxOps <= DEFAULT_MAX_TXN_OPS) {
+            return;
+        }
+        List<Write> writes = writes(List.copyOf(pending));
+        long ops = ops(writes);
+        if (ops <= DEFAULT_MAX_TXN_OPS || bytes(writes) + QUOTA_OVERHEAD_BYTES * ops <= DEFAULT_MAX_REQUEST_BYTES) {
+            return;
+        }
+        try {
+            RequestOp read =
+                    RequestOp.newBuilder().setRequestRange(calls.probeRequest()).build();
+            // Without compares, the failure branch is counted but never run.
+            TxnRequest probe = TxnRequest.newBuilder()
+                    .addAllFailure(Collections.nCopies((int) ops, read))
+                    .build();
+            var _ = calls.call(V3Method.READING_TXN, probe);
+        } catch (EtcdException _) {
+            useDefaultLimits();
         }
     }
 

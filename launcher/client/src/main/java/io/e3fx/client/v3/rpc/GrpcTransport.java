@@ -175,7 +175,7 @@ final class GrpcTransport implements V3Transport {
         // Do not log the body of an authenticate request, because it contains the password.
         boolean isLogged = !options.listener().equals(RequestListener.NONE)
                 && !(requests.getFirst() instanceof AuthenticateRequest)
-&& !(requests.getFirst() instanceof TxnRequest txn && txn.getSuccessCount() > MAX_LOGGED_OPS);
+                && !(requests.getFirst() instanceof TxnRequest txn && txn.getSuccessCount() > MAX_LOGGED_OPS);
         Optional<String> text = isLogged ? Optional.of(MessageJson.text(requests.getFirst())) : Optional.empty();
         options.listener().sending("POST", shown, text);
         long startedAt = options.scheduler().nanoTime();

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.undo;
 
+import java.util.stream.Gatherers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -107,6 +108,18 @@ final class ModelCluster implements AutoCloseable {
         return revision(call(
                 "kv/put",
                 "{\"key\":\"%s\",\"value\":\"%s\",\"lease\":\"%d\"}".formatted(encode(key), encode(value), lease)));
+    }
+
+    void putAll(Map<String, Entry> keys, int keysPerTransaction) {
+        keys.entrySet().stream()
+                .map(key -> "{\"request_put\":{\"key\":\"%s\",\"value\":\"%s\",\"lease\":\"%d\"}}"
+                        .formatted(encode(key.getKey()), encode(key.getValue().value()), key.getValue().lease()))
+                .gather(Gatherers.windowFixed(keysPerTransaction))
+                .forEach(puts -> call("kv/txn", "{\"success\":[%s]}".formatted(String.join(",", puts))));
+    }
+
+    void compact(long revision) {
+        call("kv/compaction", "{\"revision\":%d}".formatted(revision));
     }
 
     /** Deletes the key and returns the new revision, or 0 if the key did not exist. */

@@ -70,7 +70,6 @@ final class ModelRun {
      */
     private static final List<String> NAMES = List.of("", "/1", "/2", "/2/x", "/3", "/sub", "/sub/1", "/sub/2");
 
-    private static final OperationLimits LIMITS = OperationLimits.defaults();
     private static final Scheduler CLOCK = Scheduler.SYSTEM;
 
     /**
@@ -279,9 +278,9 @@ final class ModelRun {
             case 5, 6 -> transfer(Plan.Kind.MOVE, directory, otherDirectory(directory), shown);
             case 7 -> transfer(Plan.Kind.COPY, directory, otherDirectory(directory), shown);
             case 8 -> transfer(Plan.Kind.MOVE, key, otherKey(key, shown), shown);
-            case 9, 10 -> delete(random.nextInt(4) > 0 ? directory : key, shown);
+            case 9, 10 -> new ModelTasks(keys, shown).delete(List.of(random.nextInt(4) > 0 ? directory : key));
             case 11 -> save(key, shown);
-            default -> setTtl(key, shown);
+            default -> new ModelTasks(keys, shown).setTtl(List.of(key), pick(List.of(TtlRun.Notice.values())));
         };
         operate(operation, user, revision);
     }
@@ -451,40 +450,7 @@ final class ModelRun {
     private ModelOperation transfer(Plan.Kind kind, String source, String target, Map<String, Entry> shown)
             throws Exception {
         OnExisting onExisting = pick(List.of(OnExisting.SKIP, OnExisting.OVERWRITE));
-        List<List<Edit>> requested = new ArrayList<>();
-        for (String key : atOrBelow(source, shown)) {
-            String moved = target + key.substring(source.length());
-            Optional<Entry> entry = Optional.of(shown.get(key));
-            Optional<Entry> there = Optional.ofNullable(shown.get(moved));
-            if (there.isPresent()
-                    && (onExisting == OnExisting.SKIP || (kind == Plan.Kind.COPY && there.equals(entry)))) {
-                continue;
-            }
-            Edit put = new Edit(moved, there, entry);
-            Edit delete = new Edit(key, entry, Optional.empty());
-            requested.add(kind == Plan.Kind.COPY ? List.of(put) : List.of(put, delete));
-        }
-        Plan plan =
-                new TreePlanner(keys, LIMITS, CLOCK).plan(Transfer.to(kind, TreePath.of(source), TreePath.of(target)));
-        return new ModelOperation(
-                kind + " " + source + " to " + target + ", " + onExisting,
-                requested,
-                true,
-                access -> new PlanRun(TreePlanner.destination(access), plan.with(onExisting), LIMITS, CLOCK));
-    }
-
-    private ModelOperation delete(String path, Map<String, Entry> shown) throws Exception {
-        OptionalLong revision = session.revision();
-        KeyNode node = read(TreePath.of(path));
-        List<List<Edit>> requested = atOrBelow(path, shown).stream()
-                .map(key -> List.of(new Edit(key, Optional.of(shown.get(key)), Optional.empty())))
-                .toList();
-        return new ModelOperation(
-                "DELETE " + path,
-                requested,
-                false,
-                access -> new PlanRun(
-                        TreePlanner.destination(access), PlanRows.deleting(List.of(node), revision), LIMITS, CLOCK));
+        return new ModelTasks(keys, shown).transfer(kind, source, target, onExisting);
     }
 
     /** Returns an operation that either saves a key as the editor does, or creates a key with a TTL. */
@@ -512,18 +478,6 @@ final class ModelRun {
                             Optional.empty()));
             return new TaskReport(1 - failures.size(), 1, KeyTally.NONE, failures, TaskReport.End.COMPLETE);
         });
-    }
-
-    private ModelOperation setTtl(String key, Map<String, Entry> shown) {
-        Entry entry = shown.get(key);
-        Edit edit = new Edit(key, Optional.of(entry), Optional.of(new Entry(entry.value(), ModelOracle.NEW_LEASE)));
-        TtlRun.Notice notice = pick(List.of(TtlRun.Notice.values()));
-        TtlRun.Change change = new TtlRun.Change.To(Duration.ofHours(1));
-        return new ModelOperation(
-                "TTL " + key,
-                List.of(List.of(edit)),
-                true,
-                access -> new TtlRun(access, List.of(TreePath.of(key).asOwnKey()), change, notice, LIMITS, CLOCK));
     }
 
     /**

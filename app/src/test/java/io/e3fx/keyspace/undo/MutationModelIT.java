@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.undo;
 
+import io.e3fx.client.ClientOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,7 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
  * and leases are kept alive. Compare, import and restore also run as a restricted user.
  *
  * <p>No value may be lost, and no write of the second client may be overwritten. A key's lease may change only on
- * request. Each operation's report must match the cluster's contents.
+ * request. Each operation's report must match the cluster's contents. {@link ModelOutages} adds long outages, a killed
+ * app, Cancel and compaction.
  *
  * <p>{@code -De3fx.model.seed} sets the first seed, and {@code -De3fx.model.seeds} the number of seeds.
  */
@@ -60,6 +62,7 @@ abstract class MutationModelIT {
         try (OneMember member = startMember(folder).awaitReady();
                 CuttableProxy proxy = new CuttableProxy();
                 ModelCluster cluster = new ModelCluster(member.url());
+                ModelLink link = new ModelLink(member.url(), ClientOptions.defaults().withCredentials(new Credentials("root", "root")));
                 Session session = session(proxy, "root")) {
             proxy.connect(member.port());
             cluster.enableAuth();
@@ -79,6 +82,10 @@ abstract class MutationModelIT {
             }
             System.out.println("injected faults: " + faults.injectedCount());
             assertThat(faults.injectedCount()).isPositive();
+            // These run last, because they must be the only writers, and compact the history.
+            for (long seed = first; seed < first + count; seed++) {
+                ModelOutages.run(seed, cluster, link, folder);
+            }
         }
     }
 

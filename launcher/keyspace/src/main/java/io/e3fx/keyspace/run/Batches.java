@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.run;
 
+import java.util.BitSet;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
@@ -44,6 +45,11 @@ final class Batches implements Mutation.Listener {
     private final Map<Long, Long> sharedLeases = new HashMap<>();
 
     private final List<LogRecord.Directory> busyDirectories = new ArrayList<>();
+
+    /** The steps of the lost transactions of earlier passes, which could still arrive. */
+    private final BitSet sentEarlier = new BitSet();
+
+    private int doubtfulCount;
     private int rejectionCount;
     private boolean hasStoppedOnRequest;
 
@@ -63,6 +69,12 @@ final class Batches implements Mutation.Listener {
         this.pass = pass;
         this.task = task;
         this.stopsAtExistingKey = stopsAtExistingKey;
+        log.open().forEach(sent -> log.steps(sent).forEach(sentEarlier::set));
+    }
+
+    /** Counts the rejected steps that a late transaction of an earlier pass may have applied. */
+    int doubtfulCount() {
+        return doubtfulCount;
     }
 
     /** The directories that could not be deleted as a whole, because they were written after the preview. */
@@ -205,7 +217,7 @@ final class Batches implements Mutation.Listener {
                 TaskFailure failure = failure(unit, step);
                 if (failure.isFatal() || cause.is(EtcdException.Reason.NO_SPACE)) {
                     // The step is not at fault, so it stays pending.
-                    task.fail(failure, unit.keyCount());
+                    fail(unit, failure);
                     task.stop();
                 } else {
                     reject(unit, step);
@@ -214,9 +226,16 @@ final class Batches implements Mutation.Listener {
         }
     }
 
+    private void fail(Unit unit, TaskFailure failure) {
+        task.fail(failure, unit.keyCount());
+        if (sentEarlier.get(log.spans(unit.index()).getFirst().from())) {
+            doubtfulCount += unit.keyCount();
+        }
+    }
+
     private void reject(Unit unit, Mutation.Step step) {
         TaskFailure failure = failure(unit, step);
-        task.fail(failure, unit.keyCount());
+        fail(unit, failure);
         if (pass != Pass.REDO) {
             log.mark(List.of(unit.index()), pass.rejected(), 0);
         }

@@ -84,7 +84,7 @@ public final class LoggedRun {
     private void run(Script script) {
         try {
             if (prepare(script)) {
-                new PassRun(context, log, Pass.APPLY, task).run(stopsAtExistingKey);
+                var _ = new PassRun(context, log, Pass.APPLY, task).run(stopsAtExistingKey);
             } else {
                 task.expect(Math.max(task.monitor().isCancelled() ? 1 : 0, stepCount()));
             }

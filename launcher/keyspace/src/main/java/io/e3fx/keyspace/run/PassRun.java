@@ -34,6 +34,9 @@ public final class PassRun {
     private final Pass pass;
     private final MutationTask task;
 
+    /** Whether a transaction of an earlier pass has arrived, which the task has not counted, or taken for conflicts. */
+    private boolean hasLateArrival;
+
     PassRun(RunContext context, RunLog log, Pass pass, MutationTask task) {
         this.context = context;
         this.log = log;
@@ -46,10 +49,12 @@ public final class PassRun {
         return monitor -> {
             MutationTask task = new MutationTask(context.keys(), monitor, 1);
             PassRun run = new PassRun(context, log, pass, task);
+            RunSummary before = log.summary();
             if (!run.settle()) {
                 return task.report();
             }
-            return run.run(false) ? log.summary().report() : task.report();
+            run.hasLateArrival = log.summary().count(pass.applied()::equals) > before.count(pass.applied()::equals);
+            return run.run(false);
         };
     }
 
@@ -63,26 +68,49 @@ public final class PassRun {
         return task.report().end() == TaskReport.End.COMPLETE;
     }
 
-    /** Returns whether a transaction of an earlier pass arrived meanwhile, which the task has taken for conflicts. */
-    boolean run(boolean stopsAtExistingKey) {
+    TaskReport run(boolean stopsAtExistingKey) {
         log.append(new LogRecord.Begun(pass, context.clock().instant()));
         log.publish();
         Batches batches = new Batches(context, log, pass, task, stopsAtExistingKey);
         Phase end = Phase.INTERRUPTED;
+        int doubtfulCount;
         try {
-            boolean hasLateArrival = attempt(() -> {
+            boolean isSettled = attempt(() -> {
                 sendAll(batches);
-                return !task.shouldStop() && new Settlement(context, log).settleOpen();
+                if (task.shouldStop()) {
+                    return false;
+                }
+                hasLateArrival |= new Settlement(context, log).settleOpen();
+                return true;
             });
+            doubtfulCount = isSettled ? 0 : batches.doubtfulCount();
             end = switch (task.report().end()) {
                 case COMPLETE -> Phase.COMPLETE;
                 case CANCELLED -> Phase.CANCELLED;
                 case STOPPED, UNKNOWN -> batches.hasStoppedOnRequest() ? Phase.CANCELLED : Phase.INTERRUPTED;
             };
-            return hasLateArrival;
+            end = doubtfulCount > 0 ? Phase.UNSETTLED : end;
         } finally {
             log.end(end);
         }
+        if (doubtfulCount > 0) {
+            return withUnknown(task.report(), doubtfulCount);
+        }
+        return hasLateArrival && end == Phase.COMPLETE ? log.summary().report() : task.report();
+    }
+
+    /** Returns the report with some of its conflicts as unknown outcomes. */
+    private static TaskReport withUnknown(TaskReport report, int count) {
+        return new TaskReport(
+                report.doneCount(),
+                report.totalCount(),
+                report.applied(),
+                report.failures().stream()
+                        .filter(failure -> !failure.isConflict() && !(failure instanceof TaskFailure.Exists))
+                        .toList(),
+                report.failedCount() - count,
+                report.unknownCount() + count,
+                report.end());
     }
 
     private void sendAll(Batches batches) throws InterruptedException {

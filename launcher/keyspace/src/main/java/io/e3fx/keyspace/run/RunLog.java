@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.run;
 
+import java.util.stream.IntStream;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.keyspace.run.LogRecord.Directory;
@@ -214,11 +215,16 @@ public final class RunLog {
         }
     }
 
+    IntStream steps(Transaction sent) {
+        return sent.units().stream().flatMap(unit -> spans(unit).stream()).flatMapToInt(Span::indexes);
+    }
+
     /** Once any step of a transaction has been written, its guards fail. */
-    private boolean canBeApplied(Transaction sent) {
-        List<Integer> units = sent.isChecked() ? sent.units() : sent.units().subList(0, 1);
-        return units.stream()
-                .map(unit -> states.state(spans(unit).getFirst().from()))
+    synchronized boolean canBeApplied(Transaction sent) {
+        // The transactions of one round share no steps, so the first stands for all.
+        return steps(sent)
+                .limit(sent.isChecked() ? Long.MAX_VALUE : 1)
+                .mapToObj(states::state)
                 .allMatch(state ->
                         state == sent.pass().source() || state == sent.pass().rejected());
     }

@@ -1,5 +1,10 @@
 package io.e3fx.keyspace.run;
 
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import io.e3fx.client.kv.Write;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.keyspace.run.LogRecord.Transaction;
@@ -30,31 +35,52 @@ public record Settlement(RunContext context, RunLog log) {
     /** Returns whether any transaction was applied. The others are checked again later, because they could still arrive. */
     boolean settleOpen() throws EtcdException, InterruptedException {
         List<Transaction> open = log.open();
-        List<Revisions.Fate> fates = context.bulk()
-                .map(
-                        open,
-                        sent -> context.revisions()
-                                .settle(
-                                        units(sent).stream()
-                                                .flatMap(unit -> unit.writes().stream())
-                                                .toList(),
-                                        sent.leases(),
-                                        sent.sinceRevision()));
-        for (int i = 0; i < open.size(); i++) {
-            Transaction sent = open.get(i);
-            if (fates.get(i) instanceof Revisions.Fate.Applied(long revision)) {
-                var _ = markApplied(sent, units(sent), revision);
-            } else if (fates.get(i) instanceof Revisions.Fate.Unprovable && !sent.isChecked()) {
+        // A unit's guards depend on the state of its step, so nothing is marked until all is read.
+        List<Finding> findings = context.bulk().map(open, sent -> find(sent, units(sent)));
+        List<Finding> parts = new ArrayList<>();
+        for (Finding whole : findings) {
+            if (whole.fate() instanceof Revisions.Fate.Applied) {
+                parts.addAll(byOverlap(whole, open));
+            }
+        }
+        for (Finding part : parts) {
+            if (part.fate() instanceof Revisions.Fate.Applied(long revision)) {
+                var _ = markApplied(part.sent(), part.units(), revision);
+            }
+        }
+        for (Finding finding : findings) {
+            Transaction sent = finding.sent();
+            if (finding.fate() instanceof Revisions.Fate.Unprovable && !sent.isChecked() && log.canBeApplied(sent.checked())) {
                 log.mark(sent.units(), StepState.UNPROVABLE, 0);
             }
         }
-        List<Transaction> left = IntStream.range(0, open.size())
-                .filter(i -> fates.get(i) instanceof Revisions.Fate.NotApplied
-                        && log.open().contains(open.get(i)))
-                .mapToObj(i -> open.get(i).checked())
-                .toList();
-        log.append(new LogRecord.Open(left));
-        return fates.stream().anyMatch(Revisions.Fate.Applied.class::isInstance);
+        log.append(new LogRecord.Open(findings.stream()
+                .filter(finding -> finding.fate() instanceof Revisions.Fate.NotApplied)
+                .map(finding -> finding.sent().checked())
+                .filter(log::canBeApplied)
+                .toList()));
+        return !parts.isEmpty();
+    }
+
+    /** What became of some or all units of a transaction. */
+    private record Finding(Transaction sent, List<Unit> units, Revisions.Fate fate) {}
+
+    private Finding find(Transaction sent, List<Unit> units) throws EtcdException, InterruptedException {
+        List<Write> writes = units.stream().flatMap(unit -> unit.writes().stream()).toList();
+        return new Finding(sent, units, context.revisions().settle(writes, sent.leases(), sent.sinceRevision()));
+    }
+
+    /**
+     * Splits a finding where the transaction overlaps others. Without the history, one written key counts as proof for
+     * all, but a later pass may have sent that key again with other neighbours.
+     */
+    private List<Finding> byOverlap(Finding whole, List<Transaction> open) throws EtcdException, InterruptedException {
+        List<Set<Integer>> sets = open.stream().<Set<Integer>>map(sent -> new HashSet<>(sent.units())).toList();
+        Map<List<Boolean>, List<Unit>> parts = whole.units().stream()
+                .collect(Collectors.groupingBy(unit -> sets.stream().map(set -> set.contains(unit.index())).toList()));
+        return parts.size() == 1
+                ? List.of(whole)
+                : context.bulk().map(List.copyOf(parts.values()), units -> find(whole.sent(), units));
     }
 
     private List<Unit> units(Transaction sent) {

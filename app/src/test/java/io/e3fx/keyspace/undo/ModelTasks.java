@@ -1,0 +1,87 @@
+package io.e3fx.keyspace.undo;
+
+import java.util.ArrayList;
+import java.time.Duration;
+import io.e3fx.keyspace.undo.ModelOracle.Edit;
+import io.e3fx.keyspace.undo.ModelCluster.Entry;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import java.util.List;
+import java.util.Map;
+import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.OperationLimits;
+import java.util.Optional;
+import java.util.OptionalLong;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.tree.PlanRows;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TtlRun;
+/**
+ * Previews moves, copies, deletes and TTL changes, and predicts their edits.
+ *
+ * @param shown the keys at the time of the preview
+ */
+record ModelTasks(KeyAccess keys, Map<String, Entry> shown) {
+    private static final OperationLimits LIMITS = OperationLimits.defaults();
+    private static final Scheduler CLOCK = Scheduler.SYSTEM;
+
+    ModelOperation transfer(Plan.Kind kind, String source, String target, OnExisting onExisting) throws Exception {
+        List<String> sources = ModelRun.atOrBelow(source, shown);
+        List<List<Edit>> requested = new ArrayList<>();
+        for (String key : sources) {
+            String moved = target + key.substring(source.length());
+            boolean isVacated = kind == Plan.Kind.MOVE && sources.contains(moved);
+            Optional<Entry> entry = Optional.of(shown.get(key));
+            Optional<Entry> there = isVacated ? Optional.empty() : Optional.ofNullable(shown.get(moved));
+            if (there.isPresent()
+                    && (onExisting == OnExisting.SKIP || (kind == Plan.Kind.COPY && there.equals(entry)))) {
+                continue;
+            }
+            Edit put = new Edit(moved, there, entry);
+            Edit delete = new Edit(key, entry, Optional.empty());
+            requested.add(kind == Plan.Kind.COPY ? List.of(put) : List.of(put, delete));
+        }
+        Plan plan =
+                new TreePlanner(keys, LIMITS, CLOCK).plan(Transfer.to(kind, TreePath.of(source), TreePath.of(target)));
+        return new ModelOperation(
+                kind + " " + source + " to " + target + ", " + onExisting,
+                requested,
+                true,
+                access -> new PlanRun(TreePlanner.destination(access), plan.with(onExisting), LIMITS, CLOCK));
+    }
+
+    /** Deletes keys and directories, none of which contains another. */
+    ModelOperation delete(List<String> paths) throws Exception {
+        OptionalLong revision = OptionalLong.of(keys.revisions().orElseThrow().current());
+        List<KeyNode> nodes = keys.inBulk().map(paths, path -> keys.findInTree(TreePath.of(path)).orElseThrow());
+        List<List<Edit>> requested = paths.stream()
+                .flatMap(path -> ModelRun.atOrBelow(path, shown).stream())
+                .map(key -> List.of(new Edit(key, Optional.of(shown.get(key)), Optional.empty())))
+                .toList();
+        return new ModelOperation(
+                "DELETE " + paths.size() + " from " + paths.getFirst(),
+                requested,
+                false,
+                access -> new PlanRun(
+                        TreePlanner.destination(access), PlanRows.deleting(nodes, revision), LIMITS, CLOCK));
+    }
+
+    ModelOperation setTtl(List<String> names, TtlRun.Notice notice) {
+        List<List<Edit>> requested = new ArrayList<>();
+        for (String key : names) {
+            Optional<Entry> entry = Optional.of(shown.get(key));
+            requested.add(List.of(new Edit(key, entry, entry.map(old -> new Entry(old.value(), ModelOracle.NEW_LEASE)))));
+        }
+        List<TreePath> paths = names.stream().map(key -> TreePath.of(key).asOwnKey()).toList();
+        TtlRun.Change change = new TtlRun.Change.To(Duration.ofHours(1));
+        return new ModelOperation(
+                "TTL " + names.size() + " from " + names.getFirst(),
+                requested,
+                true,
+                access -> new TtlRun(access, paths, change, notice, LIMITS, CLOCK));
+    }
+}

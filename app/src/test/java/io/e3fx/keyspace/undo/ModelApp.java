@@ -1,17 +1,19 @@
 package io.e3fx.keyspace.undo;
 
-import java.util.function.Predicate;
-import io.e3fx.client.EtcdException;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.e3fx.keyspace.run.JournalFolder;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.e3fx.client.transport.Scheduler;
-import java.util.stream.Stream;
-import io.e3fx.keyspace.task.TaskLabel;
-import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.keyspace.run.JournalFolder;
+import io.e3fx.keyspace.task.TaskLabel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /** One process of the app, with its journal in a folder. Its retries end as soon as the link is down. */
 final class ModelApp implements AutoCloseable {
     private final Path folder;

@@ -1,6 +1,5 @@
 package io.e3fx.keyspace.undo;
 
-import java.util.stream.Gatherers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 
 /**
  * The second client in {@code MutationModelIT}. It uses the JSON gateway, so that the test's checks share no code with
@@ -113,7 +113,10 @@ final class ModelCluster implements AutoCloseable {
     void putAll(Map<String, Entry> keys, int keysPerTransaction) {
         keys.entrySet().stream()
                 .map(key -> "{\"request_put\":{\"key\":\"%s\",\"value\":\"%s\",\"lease\":\"%d\"}}"
-                        .formatted(encode(key.getKey()), encode(key.getValue().value()), key.getValue().lease()))
+                        .formatted(
+                                encode(key.getKey()),
+                                encode(key.getValue().value()),
+                                key.getValue().lease()))
                 .gather(Gatherers.windowFixed(keysPerTransaction))
                 .forEach(puts -> call("kv/txn", "{\"success\":[%s]}".formatted(String.join(",", puts))));
     }

@@ -1,21 +1,23 @@
 package io.e3fx.keyspace.undo;
 
-import java.util.ArrayList;
-import io.e3fx.keyspace.undo.ModelOracle.Edit;
-import java.util.HashSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.keyspace.run.Pass;
+import io.e3fx.keyspace.run.RunSummary;
+import io.e3fx.keyspace.run.StepState;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.undo.JournalEntry.State;
+import io.e3fx.keyspace.undo.ModelOracle.Edit;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import io.e3fx.keyspace.run.Pass;
-import io.e3fx.keyspace.run.RunSummary;
 import java.util.Set;
-import io.e3fx.keyspace.undo.JournalEntry.State;
-import io.e3fx.keyspace.run.StepState;
-import io.e3fx.keyspace.task.TaskReport;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Follows the cluster's history to know which steps of a task are in effect, and compares the app's claims with that. A
  * step is a group of edits, and is named after its first key.
@@ -73,7 +75,8 @@ final class ModelLedger {
                 allowed.add(step.stream().map(Edit::inverse).toList());
             }
         });
-        List<List<Edit>> applied = oracle.judge(allowed, sinceRevision, foreign.revisions()).applied();
+        List<List<Edit>> applied =
+                oracle.judge(allowed, sinceRevision, foreign.revisions()).applied();
         for (List<Edit> step : applied) {
             String name = step.getFirst().key();
             if (Objects.requireNonNull(steps.get(name)).getLast().allows(step.getLast())) {
@@ -119,8 +122,9 @@ final class ModelLedger {
         }
         assertThat(claimed)
                 .as("the steps that the journal has as applied")
-                .containsExactlyInAnyOrderElementsOf(
-                        inEffect.stream().filter(name -> !ambiguous.contains(name)).toList());
+                .containsExactlyInAnyOrderElementsOf(inEffect.stream()
+                        .filter(name -> !ambiguous.contains(name))
+                        .toList());
         entry.map(LoggedEntry::summary).ifPresent(this::checkTotals);
     }
 

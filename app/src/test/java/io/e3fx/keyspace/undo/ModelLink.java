@@ -1,24 +1,25 @@
 package io.e3fx.keyspace.undo;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import io.e3fx.client.ClientOptions;
-import java.net.ConnectException;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.v3.rpc.GrpcException;
-import java.io.IOException;
-import java.util.function.IntConsumer;
-import io.e3fx.client.v3.rpc.InterceptedTransport;
-import io.e3fx.client.tree.KeyAccess;
-import java.util.List;
 import com.google.protobuf.Message;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.NotSentException;
-import java.util.Queue;
-import io.e3fx.messages.RequestOp;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.v3.rpc.GrpcException;
+import io.e3fx.client.v3.rpc.InterceptedTransport;
 import io.e3fx.client.v3.rpc.InterceptedTransport.Send;
-import io.e3fx.messages.TxnRequest;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.tree.V3Tree;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.TxnRequest;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.IntConsumer;
+
 /**
  * A connection that fails at a chosen transaction, and stays down until it is restored. Unlike a TCP proxy, it knows when
  * the member has processed a late request. Thread-safe.

@@ -1,34 +1,36 @@
 package io.e3fx.keyspace.undo;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.run.Pass;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.JournalEntry.State;
 import io.e3fx.keyspace.undo.ModelCluster.Entry;
 import io.e3fx.keyspace.undo.ModelLink.Fault;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
-import io.e3fx.keyspace.task.Job;
-import io.e3fx.client.Key;
 import java.util.List;
 import java.util.Map;
-import io.e3fx.keyspace.plan.OnExisting;
 import java.util.Optional;
-import io.e3fx.keyspace.run.Pass;
-import java.nio.file.Path;
-import io.e3fx.keyspace.plan.Plan;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import io.e3fx.keyspace.undo.JournalEntry.State;
-import java.util.stream.Stream;
-import io.e3fx.keyspace.task.TaskLabel;
-import io.e3fx.keyspace.task.TaskReport;
 import java.util.TreeMap;
-import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.kv.Ttl;
-import io.e3fx.keyspace.tree.TtlRun;
-import io.e3fx.client.kv.WriteOutcome;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Stream;
+
 /**
  * One episode of the model test: a task, perhaps between other changes to its keys, is continued, undone and redone at
  * random. Each pass may be cancelled, killed, or stopped by an outage that outlasts the retries. Meanwhile a second client
@@ -54,7 +56,8 @@ final class ModelOutages {
     private final ModelCluster cluster;
     private final ModelLink link;
     private final Path folder;
-    private final ModelLedger.Foreign foreign = new ModelLedger.Foreign(new HashSet<>(), new HashSet<>(), new HashSet<>());
+    private final ModelLedger.Foreign foreign =
+            new ModelLedger.Foreign(new HashSet<>(), new HashSet<>(), new HashSet<>());
     private final List<ModelLedger> tasks = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private final boolean isBusy;
@@ -121,7 +124,9 @@ final class ModelOutages {
     private void chain(Kind kind) throws Exception {
         // These kinds leave keys for the second task.
         ModelLedger first = start(
-                pick(Stream.of(Kind.OVERLAPPING_MOVE, Kind.COPY, Kind.TTL).filter(other -> other != kind).toList()),
+                pick(Stream.of(Kind.OVERLAPPING_MOVE, Kind.COPY, Kind.TTL)
+                        .filter(other -> other != kind)
+                        .toList()),
                 false);
         saveAround(() -> finish(start(kind, true)));
         finish(first);
@@ -139,14 +144,19 @@ final class ModelOutages {
         assertThat(keys.save(key, Bytes.of("saved" + revision), new Ttl.Unchanged(Optional.empty()), revision))
                 .isInstanceOf(WriteOutcome.Applied.class);
         part.run();
-        JournalEntry entry = keys.journalHolder().journal().entry(keys.entryNumber()).orElseThrow();
-        log.add("UNDO of a save: " + new UndoRun(app.keys(), entry, Direction.UNDO).run(new ModelRun.Unwatched()).doneCount());
+        JournalEntry entry =
+                keys.journalHolder().journal().entry(keys.entryNumber()).orElseThrow();
+        log.add("UNDO of a save: "
+                + new UndoRun(app.keys(), entry, Direction.UNDO)
+                        .run(new ModelRun.Unwatched())
+                        .doneCount());
         checkedRevision = cluster.revision();
     }
 
     private ModelLedger start(Kind kind, boolean withFaults) throws Exception {
         checkedRevision = cluster.revision();
-        ModelTasks previews = new ModelTasks(app.keys(), cluster.snapshot(root, 0).keys());
+        ModelTasks previews =
+                new ModelTasks(app.keys(), cluster.snapshot(root, 0).keys());
         String source = root + "/a/b";
         List<String> selected = ModelRun.atOrBelow(source, previews.shown());
         ModelOperation operation = switch (kind) {
@@ -169,7 +179,9 @@ final class ModelOutages {
 
     /** Takes a few of the actions that the app offers, and then undoes the task. */
     private void finish(ModelLedger task) throws Exception {
-        for (int left = random.nextInt(5); left > 0 && app.entry(task.operation()).isPresent(); left--) {
+        for (int left = random.nextInt(5);
+                left > 0 && app.entry(task.operation()).isPresent();
+                left--) {
             LoggedEntry entry = app.entry(task.operation()).orElseThrow();
             boolean canUndo = entry.hasAny(State.DONE);
             if (entry.summary().canContinue() && (!canUndo || random.nextInt(3) > 0)) {
@@ -213,7 +225,8 @@ final class ModelOutages {
             }
         });
         link.restore();
-        log.add("  %s: %s, %d failed, %d unknown".formatted(report.end(), report.applied().counts(), report.failedCount(), report.unknownCount()));
+        log.add("  %s: %s, %d failed, %d unknown"
+                .formatted(report.end(), report.applied().counts(), report.failedCount(), report.unknownCount()));
         int writtenCount = follow(task);
         // After a late request, the report may have the totals of all passes. Those are checked once they are settled.
         if (!hasLateRequest) {

@@ -1,25 +1,26 @@
 package io.e3fx.keyspace.undo;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import io.e3fx.keyspace.undo.ModelOracle.Edit;
-import io.e3fx.keyspace.undo.ModelCluster.Entry;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
-import java.util.List;
-import java.util.Map;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
-import java.util.Optional;
-import java.util.OptionalLong;
 import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.client.transport.Scheduler;
+import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.keyspace.tree.Transfer;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TtlRun;
+import io.e3fx.keyspace.undo.ModelCluster.Entry;
+import io.e3fx.keyspace.undo.ModelOracle.Edit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
 /**
  * Previews moves, copies, deletes and TTL changes, and predicts their edits.
  *
@@ -57,7 +58,8 @@ record ModelTasks(KeyAccess keys, Map<String, Entry> shown) {
     /** Deletes keys and directories, none of which contains another. */
     ModelOperation delete(List<String> paths) throws Exception {
         OptionalLong revision = OptionalLong.of(keys.revisions().orElseThrow().current());
-        List<KeyNode> nodes = keys.inBulk().map(paths, path -> keys.findInTree(TreePath.of(path)).orElseThrow());
+        List<KeyNode> nodes = keys.inBulk()
+                .map(paths, path -> keys.findInTree(TreePath.of(path)).orElseThrow());
         List<List<Edit>> requested = paths.stream()
                 .flatMap(path -> ModelRun.atOrBelow(path, shown).stream())
                 .map(key -> List.of(new Edit(key, Optional.of(shown.get(key)), Optional.empty())))
@@ -74,9 +76,11 @@ record ModelTasks(KeyAccess keys, Map<String, Entry> shown) {
         List<List<Edit>> requested = new ArrayList<>();
         for (String key : names) {
             Optional<Entry> entry = Optional.of(shown.get(key));
-            requested.add(List.of(new Edit(key, entry, entry.map(old -> new Entry(old.value(), ModelOracle.NEW_LEASE)))));
+            requested.add(List.of(
+                    new Edit(key, entry, entry.map(old -> new Entry(old.value(), ModelOracle.NEW_LEASE)))));
         }
-        List<TreePath> paths = names.stream().map(key -> TreePath.of(key).asOwnKey()).toList();
+        List<TreePath> paths =
+                names.stream().map(key -> TreePath.of(key).asOwnKey()).toList();
         TtlRun.Change change = new TtlRun.Change.To(Duration.ofHours(1));
         return new ModelOperation(
                 "TTL " + names.size() + " from " + names.getFirst(),

@@ -1,6 +1,5 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.ClientOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyAccess;
@@ -62,7 +62,8 @@ abstract class MutationModelIT {
         try (OneMember member = startMember(folder).awaitReady();
                 CuttableProxy proxy = new CuttableProxy();
                 ModelCluster cluster = new ModelCluster(member.url());
-                ModelLink link = new ModelLink(member.url(), ClientOptions.defaults().withCredentials(new Credentials("root", "root")));
+                ModelLink link = new ModelLink(
+                        member.url(), ClientOptions.defaults().withCredentials(new Credentials("root", "root")));
                 Session session = session(proxy, "root")) {
             proxy.connect(member.port());
             cluster.enableAuth();

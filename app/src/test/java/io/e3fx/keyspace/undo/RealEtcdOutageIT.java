@@ -1,30 +1,32 @@
 package io.e3fx.keyspace.undo;
 
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.OneMember;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.TtlRun;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.ModelCluster.Entry;
+import io.e3fx.keyspace.undo.ModelLink.Fault;
+import io.e3fx.testkit.Needs;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import io.e3fx.client.ClientOptions;
-import io.e3fx.keyspace.undo.Journal.Direction;
-import io.e3fx.keyspace.undo.ModelCluster.Entry;
-import io.e3fx.keyspace.undo.ModelLink.Fault;
-import java.util.stream.IntStream;
-import io.e3fx.keyspace.task.Job;
-import java.util.List;
-import java.util.Map;
-import io.e3fx.testkit.Needs;
-import io.e3fx.keyspace.plan.OnExisting;
-import io.e3fx.app.OneMember;
-import java.nio.file.Path;
-import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.keyspace.task.TaskReport;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import java.util.TreeMap;
-import io.e3fx.keyspace.tree.TtlRun;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.e3fx.testkit.ExternalProgram.ETCD;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Tasks whose link fails for longer than their retries last. Each test ends with an undo that must restore all keys. */
 @Needs(ETCD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -1,11 +1,12 @@
 package io.e3fx.client.v3.rpc;
 
+import com.google.protobuf.Message;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.util.List;
-import com.google.protobuf.Message;
 import java.util.Optional;
+
 /** A gRPC transport whose unary calls a test can drop, delay or fail one by one. */
 public record InterceptedTransport(V3Transport real, Interceptor interceptor) implements V3Transport {
 

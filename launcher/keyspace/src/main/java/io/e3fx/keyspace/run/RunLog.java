@@ -1,6 +1,5 @@
 package io.e3fx.keyspace.run;
 
-import java.util.stream.IntStream;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.keyspace.run.LogRecord.Directory;
@@ -23,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**

@@ -1,17 +1,16 @@
 package io.e3fx.keyspace.run;
 
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
-import io.e3fx.client.kv.Write;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Revisions;
+import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.run.LogRecord.Transaction;
 import io.e3fx.keyspace.run.RunSummary.Phase;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds out what became of the open transactions of a log, and records that. It never writes to the cluster. */
 public record Settlement(RunContext context, RunLog log) {
@@ -50,7 +49,9 @@ public record Settlement(RunContext context, RunLog log) {
         }
         for (Finding finding : findings) {
             Transaction sent = finding.sent();
-            if (finding.fate() instanceof Revisions.Fate.Unprovable && !sent.isChecked() && log.canBeApplied(sent.checked())) {
+            if (finding.fate() instanceof Revisions.Fate.Unprovable
+                    && !sent.isChecked()
+                    && log.canBeApplied(sent.checked())) {
                 log.mark(sent.units(), StepState.UNPROVABLE, 0);
             }
         }
@@ -66,7 +67,8 @@ public record Settlement(RunContext context, RunLog log) {
     private record Finding(Transaction sent, List<Unit> units, Revisions.Fate fate) {}
 
     private Finding find(Transaction sent, List<Unit> units) throws EtcdException, InterruptedException {
-        List<Write> writes = units.stream().flatMap(unit -> unit.writes().stream()).toList();
+        List<Write> writes =
+                units.stream().flatMap(unit -> unit.writes().stream()).toList();
         return new Finding(sent, units, context.revisions().settle(writes, sent.leases(), sent.sinceRevision()));
     }
 
@@ -75,9 +77,12 @@ public record Settlement(RunContext context, RunLog log) {
      * all, but a later pass may have sent that key again with other neighbours.
      */
     private List<Finding> byOverlap(Finding whole, List<Transaction> open) throws EtcdException, InterruptedException {
-        List<Set<Integer>> sets = open.stream().<Set<Integer>>map(sent -> new HashSet<>(sent.units())).toList();
+        List<Set<Integer>> sets = open.stream()
+                .<Set<Integer>>map(sent -> new HashSet<>(sent.units()))
+                .toList();
         Map<List<Boolean>, List<Unit>> parts = whole.units().stream()
-                .collect(Collectors.groupingBy(unit -> sets.stream().map(set -> set.contains(unit.index())).toList()));
+                .collect(Collectors.groupingBy(unit ->
+                        sets.stream().map(set -> set.contains(unit.index())).toList()));
         return parts.size() == 1
                 ? List.of(whole)
                 : context.bulk().map(List.copyOf(parts.values()), units -> find(whole.sent(), units));

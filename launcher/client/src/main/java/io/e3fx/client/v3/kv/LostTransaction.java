@@ -46,8 +46,7 @@ final class LostTransaction {
 
     Fate settle() throws EtcdException, InterruptedException {
         Transaction transaction = new Transaction(calls, parts);
-        boolean onlyCreates =
-                parts.stream().allMatch(LostTransaction::creates);
+        boolean onlyCreates = parts.stream().allMatch(LostTransaction::creates);
         if (onlyCreates && calls.currentRevision() - sinceRevision > MAX_SEARCHED_REVISIONS) {
             return infer(transaction);
         }
@@ -96,14 +95,18 @@ final class LostTransaction {
         if (found.stream().anyMatch(key -> key.pair().getModRevision() == latest && key.isAsWritten())) {
             return new Fate.Applied(latest);
         }
-        // If a key to create is missing, the transaction has either not been applied, or left nothing to undo. That does
+        // If a key to create is missing, the transaction has either not been applied, or left nothing to undo. That
+        // does
         // not hold for the target of a move, whose source is gone too.
         long missingCount = parts.stream().filter(LostTransaction::creates).count()
                 - found.stream().filter(key -> creates(key.part())).count();
-        long deleteCount = parts.stream().filter(part -> part.write().isDelete()).count();
+        long deleteCount =
+                parts.stream().filter(part -> part.write().isDelete()).count();
         boolean mayBeRewritten = found.stream().anyMatch(key -> key.pair().getVersion() > 1);
         boolean onlyCreates = parts.stream().allMatch(LostTransaction::creates);
-        return missingCount > deleteCount || (onlyCreates && !mayBeRewritten) ? new Fate.NotApplied() : new Fate.Unprovable();
+        return missingCount > deleteCount || (onlyCreates && !mayBeRewritten)
+                ? new Fate.NotApplied()
+                : new Fate.Unprovable();
     }
 
     private static boolean creates(TxnPart part) {

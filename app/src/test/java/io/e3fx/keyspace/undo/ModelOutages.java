@@ -80,11 +80,14 @@ final class ModelOutages {
         app = new ModelApp(link, this.folder.resolve("first"));
     }
 
-    /** Runs an episode for each kind of task. */
+    /** Runs an episode for every other kind of task, so that two consecutive seeds cover all. */
     static void run(long seed, ModelCluster cluster, ModelLink link, Path folder) {
         SplittableRandom seeds = new SplittableRandom(seed);
-        for (Kind kind : Kind.values()) {
-            ModelOutages episode = new ModelOutages(seeds.nextLong(), kind + "-" + seed, cluster, link, folder);
+        Kind[] kinds = Kind.values();
+        long[] episodeSeeds = seeds.longs(kinds.length).toArray();
+        for (int i = Math.floorMod(seed, 2); i < kinds.length; i += 2) {
+            Kind kind = kinds[i];
+            ModelOutages episode = new ModelOutages(episodeSeeds[i], kind + "-" + seed, cluster, link, folder);
             try {
                 episode.run(kind);
             } catch (AssertionError | Exception failure) {

@@ -5,11 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.SnapshotSession;
-import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyAccess;
@@ -19,8 +15,6 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.Job;
-import io.e3fx.keyspace.task.KeyTally;
-import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
@@ -272,7 +266,7 @@ final class ModelRun {
             case 7 -> transfer(Plan.Kind.COPY, directory, otherDirectory(directory), shown);
             case 8 -> transfer(Plan.Kind.MOVE, key, otherKey(key, shown), shown);
             case 9, 10 -> new ModelTasks(keys, shown).delete(List.of(random.nextInt(4) > 0 ? directory : key));
-            case 11 -> save(key, shown);
+            case 11 -> new ModelTasks(keys, shown).save(key, randomKey(), "app" + valueCount++);
             default -> new ModelTasks(keys, shown).setTtl(List.of(key), pick(List.of(TtlRun.Notice.values())));
         };
         operate(operation, user, revision);
@@ -446,33 +440,6 @@ final class ModelRun {
         return new ModelTasks(keys, shown).transfer(kind, source, target, onExisting);
     }
 
-    /** Returns an operation that either saves a key as the editor does, or creates a key with a TTL. */
-    private ModelOperation save(String key, Map<String, Entry> shown) throws Exception {
-        String free = randomKey();
-        String value = "app" + valueCount++;
-        boolean isNew = !shown.containsKey(free);
-        Edit edit = isNew
-                ? new Edit(free, Optional.empty(), Optional.of(new Entry(value, ModelOracle.NEW_LEASE)))
-                : new Edit(
-                        key,
-                        Optional.of(shown.get(key)),
-                        Optional.of(new Entry(value, shown.get(key).lease())));
-        long modRevision = read(TreePath.of(key).asOwnKey()).modRevision();
-        return new ModelOperation("SAVE " + edit.key(), List.of(List.of(edit)), true, access -> _ -> {
-            WriteOutcome result = isNew
-                    ? access.create(TreePath.of(free).key(), Bytes.of(value), new Ttl.Seconds(3600))
-                    : access.save(
-                            TreePath.of(key).key(), Bytes.of(value), new Ttl.Unchanged(Optional.empty()), modRevision);
-            List<TaskFailure> failures = result instanceof WriteOutcome.Applied
-                    ? List.of()
-                    : List.of(MutationTask.failure(
-                            new Mutation.Step(
-                                    0, Write.delete(TreePath.of(edit.key()).key()), result),
-                            Optional.empty()));
-            return new TaskReport(1 - failures.size(), 1, KeyTally.NONE, failures, TaskReport.End.COMPLETE);
-        });
-    }
-
     /**
      * Returns an action that makes a random write as a concurrent client. The write usually targets one of the
      * {@code involved} keys, or a key in the same directory.
@@ -487,10 +454,6 @@ final class ModelRun {
         String value = "other" + valueCount++;
         long lease = random.nextBoolean() ? pick(leases) : 0;
         return () -> foreignRevisions.add(cluster.put(key, value, lease));
-    }
-
-    private KeyNode read(TreePath path) throws Exception {
-        return keys.findInTree(path).orElseThrow();
     }
 
     private String randomKey() {

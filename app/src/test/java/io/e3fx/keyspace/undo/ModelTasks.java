@@ -1,5 +1,10 @@
 package io.e3fx.keyspace.undo;
 
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
@@ -8,6 +13,10 @@ import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.MutationTask;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
@@ -22,7 +31,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Previews moves, copies, deletes and TTL changes, and predicts their edits.
+ * Previews moves, copies, deletes, saves and TTL changes, and predicts their edits.
  *
  * @param shown the keys at the time of the preview
  */
@@ -70,6 +79,31 @@ record ModelTasks(KeyAccess keys, Map<String, Entry> shown) {
                 false,
                 access -> new PlanRun(
                         TreePlanner.destination(access), PlanRows.deleting(nodes, revision), LIMITS, CLOCK));
+    }
+
+    /** Returns an operation that either saves a key as the editor does, or creates a key with a TTL. */
+    ModelOperation save(String key, String free, String value) throws Exception {
+        boolean isNew = !shown.containsKey(free);
+        Edit edit = isNew
+                ? new Edit(free, Optional.empty(), Optional.of(new Entry(value, ModelOracle.NEW_LEASE)))
+                : new Edit(
+                        key,
+                        Optional.of(shown.get(key)),
+                        Optional.of(new Entry(value, shown.get(key).lease())));
+        long modRevision = keys.get(TreePath.of(key).key()).orElseThrow().modRevision();
+        return new ModelOperation("SAVE " + edit.key(), List.of(List.of(edit)), true, access -> _ -> {
+            WriteOutcome result = isNew
+                    ? access.create(TreePath.of(free).key(), Bytes.of(value), new Ttl.Seconds(3600))
+                    : access.save(
+                            TreePath.of(key).key(), Bytes.of(value), new Ttl.Unchanged(Optional.empty()), modRevision);
+            List<TaskFailure> failures = result instanceof WriteOutcome.Applied
+                    ? List.of()
+                    : List.of(MutationTask.failure(
+                            new Mutation.Step(
+                                    0, Write.delete(TreePath.of(edit.key()).key()), result),
+                            Optional.empty()));
+            return new TaskReport(1 - failures.size(), 1, KeyTally.NONE, failures, TaskReport.End.COMPLETE);
+        });
     }
 
     ModelOperation setTtl(List<String> names, TtlRun.Notice notice) {

@@ -127,7 +127,7 @@ public final class ChangeTexts {
             case WriteOutcome.Conflict(var _, var current) ->
                 texts.get(current.isPresent() ? "taskFailure.changed" : "taskFailure.gone");
             case WriteOutcome.Rejected(var failure) -> failureMessages.apply(failure);
-            case WriteOutcome.Unknown(var failure) -> failureMessages.apply(failure);
+            case WriteOutcome.Unknown _ -> texts.get("taskFailure.unknown");
         };
     }
 

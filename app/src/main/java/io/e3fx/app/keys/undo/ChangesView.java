@@ -78,10 +78,10 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
                         150,
                         texts::action,
                         (cell, entry) -> cell.setGraphic(ChangeTexts.icon(entry).view()))
-                .column("key", 260, entry -> entry.label().subject())
+                .column("key", 235, entry -> entry.label().subject())
                 .column("count", 75, entry -> Texts.number(entry.stepCount()))
                 .column("index", 105, entry -> Texts.number(entry.revision()))
-                .column("state", 110, texts::state);
+                .column("state", 135, texts::state);
         Label note = Nodes.truncating(Nodes.label(ui.text("remark"), "remark", "footer-text"));
         HBox bar = Nodes.row("tool-head", undo, redo, resume, Nodes.spacer(), note);
 

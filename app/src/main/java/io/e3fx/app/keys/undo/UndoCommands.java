@@ -115,7 +115,9 @@ public final class UndoCommands implements UndoViewModel.Prompts {
         } else if (report.totalCount() == 1 && report.failures().size() == 1) {
             showResult(subject, report.failures().getFirst());
         } else {
-            page.host().warn(texts.withReason(page.text("changes.notApplied", subject, texts.report(report)), report));
+            String task =
+                    texts.task(new TaskLabel(direction == Direction.UNDO ? Activity.UNDO : Activity.REDO, subject));
+            page.host().warn(texts.withReason(page.text("tasks.summary", task, texts.report(report)), report));
         }
     }
 

@@ -2,6 +2,7 @@ package io.e3fx.keyspace.run;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.UnavailableException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Stored;
@@ -215,7 +216,10 @@ final class Batches implements Mutation.Listener {
             }
             case WriteOutcome.Rejected(var cause) -> {
                 TaskFailure failure = failure(unit, step);
-                if (failure.isFatal() || cause.is(EtcdException.Reason.NO_SPACE)) {
+                if (cause instanceof UnavailableException) {
+                    // The step was not sent, like all that follow it.
+                    task.fail(failure, 0);
+                } else if (failure.isFatal() || cause.is(EtcdException.Reason.NO_SPACE)) {
                     // The step is not at fault, so it stays pending.
                     fail(unit, failure);
                     task.stop();

@@ -50,7 +50,7 @@ final class Json implements FormatRules {
 
     /** Strips Jackson's hints for programmers from an error message. */
     private static String message(String original) {
-        return original.replaceAll(" *(?:\\(start marker at .*?\\)|\\(code \\d+[^)]*\\)|\\(from `[^)]*\\))", "")
+        return original.replaceAll(" *(?:\\(start marker at .*?\\]\\)|\\(code \\d+[^)]*\\)|\\(from `[^)]*\\))", "")
                 .replaceAll(" \\(not recognized as one since .*|: enable `.*", "")
                 .replaceAll(" {2,}", " ")
                 .strip();

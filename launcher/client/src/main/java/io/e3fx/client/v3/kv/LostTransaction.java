@@ -96,8 +96,7 @@ final class LostTransaction {
             return new Fate.Applied(latest);
         }
         // If a key to create is missing, the transaction has either not been applied, or left nothing to undo. That
-        // does
-        // not hold for the target of a move, whose source is gone too.
+        // does not hold for the target of a move, whose source is gone too.
         long missingCount = parts.stream().filter(LostTransaction::creates).count()
                 - found.stream().filter(key -> creates(key.part())).count();
         long deleteCount =

@@ -23,19 +23,23 @@ class CutLinkWindowTest extends KitWindow {
         select(AppCommand.DELETE);
         confirmAndCut();
         driver.open("changes");
+        assertThat(texts()).contains("/jobs/0   Unknown");
         driver.click("#changes-tasks");
         assertThat(cluster.entries()).isEmpty();
         assertThat(texts())
                 .contains("100 items may have been changed")
                 .doesNotContain("Nothing was changed", "skipped or failed");
 
+        put("/other", "");
+        cluster.compact(cluster.revision());
         reconnect();
         assertThat(texts()).contains("Deleted 100 keys. Nothing is left").doesNotContain("may have been changed");
         assertThat(driver.isUsable("#interrupted-continue")).isFalse();
         driver.click("#interrupted-undo");
 
-        assertThat(cluster.entries()).hasSize(KEYS);
-        assertThat(texts()).doesNotContain("Interrupted");
+        assertThat(cluster.entries()).hasSize(KEYS + 1);
+        driver.advance(Duration.ofSeconds(1));
+        assertThat(texts()).doesNotContain("Interrupted", "/jobs does not exist");
     }
 
     @Test

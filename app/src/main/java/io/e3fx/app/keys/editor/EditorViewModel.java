@@ -388,6 +388,18 @@ public final class EditorViewModel {
                 case WatchUpdate.CatchingUp _, WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
             }
         }
+        if (!isPast()
+                && state.get() instanceof EditState.Gone gone
+                && updates.stream().anyMatch(update -> mayRefill(update, gone.key()))) {
+            reload();
+        }
+    }
+
+    /** A directory that vanished during an outage gets no event of its own when it returns. */
+    private static boolean mayRefill(WatchUpdate update, TreePath directory) {
+        return update instanceof WatchUpdate.Changed(Event event)
+                && !event.isDelete()
+                && directory.range().contains(event.node().path().key());
     }
 
     /** Reloads a directory, whose contents a narrowed watch does not cover, or a key that changes too fast for it. */

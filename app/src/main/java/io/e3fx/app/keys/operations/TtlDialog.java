@@ -7,6 +7,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.TtlText;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.tree.TtlRun.Change;
 import io.e3fx.keyspace.tree.TtlRun.Notice;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
 import javafx.scene.control.RadioButton;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleGroup;
@@ -57,11 +59,15 @@ final class TtlDialog {
                 : TtlText.parse(time.getText())
                         .map(typed -> extend.isSelected() ? new Change.Extend(typed) : new Change.To(typed));
         String subject = paths.size() == 1 ? paths.getFirst().toString() : ui.text("many", paths.size());
+        Label notAtomic = Nodes.paragraph(texts.get("plan.notAtomic"), "dialog-sentence");
+        // Only v2 has silent refreshes, and it has no transactions.
+        Nodes.show(notAtomic, paths.size() > (hasSilentRefresh ? 1 : Plan.MAX_TXN_OPS));
         new Form(owner, Icon.CLOCK, texts, "ttl.dialog", paths.size())
                 .add(Nodes.paragraph(subject, "dialog-path"))
                 .add(Nodes.column("dialog-choices", set, extend, remove))
                 .input(texts.get("ttl.typed"), time)
                 .add(quiet)
+                .add(notAtomic)
                 .require(time, () -> change.get().isPresent(), texts.get("ttl.wrong"))
                 .confirm(() ->
                         decided.accept(change.get().orElseThrow(), quiet.isSelected() ? Notice.QUIET : Notice.NOTIFY));

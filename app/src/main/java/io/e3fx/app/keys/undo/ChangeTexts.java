@@ -98,8 +98,10 @@ public final class ChangeTexts {
     public String withReason(String summary, TaskReport report) {
         return report.failures().stream()
                 .max(Comparator.comparing(TaskFailure::isUnknown).thenComparing(TaskFailure::isFatal))
-                .map(failure ->
-                        summary + "\n" + texts.get("changes.notApplied", key(failure.key()), describeFailure(failure)))
+                .map(failure -> failure instanceof TaskFailure.LogFailed
+                        ? describeFailure(failure)
+                        : texts.get("changes.notApplied", key(failure.key()), describeFailure(failure)))
+                .map(reason -> summary + "\n" + reason)
                 .orElse(summary);
     }
 

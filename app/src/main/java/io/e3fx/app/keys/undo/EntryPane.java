@@ -16,8 +16,10 @@ import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
+import io.e3fx.keyspace.undo.LoggedEntry;
 import io.e3fx.text.Durations;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -98,13 +100,14 @@ public final class EntryPane extends VBox implements AutoCloseable {
     void show(Optional<JournalEntry> entry) {
         int selected = items.getSelectionModel().getSelectedIndex();
         boolean isSame = entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number)) && entry.isPresent();
-        // A running task changes its entry many times a second. Its list is reloaded when it has ended.
-        if (isSame && entry.get().isBusy() && shown.orElseThrow().isBusy()) {
+        boolean isRunning = entry.filter(EntryPane::isRunning).isPresent();
+        // A running task changes its entry many times a second, so its keys are listed without their states.
+        if (isSame && isRunning && shown.filter(EntryPane::isRunning).isPresent()) {
             return;
         }
         shown = entry;
         List<JournalEntry.Item> all = entry.map(JournalEntry::items).orElse(List.of());
-        PagedList<Line> paged = new PagedList<>(background, all.size(), index -> line(all.get(index)));
+        PagedList<Line> paged = new PagedList<>(background, all.size(), index -> line(all.get(index), !isRunning));
         var _ = paged.loadsProperty().subscribe((_, _) -> items.refresh());
         lines = Optional.of(paged);
         items.getSelectionModel().clearSelection();
@@ -112,6 +115,10 @@ public final class EntryPane extends VBox implements AutoCloseable {
         Nodes.show(items, all.size() > 1);
         items.getSelectionModel().select(isSame && selected >= 0 ? selected : 0);
         readItem();
+    }
+
+    private static boolean isRunning(JournalEntry entry) {
+        return entry instanceof LoggedEntry run && run.summary().phase() == RunSummary.Phase.RUNNING;
     }
 
     /** Reveals the selected key in the main window. */
@@ -141,7 +148,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
         change.flatMap(Change::request).ifPresent(request -> actions.copyAs(request, program));
     }
 
-    private Line line(JournalEntry.Item item) {
+    private Line line(JournalEntry.Item item, boolean showsState) {
         Change.Kind kind = item.change().kind();
         String state = switch (item.state()) {
             case DONE -> texts.kind(kind);
@@ -150,7 +157,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
             case NOT_APPLIED -> texts.get("changes.state.notApplied");
             case UNKNOWN -> texts.get("changes.state.UNSETTLED");
         };
-        return new Line(texts.key(item.change().key()) + "   " + state, ChangeTexts.icon(kind));
+        return new Line(texts.key(item.change().key()) + (showsState ? "   " + state : ""), ChangeTexts.icon(kind));
     }
 
     private void draw(Labeled cell, int index) {
@@ -224,6 +231,9 @@ public final class EntryPane extends VBox implements AutoCloseable {
                 return texts.get("changes.nothing");
             }
             Stored there = node.get();
+            if (there.modRevision() == 0 && !(there instanceof DirectoryNode)) {
+                return "";
+            }
             String what = there instanceof DirectoryNode
                     ? texts.get("details.directory")
                     : texts.get("changes.index", Texts.number(there.modRevision()));

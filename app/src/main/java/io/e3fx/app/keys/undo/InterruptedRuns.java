@@ -59,6 +59,12 @@ final class InterruptedRuns {
     void addTo(Banners banners) {
         banners.add(Banners.Source.TASK, banner);
         page.scope().add(settling::close);
+        page.scope().add(() -> {
+            if (changes.journalProperty().get().logged().stream()
+                    .anyMatch(entry -> entry.summary().isUnfinished())) {
+                page.host().warn(page.text("interrupted.onClosing"));
+            }
+        });
         page.scope().onChange(this::recover, page.cluster().statusProperty());
         page.scope()
                 .onChange(

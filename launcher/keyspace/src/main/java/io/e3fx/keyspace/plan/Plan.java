@@ -61,7 +61,7 @@ public final class Plan implements AutoCloseable {
     }
 
     /** etcd's default {@code --max-txn-ops}. */
-    private static final int MAX_TXN_OPS = 128;
+    public static final int MAX_TXN_OPS = 128;
 
     private static final int OP_OVERHEAD_BYTES = 64;
 
@@ -94,12 +94,14 @@ public final class Plan implements AutoCloseable {
     }
 
     public static Plan deleting(List<Write> deletes) {
-        return deleting(PlannedDeletes.of(deletes), new DiskLists());
+        return deleting(PlannedDeletes.of(deletes), List.of(), new DiskLists());
     }
 
     /** Deletes keys that are in the given files, which the plan then owns. */
-    public static Plan deleting(PlannedDeletes deletes, DiskLists files) {
-        return of(new PlanOrigin(Kind.COPY, Instant.EPOCH), List.of(), Set.of(), deletes, files);
+    public static Plan deleting(PlannedDeletes deletes, List<Write.DeletePrefix> emptiedDirectories, DiskLists files) {
+        PlanOrigin origin =
+                new PlanOrigin(Kind.COPY, Instant.EPOCH, Unreadable.NONE, false, emptiedDirectories, _ -> false);
+        return of(origin, List.of(), Set.of(), deletes, files);
     }
 
     private static Plan of(
@@ -161,9 +163,9 @@ public final class Plan implements AutoCloseable {
         return origin.hasPrefixes();
     }
 
-    /** Returns the source directories of a v3 move, each with the revision at which it was read. */
-    public List<Write.DeletePrefix> movedDirectories() {
-        return origin.movedDirectories();
+    /** Returns the v3 directories that are moved or deleted key by key, each with the revision of the preview. */
+    public List<Write.DeletePrefix> emptiedDirectories() {
+        return origin.emptiedDirectories();
     }
 
     /** For a restore, returns the IDs of the source leases that also exist at the destination. */

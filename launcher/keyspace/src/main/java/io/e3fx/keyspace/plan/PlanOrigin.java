@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  *
  * @param readAt when the source was read, for computing remaining TTLs
  * @param hasPrefixes whether the user selected a directory rather than individual keys
- * @param movedDirectories the source directories of a v3 move, with the revision at which they were read
+ * @param emptiedDirectories the v3 directories that are moved or deleted key by key, with the revision of the preview
  * @param isMoved whether a key at the destination is also a source of this v3 move
  */
 public record PlanOrigin(
@@ -24,7 +24,7 @@ public record PlanOrigin(
         Instant readAt,
         Plan.Unreadable unreadable,
         boolean hasPrefixes,
-        List<Write.DeletePrefix> movedDirectories,
+        List<Write.DeletePrefix> emptiedDirectories,
         Predicate<KeyEntry> isMoved) {
     /** Creates the origin of anything but a v3 move. */
     public PlanOrigin(Plan.Kind kind, Instant readAt, Plan.Unreadable unreadable, boolean hasPrefixes) {
@@ -39,7 +39,7 @@ public record PlanOrigin(
     PlanOrigin withUnreadableTargets(List<KeyRange> ranges) {
         Plan.Unreadable both =
                 new Plan.Unreadable(unreadable.source(), ranges, unreadable.hasHiddenKeys(), unreadable.files());
-        return new PlanOrigin(kind, readAt, both, hasPrefixes, movedDirectories, isMoved);
+        return new PlanOrigin(kind, readAt, both, hasPrefixes, emptiedDirectories, isMoved);
     }
 
     boolean isVacated(PlanItem<KeyEntry> item) {

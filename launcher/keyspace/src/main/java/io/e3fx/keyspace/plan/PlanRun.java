@@ -83,7 +83,7 @@ public final class PlanRun implements Job {
         var _ = plan.targets()
                 .otherSteps(
                         new Destination.Puts(List.of(), List.of(), isMove(), source -> ttl(source, now)), task::skip);
-        plan.movedDirectories().forEach(run::addMoved);
+        plan.emptiedDirectories().forEach(run::addEmptied);
         run.addDeletes(plan.deletes());
     }
 

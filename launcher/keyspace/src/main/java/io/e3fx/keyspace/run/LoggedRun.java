@@ -175,8 +175,8 @@ public final class LoggedRun {
         task.monitor().logged(stepCount());
     }
 
-    /** Makes the run report the keys that are added to a moved directory after the revision in {@code source}. */
-    public void addMoved(Write.DeletePrefix source) {
+    /** Makes the run report the keys that are added to a directory after the revision in {@code source}. */
+    public void addEmptied(Write.DeletePrefix source) {
         log.append(new Directory(source, List.of()));
     }
 

@@ -72,12 +72,19 @@ public final class DeletePreview implements AutoCloseable {
             int prefixCount = whole.cardinality();
             return Plan.deleting(
                     new PlannedDeletes(() -> deletes, deletes.size() - prefixCount, prefixCount, Optional.of(count)),
+                    List.of(),
                     files);
         }
         int total = owners.length - kept.cardinality();
         int singles = total - whole.stream().map(owner -> keyCounts[owner]).sum();
         Optional<DeleteCount> rest = Optional.of(new DeleteCount.Exact(total, 0, true));
-        return Plan.deleting(new PlannedDeletes(() -> writes(whole, kept), singles, whole.cardinality(), rest), files);
+        List<Write.DeletePrefix> emptied = prefixes.stream()
+                .filter(owner -> !whole.get(owner))
+                .mapToObj(owner -> (Write.DeletePrefix) deletes.get(owner))
+                .filter(Write::isGuarded)
+                .toList();
+        return Plan.deleting(
+                new PlannedDeletes(() -> writes(whole, kept), singles, whole.cardinality(), rest), emptied, files);
     }
 
     private List<Write> writes(BitSet whole, BitSet kept) {

@@ -25,6 +25,11 @@ public final class TtlRequests {
         return withTtl(node, Ttl.of(duration));
     }
 
+    /** Sets the TTL of a leased key. The keys of a task that share a lease get one new lease together. */
+    static Write setShared(Stored node, Duration duration) {
+        return withTtl(node, new Ttl.Shared(node.lease(), Ttl.of(duration)));
+    }
+
     /** Sets the TTL without resending the value. In v2, watchers are not notified. */
     public static Write refresh(Stored node, Duration duration) {
         return GuardedWrites.refresh(node, (Ttl.Seconds) Ttl.of(duration));

@@ -174,6 +174,9 @@ public final class TtlRun implements Job {
     }
 
     private Write ttlWrite(Stored node, Duration ttl) {
+        if (node.lease() != 0 && targets.size() > 1) {
+            return TtlRequests.setShared(node, ttl);
+        }
         return notice == Notice.QUIET ? TtlRequests.refresh(node, ttl) : TtlRequests.set(node, ttl);
     }
 }

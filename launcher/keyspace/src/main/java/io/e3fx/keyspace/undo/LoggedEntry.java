@@ -46,7 +46,7 @@ public record LoggedEntry(long number, RunLog log, RunSummary summary) implement
 
     private Item item(int step, int position) {
         Step.Edit edit = log.step(step).edits().get(position);
-        long revision = log.revision(step);
+        long revision = log.state(step) == StepState.UNDONE ? 0 : log.revision(step);
         Change change = new Change(
                 at(),
                 edit.write().isDelete() ? EventType.DELETE : EventType.PUT,

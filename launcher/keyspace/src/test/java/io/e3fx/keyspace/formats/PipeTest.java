@@ -26,7 +26,9 @@ class PipeTest {
         assertThat(keyCount(whole)).isEqualTo(2);
         for (int length = 0; length < whole.length(); length++) {
             String part = whole.substring(0, length);
-            assertThatThrownBy(() -> keyCount(part)).isInstanceOf(InvalidFileException.class);
+            assertThatThrownBy(() -> keyCount(part))
+                    .isInstanceOf(InvalidFileException.class)
+                    .hasMessageNotContaining("byte offset");
         }
     }
 

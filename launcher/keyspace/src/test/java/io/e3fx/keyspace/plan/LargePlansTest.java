@@ -82,7 +82,7 @@ class LargePlansTest {
         assertThat(plan.puts())
                 .hasSize(400)
                 .allMatch(item -> item.source().value().equals(Optional.of(Bytes.of("old"))));
-        assertThat(plan.movedDirectories())
+        assertThat(plan.emptiedDirectories())
                 .isEqualTo(both.stream().map(path -> path.deleteAll(revision)).toList());
     }
 

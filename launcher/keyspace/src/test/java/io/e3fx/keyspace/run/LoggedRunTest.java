@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -15,8 +16,10 @@ import io.e3fx.keyspace.task.KeyTally.Effect;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.DeleteCounter;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalHolder;
 import io.e3fx.keyspace.undo.JournalLimits;
@@ -38,6 +41,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.IntConsumer;
@@ -140,6 +144,16 @@ class LoggedRunTest {
     }
 
     @Test
+    void deleteWithAClearedKeyCountsAddedKeysToo() throws Exception {
+        Plan plan =
+                DeleteCounter.preview(keys, delete().deletes(), _ -> {}).planWithout(BitSet.valueOf(new long[] {1}));
+        keys.put("/a/new", "added");
+
+        assertThat(run(plan).failures()).containsExactly(new TaskFailure.Added(Key.of("/a/new")));
+        assertThat(keys.paths()).containsExactly("/a", "/a/0", "/a/new");
+    }
+
+    @Test
     void quietDirectoryIsDeletedAtomicallyAndUndoRevivesOnlyItsKeys() {
         long revision = keys.cluster().revision();
         keys.traffic().beforeNext(SentRequest::isWrite, () -> keys.delete("/a/7"));
@@ -171,6 +185,20 @@ class LoggedRunTest {
                         .collect(Collectors.groupingBy(pair -> pair.lease(), Collectors.counting()))
                         .values())
                 .containsExactlyInAnyOrder(3L, 2L);
+    }
+
+    @Test
+    void keysThatSharedALeaseShareTheirNewTtl() {
+        long lease = keys.cluster().grantLease(Duration.ofHours(1));
+        List<TreePath> paths = List.of(TreePath.of("/x"), TreePath.of("/y"));
+        paths.forEach(path -> keys.cluster().put(path.toString(), "", lease));
+
+        run(new TtlRun(
+                keys, paths, new TtlRun.Change.To(Duration.ofHours(2)), TtlRun.Notice.QUIET, LIMITS, kit.clock()));
+
+        assertThat(keys.cluster().entry("/x").orElseThrow().lease())
+                .isNotIn(0L, lease)
+                .isEqualTo(keys.cluster().entry("/y").orElseThrow().lease());
     }
 
     @Test

@@ -35,9 +35,9 @@ public final class Banners extends HBox {
          */
         EXPERIMENT,
         CONNECTION,
+        HEALTH,
         /** A change to many keys that was interrupted. */
         TASK,
-        HEALTH,
         /** The offer to mark a cluster as production. */
         PRODUCTION,
         /** A {@link Notice} from any tab. */

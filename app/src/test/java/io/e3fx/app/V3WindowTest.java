@@ -148,7 +148,7 @@ class V3WindowTest extends KitWindow {
         put("app:late", "kept");
         driver.click("#dialog-action");
         driver.expect("the report", () -> driver.showsToast("Deleted 3 keys. 1 skipped or failed."));
-        assertThat(driver.showsToast("modified by another client")).isTrue();
+        assertThat(driver.showsToast("added after the preview")).isTrue();
         assertThat(get("app:data:host")).isEmpty();
         assertThat(get("app:late")).isEqualTo("kept");
         assertThat(get("web/one")).isEqualTo("1");

@@ -165,7 +165,7 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void toastExplainsWhyALargeDeleteWasRejected() {
+    void largeDeleteKeepsOnlyTheKeyThatWasModifiedSince() {
         for (int i = 0; i <= 10_000; i++) {
             put("/large/d/" + i, "1");
         }
@@ -177,7 +177,8 @@ class AvailabilityWindowTest extends KitWindow {
         put("/large/d/0", "2");
         driver.click("#dialog-action");
         driver.expect("the reason", () -> driver.showsToast("modified by another client"));
-        assertThat(cluster.entries()).hasSize(10_002);
+        assertThat(cluster.entries()).hasSize(2);
+        assertThat(get("/large/d/0")).isEqualTo("2");
     }
 
     @Test

@@ -323,7 +323,7 @@ public final class ImportCommand implements Callable<Integer> {
     private void fail(String message) {
         if (failedCount++ <= MAX_SHOWN_FAILURES) {
             progress.clear();
-            context.warn(failedCount > MAX_SHOWN_FAILURES ? "further failures are not shown" : message);
+            context.warn(failedCount > MAX_SHOWN_FAILURES ? "further keys are not shown" : message);
         }
     }
 

@@ -55,6 +55,9 @@ final class DeleteDialog extends RequestDialog {
         boolean isOutOfSpace();
     }
 
+    /** etcd needs about a second to delete this many keys in one transaction. */
+    private static final int STALLING_KEYS = 100_000;
+
     private final List<KeyNode> nodes;
     private final KeyAccess access;
     private final PageContext context;
@@ -193,8 +196,9 @@ final class DeleteDialog extends RequestDialog {
         if (access.revisions().isEmpty()) {
             return plan.deletes().size() > 1 ? texts.get("plan.notAtomic") : "";
         }
+        boolean stallsWrites = plan.tally().count(KeyTally.Effect.DELETE) >= STALLING_KEYS;
         return plan.deletesPrefixes() && !plan.needsSeveralTransactions()
-                ? texts.get("delete.atomic")
+                ? texts.join(texts.get("delete.atomic"), stallsWrites ? texts.get("delete.stalls") : "")
                 : PlanWarnings.atomicity(plan, texts);
     }
 

@@ -33,6 +33,7 @@ import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.run.LogStore;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
+import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -128,7 +129,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         subscriptions.add(keys.loader().freshnessProperty().subscribe(tree -> status.set(watch.with(tree))));
         subscriptions.add(tabs.tabsProperty().subscribe(this::keepWatching));
         subscriptions.add(watched.pathsProperty().subscribe(this::keepWatching));
-        subscriptions.add(changes.journalProperty().subscribe(keys::refreshVisible));
+        subscriptions.add(changes.journalProperty().subscribe((_, journal) -> {
+            // A running task changes the journal many times a second, and each listing makes etcd walk its index.
+            if (journal.entries().stream().noneMatch(JournalEntry::isBusy)) {
+                keys.refreshVisible();
+            }
+        }));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.e3fx.client.v3.kv;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.kv.Write;
@@ -111,11 +112,23 @@ final class Transaction {
         if (part.write() instanceof Write.DeletePrefix tree) {
             long maxRevision = tree.maxRevision().orElse(after);
             Probe isGone = revision -> hasOnlyNewerKeys(part, maxRevision, revision);
-            return isGone.holdsAt(after) ? newest + 1 : bisect(after, newest, isGone);
+            Optional<KeyValue> old = firstKeys(part, range(after)).stream()
+                    .filter(pair -> pair.getCreateRevision() <= maxRevision)
+                    .findFirst();
+            if (old.isEmpty()) {
+                return isGone.holdsAt(after) ? newest + 1 : bisect(after, newest, isGone);
+            }
+            // Each probe of the directory walks its whole index, so follow one of its keys first.
+            long earliest = bisect(
+                    after,
+                    newest,
+                    revision -> modRevision(old.get().getKey(), revision)
+                            != old.get().getModRevision());
+            return earliest > newest || isGone.holdsAt(earliest) ? earliest : bisect(earliest, newest, isGone);
         }
-        if (modRevision(part, after) != 0) {
+        if (modRevision(part.key(), after) != 0) {
             return bisect(after, newest, revision -> {
-                long modRevision = modRevision(part, revision);
+                long modRevision = modRevision(part.key(), revision);
                 return modRevision == 0 || modRevision > after;
             });
         }
@@ -226,8 +239,8 @@ final class Transaction {
     }
 
     /** The mod revision of a key at a revision; 0 if it did not exist. */
-    private long modRevision(TxnPart part, long revision) throws EtcdException, InterruptedException {
-        RangeRequest request = at(part, revision).setKeysOnly(true).build();
+    private long modRevision(ByteString key, long revision) throws EtcdException, InterruptedException {
+        RangeRequest request = range(revision).setKey(key).setKeysOnly(true).build();
         return first(calls.call(V3Method.RANGE, request).value())
                 .map(KeyValue::getModRevision)
                 .orElse(0L);

@@ -92,6 +92,8 @@ final class PageCursor {
             next = page.range().end();
             if (!next.startsWith(window)) {
                 widen();
+                // The next prefix is likely to be as full, and trying it saves a walk over all remaining keys.
+                window = provenLength == next.size() && unread > MANY_KEYS ? next : window;
             }
         }
     }

@@ -38,14 +38,8 @@ public record Fields(List<Field> all) {
         return find(id).id() == id;
     }
 
-    /** Whether the message starts with this many numbers, in the fields 1, 2 and so on. etcd's Raft writes even zeros. */
-    boolean startsWithNumbers(int count) {
-        for (int i = 0; i < count; i++) {
-            if (i == all.size() || all.get(i).id() != i + 1 || !all.get(i).isNumber()) {
-                return false;
-            }
-        }
-        return true;
+    boolean hasNumber(int id) {
+        return has(id) && find(id).isNumber();
     }
 
     /** Returns 0 if the field is absent. */

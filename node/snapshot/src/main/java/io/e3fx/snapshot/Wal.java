@@ -180,33 +180,42 @@ public final class Wal {
                 // The segments before the first have been purged, so its starting value cannot be verified.
                 return record.number(1) == CHECKSUM && (matches || segments.size() == 1);
             }
-            return matches
-                    && record.startsWithNumbers(2)
-                    && accept(record.number(1), Fields.parse(record.bytes(3)), offset);
+            return matches && accept(record.number(1), Fields.parse(record.bytes(3)), offset);
         } catch (InvalidProtocolBufferException _) {
             return false;
         }
     }
 
     private boolean accept(long type, Fields data, long offset) {
-        int size = data.all().size();
-        if (type == ENTRY && data.startsWithNumbers(3) && isTerm(data.number(2)) && data.number(3) > 0) {
+        if (type == ENTRY && isTerm(data.number(2)) && data.number(3) > 0) {
             addEntry(WalRun.entry(data), offset);
-        } else if (type == STATE && size == 3 && data.startsWithNumbers(3) && isTerm(data.number(1))) {
+        } else if (type == STATE && isState(data)) {
             addCommit(data.number(3));
-        } else if (type == SNAPSHOT
-                && data.startsWithNumbers(2)
-                && !data.startsWithNumbers(3)
-                && data.number(2) >= 0
-                && data.number(2) < MAX_TERM) {
+        } else if (type == SNAPSHOT && isSnapshot(data)) {
             addSnapshot(data.number(1), data.number(2));
-        } else if (type == METADATA && size == 2 && data.startsWithNumbers(2) && memberId == 0) {
+        } else if (type == METADATA
+                && data.all().size() == 2
+                && data.hasNumber(1)
+                && data.hasNumber(2)
+                && memberId == 0) {
             memberId = data.number(1);
             clusterId = data.number(2);
         } else {
             return type == METADATA && data.number(1) == memberId && data.number(2) == clusterId;
         }
         return true;
+    }
+
+    /** The fields are term, vote and commit. Since etcd 3.7, a writer may omit any field that is 0. */
+    private static boolean isState(Fields data) {
+        boolean hasOnlyNumbers = data.all().stream().allMatch(Fields.Field::isNumber);
+        return hasOnlyNumbers && isTerm(data.number(1)) && (data.hasNumber(3) || !isTerm(data.number(2)));
+    }
+
+    /** The fields are index, term and the members. */
+    private static boolean isSnapshot(Fields data) {
+        boolean isInitial = data.number(1) == 0 && data.number(2) == 0;
+        return !data.hasNumber(3) && (isInitial || isTerm(data.number(2)));
     }
 
     private static boolean isTerm(long number) {

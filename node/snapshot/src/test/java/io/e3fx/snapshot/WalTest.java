@@ -42,6 +42,21 @@ class WalTest {
     }
 
     @Test
+    void readsRecordsThatOmitTheirZeros() throws Exception {
+        write(
+                0,
+                log.omitZeros()
+                        .snapshot(0, 0)
+                        .commit(1, 0)
+                        .entry(2, 1, PUT)
+                        .commit(2, 1)
+                        .cut());
+
+        assertThat(read().damage()).isEmpty();
+        assertThat(LaterWriteCount.of(database, 0)).isEqualTo(new LaterWrites.InWal(1));
+    }
+
+    @Test
     void laterRecordReplacesEntriesFromItsIndexOn() throws Exception {
         write(
                 0,

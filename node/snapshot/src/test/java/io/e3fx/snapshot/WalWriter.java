@@ -13,6 +13,7 @@ final class WalWriter {
     static final int PUT = 4;
 
     private final CRC32C checksum = new CRC32C();
+    private boolean omitsZeros;
     private ByteBuffer segment = ByteBuffer.allocate(0);
 
     WalWriter() {
@@ -25,6 +26,12 @@ final class WalWriter {
         segment = ByteBuffer.allocate(4096).order(ByteOrder.LITTLE_ENDIAN);
         record(4, ByteString.EMPTY).record(1, message(7L, 8L));
         return full;
+    }
+
+    /** Writes later records as etcd 3.7 may. */
+    WalWriter omitZeros() {
+        omitsZeros = true;
+        return this;
     }
 
     int position() {
@@ -54,10 +61,12 @@ final class WalWriter {
         return this;
     }
 
-    private static ByteString message(Object... values) {
+    private ByteString message(Object... values) {
         var message = UnknownFieldSet.newBuilder();
         for (int i = 0; i < values.length; i++) {
-            message.addField(i + 1, field(values[i]));
+            if (!omitsZeros || !values[i].equals(0L)) {
+                message.addField(i + 1, field(values[i]));
+            }
         }
         return message.build().toByteString();
     }

@@ -14,6 +14,7 @@ import io.e3fx.messages.TxnRequest;
 import io.e3fx.snapshot.Wal;
 import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,11 +72,25 @@ class RecoveryBenchmark {
                 Files.readString(count),
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
 
-        double current = recover("current database", killed, wal, folder.resolve("current.db"));
-        double replayed = recover("earlier database", earlier, wal, folder.resolve("replayed.db"));
+        double current = recover("current database", killed, wal, folder.resolve("current.db"), 0);
+        double replayed = recover("earlier database", earlier, wal, folder.resolve("replayed.db"), 0);
         assertThat(folder.resolve("replayed.db")).hasSize(Files.size(folder.resolve("current.db")));
+        double salvaged = recover("damaged database", damagedCopy(killed), wal, folder.resolve("salvaged.db"), 6);
+        System.out.printf("salvage / intact: %.2f%n", salvaged / current);
         double etcd = restoreAndStart(folder.resolve("replayed.db"), Long.parseLong(Files.readString(count)));
         System.out.printf("e3fx / etcd: %.2f (current), %.2f (earlier)%n", current / etcd, replayed / etcd);
+    }
+
+    /** Zeroes four pages in the middle of the database. */
+    private Path damagedCopy(Path directory) throws IOException {
+        Path copy = folder.resolve("damaged");
+        Files.createDirectories(database(copy).getParent());
+        try (RandomAccessFile file = new RandomAccessFile(
+                Files.copy(database(directory), database(copy)).toFile(), "rw")) {
+            file.seek(file.length() / 8192 * 4096);
+            file.write(new byte[4 * 4096]);
+        }
+        return copy;
     }
 
     /** Leaves a killed member with five full segments, and a copy of its database from the start of the first. */
@@ -138,7 +153,7 @@ class RecoveryBenchmark {
     }
 
     /** Returns the seconds. The peak memory is that of the largest process, which is the one with the data. */
-    private double recover(String name, Path directory, Path wal, Path file) throws Exception {
+    private double recover(String name, Path directory, Path wal, Path file, int status) throws Exception {
         long startedAt = System.nanoTime();
         Process process = start(
                 System.getProperty("e3fx.command"),
@@ -156,7 +171,7 @@ class RecoveryBenchmark {
                     .findAny()
                     .orElse("");
         }
-        List<String> output = output(process);
+        List<String> output = output(process, status);
         double seconds = secondsSince(startedAt);
         System.out.printf("e3fx, %s: %.1f s, %s, %s%n", name, seconds, heap, output.getLast());
         output.stream().filter(line -> line.startsWith("Replayed")).forEach(System.out::println);
@@ -166,12 +181,14 @@ class RecoveryBenchmark {
     private double restoreAndStart(Path file, long expectedCount) throws Exception {
         Path restored = Files.createDirectory(folder.resolve("restored"));
         long startedAt = System.nanoTime();
-        var _ = output(start(
-                ExternalProgram.ETCDUTL.path(),
-                "snapshot",
-                "restore",
-                file.toString(),
-                "--data-dir=" + restored.resolve("data")));
+        var _ = output(
+                start(
+                        ExternalProgram.ETCDUTL.path(),
+                        "snapshot",
+                        "restore",
+                        file.toString(),
+                        "--data-dir=" + restored.resolve("data")),
+                0);
         double restoreSeconds = secondsSince(startedAt);
         try (OneMember etcd = OneMember.ofEtcdWithoutV2(restored, QUOTA).awaitReady()) {
             double seconds = secondsSince(startedAt);
@@ -205,9 +222,9 @@ class RecoveryBenchmark {
                 .start();
     }
 
-    private static List<String> output(Process process) throws IOException, InterruptedException {
+    private static List<String> output(Process process, int status) throws IOException, InterruptedException {
         List<String> lines = process.inputReader().readAllLines();
-        assertThat(process.waitFor()).as("%s", lines).isZero();
+        assertThat(process.waitFor()).as("%s", lines).isEqualTo(status);
         return lines;
     }
 

@@ -32,7 +32,7 @@ public record Backup(Path file, Optional<RecoveryReport> report, Optional<Recove
     /** The revision that stands for the last one that can be recovered. */
     public static final long NEWEST = 0;
 
-    /** Recovers a data directory if its database is unreadable, or may lack writes that are in its WAL. */
+    /** Recovers a data directory if its database is damaged, or may lack writes that are in its WAL. */
     public static Backup open(Path path, DoubleConsumer progress) throws InterruptedException {
         return openNewest(path, true, progress);
     }
@@ -87,9 +87,18 @@ public record Backup(Path file, Optional<RecoveryReport> report, Optional<Recove
             return asGiven(path, Optional.empty());
         }
         try (DataDirectory directory = found.get()) {
-            return Wal.files(directory.wal()).isEmpty() || (mayUseDatabase && isComplete(directory))
-                    ? asGiven(path, Optional.empty())
-                    : recover(directory, NEWEST, progress);
+            boolean hasWal = !Wal.files(directory.wal()).isEmpty();
+            if (!hasWal && laterWrites(directory).isPresent()) {
+                return asGiven(path, Optional.empty());
+            }
+            // Only a recovery compares the database with the WAL.
+            Backup recovered = recover(directory, NEWEST, progress);
+            boolean isSound = recovered.report().orElseThrow().damage().isEmpty();
+            if (mayUseDatabase && isSound && laterWrites(directory).orElse(null) instanceof LaterWrites.None) {
+                recovered.close();
+                return asGiven(path, Optional.empty());
+            }
+            return recovered;
         } catch (IOException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
@@ -146,18 +155,16 @@ public record Backup(Path file, Optional<RecoveryReport> report, Optional<Recove
         }
     }
 
-    private static boolean isComplete(DataDirectory directory) throws IOException, InterruptedException {
+    /** Returns empty if the database is missing or damaged. */
+    private static Optional<LaterWrites> laterWrites(DataDirectory directory) throws IOException, InterruptedException {
         if (!Files.isRegularFile(directory.database())) {
-            return false;
+            return Optional.empty();
         }
         try (SnapshotFile database = SnapshotFile.open(directory.database(), _ -> {})) {
-            if (!(database.laterWrites() instanceof LaterWrites.None)) {
-                return false;
-            }
-            database.forEachChange(_ -> {}, _ -> {});
-            return true;
+            database.verifyPages();
+            return Optional.of(database.laterWrites());
         } catch (SnapshotException _) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.task.Messages;
 import io.e3fx.snapshot.Damage;
+import io.e3fx.snapshot.recovery.Doubts;
 import io.e3fx.snapshot.recovery.RecoveryListing;
 import io.e3fx.snapshot.recovery.RecoveryReport;
 import io.e3fx.snapshot.recovery.RecoveryReport.Caveat;
@@ -30,6 +31,8 @@ public record RecoveryText(Messages texts) {
      */
     public static final long REVISION_BUMP = 1_000_000_000;
 
+    private static final int MAX_NAMED = 20;
+
     /** Says what was done, in order, except for the caveats. Advice to prefer the other members comes first. */
     public List<String> steps(RecoveryReport report) {
         List<String> lines = new ArrayList<>();
@@ -40,6 +43,9 @@ public record RecoveryText(Messages texts) {
         RecoveryReport.Start start = report.start();
         lines.add(texts.get("recovery.start." + start.source(), plain(start.index()), plain(start.revision())));
         lines.addAll(outcome(report));
+        if (start.source() != RecoveryReport.Source.EMPTY_STORE && start.source() != RecoveryReport.Source.BASE) {
+            lines.add(texts.get("recovery.unchecked"));
+        }
         return lines;
     }
 
@@ -63,7 +69,47 @@ public record RecoveryText(Messages texts) {
     }
 
     public List<String> caveats(RecoveryReport report) {
-        return report.caveats().stream().map(caveat -> caveat(caveat, report)).toList();
+        return Stream.concat(
+                        report.caveats().stream().map(caveat -> caveat(caveat, report)),
+                        doubts(report.doubts()).stream())
+                .toList();
+    }
+
+    private List<String> doubts(Doubts doubts) {
+        List<String> lines = new ArrayList<>();
+        for (boolean isInWal : List.of(false, true)) {
+            List<String> ranges = doubts.holes().stream()
+                    .filter(hole -> hole.isInWal() == isInWal)
+                    .map(hole -> hole.first() == hole.last()
+                            ? plain(hole.first())
+                            : texts.get("recovery.range", plain(hole.first()), plain(hole.last())))
+                    .toList();
+            addList(isInWal ? "recovery.holes.inWal" : "recovery.holes.older", ranges, lines);
+        }
+        for (Doubts.Reason reason : Doubts.Reason.values()) {
+            addList(
+                    "recovery.doubtful." + reason,
+                    doubts.keys().stream()
+                            .filter(key -> key.reason() == reason)
+                            .map(key -> key(key.name()))
+                            .toList(),
+                    lines);
+        }
+        if (doubts.keyCount() > doubts.keys().size()) {
+            lines.add(texts.get(
+                    "recovery.doubtful.unnamed",
+                    doubts.keyCount() - doubts.keys().size()));
+        }
+        return lines;
+    }
+
+    private void addList(String name, List<String> items, List<String> lines) {
+        String named = items.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
+        if (!items.isEmpty()) {
+            lines.add(texts.get(
+                    name,
+                    items.size() > MAX_NAMED ? texts.get("recovery.more", named, items.size() - MAX_NAMED) : named));
+        }
     }
 
     private String caveat(Caveat caveat, RecoveryReport report) {
@@ -77,10 +123,11 @@ public record RecoveryText(Messages texts) {
 
     public String reach(RecoveryListing listing) {
         return texts.get(
-                "recovery.reach",
+                listing.lastSalvaged() > 0 ? "recovery.reach.partial" : "recovery.reach",
                 listing.reach().stream()
                         .map(range -> texts.get("recovery.range", plain(range.first()), plain(range.last())))
-                        .collect(Collectors.joining(", ")));
+                        .collect(Collectors.joining(", ")),
+                plain(listing.lastSalvaged()));
     }
 
     public String cause(RecoveryListing.Deletion deletion) {

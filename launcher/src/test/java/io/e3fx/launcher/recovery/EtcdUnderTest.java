@@ -72,11 +72,11 @@ final class EtcdUnderTest implements AutoCloseable {
         this.folder = folder;
         cluster = new RealEtcdCluster(folder, members);
         for (int i = 0; i < members; i++) {
-            cluster.command(i).addAll(List.of(flags));
             cluster.command(i).add("--bcrypt-cost=4");
             cluster.command(i).add("--quota-backend-bytes=" + QUOTA_BYTES);
             cluster.command(i).add("--heartbeat-interval=" + (members == 1 ? 10 : 50));
             cluster.command(i).add("--election-timeout=" + (members == 1 ? 50 : 500));
+            cluster.command(i).addAll(List.of(flags));
         }
     }
 
@@ -116,6 +116,21 @@ final class EtcdUnderTest implements AutoCloseable {
             return true;
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode() != Status.Code.UNAVAILABLE;
+        }
+    }
+
+    /** Runs the first member on files that make it exit. */
+    void failToStart() throws Exception {
+        Process process = new ProcessBuilder(cluster.command(0))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            assertThat(process.waitFor(ClusterFixture.TIMEOUT))
+                    .as("etcd has exited")
+                    .isTrue();
+        } finally {
+            process.destroyForcibly().waitFor();
         }
     }
 

@@ -106,6 +106,39 @@ record MemberFiles(byte[] database, NavigableMap<String, byte[]> segments) {
         return new MemberFiles(changed, segments);
     }
 
+    /** Gives up to three pages the content that they have in another image, as if later writes of them were lost. */
+    MemberFiles withPagesOf(byte[] image, Random random) {
+        byte[] other = Arrays.copyOf(image, database.length);
+        int size = pageBytes();
+        int[] different = IntStream.range(2, usedBytes() / size)
+                .map(page -> page * size)
+                .filter(at -> !Arrays.equals(database, at, at + size, other, at, at + size))
+                .toArray();
+        byte[] changed = database.clone();
+        random.ints(random.nextInt(1, 4), 0, different.length)
+                .forEach(i -> System.arraycopy(other, different[i], changed, different[i], size));
+        return new MemberFiles(changed, segments);
+    }
+
+    MemberFiles withoutMetaPages() {
+        byte[] changed = database.clone();
+        Arrays.fill(changed, 0, 2 * pageBytes(), (byte) 0);
+        return new MemberFiles(changed, segments);
+    }
+
+    /** Makes the root a leaf without buckets, which etcd takes for a new database. */
+    MemberFiles withEmptyRoot() {
+        byte[] changed = database.clone();
+        numbers(changed)
+                .putShort((int) numbers(database).getLong(newerMeta() * pageBytes() + 32) * pageBytes() + 10, (short)
+                        0);
+        return new MemberFiles(changed, segments);
+    }
+
+    MemberFiles withoutLastTenth() {
+        return new MemberFiles(Arrays.copyOf(database, usedBytes() / 10 * 9), segments);
+    }
+
     /** Changes a few bytes, mostly near the start or the end of a page's content. */
     MemberFiles withMutatedDatabase(Random random) {
         byte[] changed = database.clone();

@@ -16,6 +16,7 @@ import io.e3fx.snapshot.recovery.RecoveryRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +57,7 @@ final class RecoveryJudge {
 
     /**
      * Asserts that the outcome is allowed, and true. Even a partial result must be a state that etcd has had, unless the
-     * replay or its base is marked as uncertain.
+     * replay or its base is marked as uncertain, or it was salvaged.
      *
      * @param base a path, or empty
      * @return empty if the recovery was refused
@@ -86,7 +87,7 @@ final class RecoveryJudge {
             if (!isUncertain || allowed.equals(Set.of(Outcome.REFUSED))) {
                 assertThat(outcome).isIn(allowed);
             }
-            if (!isUncertain && !isUnverified) {
+            if (!isUncertain && !isUnverified && report.start().source() != RecoveryReport.Source.SALVAGE) {
                 compare(report, revision);
             }
         } catch (AssertionError e) {
@@ -111,8 +112,16 @@ final class RecoveryJudge {
 
     /** Returns the report for files whose result etcd has never reported. */
     RecoveryReport recover(MemberFiles files) throws Exception {
+        return recover(files, "", 0);
+    }
+
+    RecoveryReport recover(MemberFiles files, Object base, long revision) throws Exception {
         files.write(directory);
-        return (RecoveryReport) run("", new RecoveryRequest.Snapshot(output.toString(), 0));
+        RecoveryReport report = (RecoveryReport) run(base, new RecoveryRequest.Snapshot(output.toString(), revision));
+        assertThat(Arrays.equals(Files.readAllBytes(directory.resolve("member/snap/db")), files.database()))
+                .as("the source is unchanged")
+                .isTrue();
+        return report;
     }
 
     RecoveryListing list(MemberFiles files) throws Exception {

@@ -8,8 +8,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * reads, and stops a walk that reads more bytes than the database has.
  */
 final class BoltReader {
-    private static final int MAX_DEPTH = 32;
+    static final int MAX_DEPTH = 32;
     private static final int MAX_KEY_BYTES = 32 << 10;
 
     private final DatabaseFile file;
@@ -78,7 +80,7 @@ final class BoltReader {
         return buckets;
     }
 
-    private Page root(Entry bucket) throws IOException {
+    Page root(Entry bucket) throws IOException {
         long header = bucket.valueOffset();
         long rootPage = bucket.page().read(header, BoltMeta.BUCKET_HEADER_BYTES).getLong(0);
         // A bucket without a root page is stored inline: its only leaf follows the bucket header.
@@ -91,7 +93,7 @@ final class BoltReader {
                         ByteBuffer.allocate(0));
     }
 
-    private Page page(long number) throws IOException {
+    Page page(long number) throws IOException {
         if (number < 2 || number >= meta.pageCount()) {
             throw corrupt("it refers to page " + number + " of " + meta.pageCount());
         }
@@ -107,6 +109,36 @@ final class BoltReader {
     /** Visits the entries of a bucket in key order. */
     void forEach(Page root, DoubleConsumer progress, Visitor visitor) throws IOException, InterruptedException {
         new Walk(progress, visitor, false).descend(root, 0, 0, 1);
+    }
+
+    /** An element of a branch: the first key below a child, and that child's page. */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    record Child(byte[] key, long page) {}
+
+    static boolean isLeaf(Page page) throws IOException {
+        return page.read(page.start(), PAGE_HEADER_BYTES).getShort(8) == BoltMeta.LEAF;
+    }
+
+    List<Entry> entries(Page leaf) throws IOException, InterruptedException {
+        List<Entry> entries = new ArrayList<>();
+        forEach(leaf, _ -> {}, entries::add);
+        return entries;
+    }
+
+    static List<Child> children(Page branch) throws IOException {
+        ByteBuffer header = branch.read(branch.start(), PAGE_HEADER_BYTES);
+        int count = Short.toUnsignedInt(header.getShort(10));
+        if (header.getShort(8) != BoltMeta.BRANCH || count == 0) {
+            throw corrupt("the page at byte " + branch.start() + " is neither a branch nor a leaf");
+        }
+        List<Child> children = new ArrayList<>();
+        for (long at = branch.start() + PAGE_HEADER_BYTES; children.size() < count; at += ELEMENT_BYTES) {
+            ByteBuffer element = branch.read(at, ELEMENT_BYTES);
+            ByteBuffer key = branch.read(at + element.getInt(0), element.getInt(4));
+            children.add(new Child(new byte[key.remaining()], element.getLong(8)));
+            key.get(children.getLast().key());
+        }
+        return children;
     }
 
     /** Visits only the entries of a bucket's last leaf. */

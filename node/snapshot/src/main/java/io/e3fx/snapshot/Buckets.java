@@ -33,10 +33,10 @@ import java.util.stream.Stream;
 final class Buckets {
     static final String KEY = "key";
     static final String META = "meta";
-    private static final String LEASE = "lease";
-    private static final String AUTH = "auth";
-    private static final String USERS = "authUsers";
-    private static final String ROLES = "authRoles";
+    static final String LEASE = "lease";
+    static final String AUTH = "auth";
+    static final String USERS = "authUsers";
+    static final String ROLES = "authRoles";
     private static final String CLUSTER = "cluster";
 
     /** The buckets that make up a {@link SnapshotInfo}. */
@@ -114,6 +114,19 @@ final class Buckets {
                 number(meta, "consistent_index"),
                 number(meta, "term"),
                 new String(value(rows.getOrDefault(CLUSTER, List.of()), "clusterVersion"), UTF_8));
+    }
+
+    /** Returns the revision below which compaction has removed every row that it can. */
+    static long finishedCompaction(List<Pair> meta) {
+        return number(meta, "finishedCompactRev");
+    }
+
+    /** Whether a key can belong to the bucket. A lost write can leave a page of any other bucket in its place. */
+    static boolean mayHold(String bucket, byte[] key) {
+        boolean isRevision = (key.length == REVISION_BYTES || key.length == REVISION_BYTES + 1)
+                && key[0] == 0
+                && key[Long.BYTES] == '_';
+        return bucket.equals(LEASE) ? key.length == Long.BYTES : isRevision == bucket.equals(KEY);
     }
 
     private interface Decoder<T> {

@@ -69,6 +69,15 @@ final class DatabaseFile implements Closeable {
         this.file = new RandomAccessFile(path.toFile(), "r");
     }
 
+    /** Opens all whole pages of a damaged file, whatever its meta pages say. */
+    DatabaseFile(Path path, int pageBytes) throws IOException {
+        this.length = Files.size(path);
+        this.meta = new BoltMeta(pageBytes, 0, length / pageBytes, 0);
+        this.path = path;
+        this.unpacking = null;
+        this.file = new RandomAccessFile(path.toFile(), "r");
+    }
+
     /** Opens a file for reading; {@code progress} receives the fraction that has been decompressed. */
     static DatabaseFile open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
         if (!Files.readAttributes(path, BasicFileAttributes.class).isRegularFile()) {

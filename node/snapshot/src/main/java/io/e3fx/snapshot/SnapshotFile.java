@@ -204,9 +204,13 @@ public final class SnapshotFile implements Closeable {
 
     /** Returns the members by ID. A file that e3fx wrote has none. After a restore, etcd 3.4 also keeps the former ones. */
     public Map<Long, EtcdMember> members() throws IOException, InterruptedException {
+        return members(rows("members"));
+    }
+
+    static Map<Long, EtcdMember> members(List<Pair> rows) throws SnapshotException {
         Map<Long, EtcdMember> members = new HashMap<>();
         try {
-            for (Pair row : rows("members")) {
+            for (Pair row : rows) {
                 long id = Long.parseUnsignedLong(new String(row.key(), UTF_8), 16);
                 members.put(id, EtcdMember.parse(id, ByteString.copyFrom(row.value())));
             }
@@ -232,6 +236,26 @@ public final class SnapshotFile implements Closeable {
     private List<Pair> rows(String bucket) throws IOException, InterruptedException {
         Page root = reader.buckets().get(bucket);
         return root == null ? List.of() : pairs(reader, root);
+    }
+
+    /**
+     * Checks what reading does not: that every page has the keys that its branch expects, and that no value has lost a page.
+     *
+     * @throws SnapshotException for the first bad page
+     */
+    public void verifyPages() throws IOException, InterruptedException {
+        for (BoltReader.Entry bucket : reader.entries(reader.page(file.meta().rootPage()))) {
+            BucketPages pages = new BucketPages(file, bucket);
+            Optional<String> problem = pages.firstProblem();
+            if (problem.isPresent()) {
+                throw SnapshotException.corrupt(problem.get());
+            }
+        }
+    }
+
+    /** Returns the revision below which compaction has removed every row that it can. */
+    public long finishedCompaction() throws IOException, InterruptedException {
+        return Buckets.finishedCompaction(rows(Buckets.META));
     }
 
     /** The size of the database, with its free pages. */

@@ -157,11 +157,20 @@ public final class EtcdSnapshots {
     }
 
     /** Loads the keys, their history and the leases. */
-    public static V3Store readStore(SnapshotFile file, DoubleConsumer progress)
+    private static V3Store readStore(SnapshotFile file, DoubleConsumer progress)
             throws IOException, InterruptedException {
-        SnapshotInfo info = file.info();
+        return store(rows(file, progress), file.info());
+    }
+
+    public static List<KeyValue> rows(SnapshotFile file, DoubleConsumer progress)
+            throws IOException, InterruptedException {
         List<KeyValue> log = new ArrayList<>();
         file.forEachChange(progress, change -> log.add(version(change)));
+        return log;
+    }
+
+    /** Builds a store from rows in the order of their revisions. It may remove elements of that list. */
+    public static V3Store store(List<KeyValue> log, SnapshotInfo info) {
         TreePMap<Long, V3Lease> leases = TreePMap.empty();
         for (SnapshotInfo.Lease lease : info.leases()) {
             leases = leases.plus(
@@ -196,7 +205,7 @@ public final class EtcdSnapshots {
                 versions, log, info.revision(), info.compactedRevision() > 0 ? info.compactedRevision() : -1, 0);
     }
 
-    private static KeyValue version(Change change) {
+    public static KeyValue version(Change change) {
         var kv = change.kv();
         return new KeyValue(
                 copy(kv.getKey()),

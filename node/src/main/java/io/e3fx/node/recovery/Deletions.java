@@ -1,8 +1,11 @@
 package io.e3fx.node.recovery;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.node.api.v3.LoggedRequest;
+import io.e3fx.node.v3.Caller;
 import io.e3fx.node.v3.KeyValue;
 import io.e3fx.node.v3.Keyspace;
+import io.e3fx.node.v3.V3Request;
 import io.e3fx.snapshot.recovery.RecoveryListing.Cause;
 import io.e3fx.snapshot.recovery.RecoveryListing.Deletion;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +42,17 @@ final class Deletions {
      */
     private record Kind(Cause cause, String user, String directoryName, long keyCount) {}
 
+    /** Who made a revision, and how. */
+    record Author(Cause cause, String user) {
+        static final Author UNKNOWN = new Author(Cause.UNKNOWN, "");
+
+        static Author of(LoggedRequest.Store logged) {
+            return new Author(
+                    logged.request() instanceof V3Request.LeaseRevoke ? Cause.REVOKE : Cause.DELETE,
+                    logged.caller() instanceof Caller.User user ? user.name() : "");
+        }
+    }
+
     private static final class Series {
         final Set<String> directories = new HashSet<>();
         Deletion deletion;
@@ -68,12 +82,16 @@ final class Deletions {
 
     /** Adds a revision. It is ignored if this one or a later one was added before. */
     void add(Keyspace keyspace, long revision, Cause cause, String user) {
+        add(changes(keyspace, revision), revision, new Author(cause, user));
+    }
+
+    void add(List<KeyValue> changes, long revision, Author author) {
         if (revision <= newestRevision) {
             return;
         }
         newestRevision = revision;
         List<ByteString> deleted = new ArrayList<>();
-        for (KeyValue change : changes(keyspace, revision)) {
+        for (KeyValue change : changes) {
             ByteString key = ByteString.copyFrom(change.key().unsafeArray());
             if (key.startsWith(prefix) && change.isDeletion()) {
                 deleted.add(key);
@@ -87,11 +105,11 @@ final class Deletions {
             add(new Deletion(
                     revision,
                     revision,
-                    cause,
+                    author.cause(),
                     Collections.min(deleted, KEY_ORDER),
                     Collections.max(deleted, KEY_ORDER),
                     deleted.size(),
-                    user));
+                    author.user()));
         }
     }
 

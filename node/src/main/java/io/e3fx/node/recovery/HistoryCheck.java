@@ -109,7 +109,7 @@ final class HistoryCheck {
         return next;
     }
 
-    private static boolean mayWrite(V3Request<?> request, KeyValue row, Keyspace keyspace) {
+    static boolean mayWrite(V3Request<?> request, KeyValue row, Keyspace keyspace) {
         return switch (request) {
             case V3Request.Put put ->
                 !row.isDeletion()

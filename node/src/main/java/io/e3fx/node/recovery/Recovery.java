@@ -3,8 +3,6 @@ package io.e3fx.node.recovery;
 import com.google.protobuf.ByteString;
 import io.e3fx.node.api.v3.LoggedRequest;
 import io.e3fx.node.machine.EtcdSnapshots;
-import io.e3fx.node.v3.Caller;
-import io.e3fx.node.v3.V3Request;
 import io.e3fx.snapshot.EtcdMember;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotStream;
@@ -37,11 +35,13 @@ import java.util.stream.Collectors;
 public final class Recovery {
     private static final int BUFFER_BYTES = 1 << 20;
 
+    private final Path databaseFile;
     private final Wal wal;
     private final StartingPoints points;
     private final DoubleConsumer progress;
 
-    private Recovery(Wal wal, StartingPoints points, DoubleConsumer progress) {
+    private Recovery(Path databaseFile, Wal wal, StartingPoints points, DoubleConsumer progress) {
+        this.databaseFile = databaseFile;
         this.wal = wal;
         this.points = points;
         this.progress = progress;
@@ -58,7 +58,7 @@ public final class Recovery {
         Wal wal = Wal.read(Path.of(request.wal()), share -> progress.accept(share / 10));
         try (StartingPoints points = new StartingPoints(wal)) {
             points.find(request);
-            Recovery recovery = new Recovery(wal, points, progress);
+            Recovery recovery = new Recovery(Path.of(request.database()), wal, points, progress);
             return switch (request.goal()) {
                 case RecoveryRequest.Listing(var prefix) -> recovery.list(new Deletions(prefix));
                 case RecoveryRequest.Snapshot(var file, long revision) -> recovery.write(Path.of(file), revision);
@@ -67,7 +67,8 @@ public final class Recovery {
     }
 
     private RecoveryReport write(Path file, long revision) throws IOException, InterruptedException {
-        Replay replay = revision == 0 ? newest() : atRevision(revision);
+        Recovered result = revision == 0 ? newest() : atRevision(revision);
+        Replay replay = result.replay();
         Stores stores = replay.stores();
         SnapshotStream in = EtcdSnapshots.write(stores.store(), stores.auth(), replay.index(), replay.term());
         try (OutputStream out = new FileOutputStream(file.toFile())) {
@@ -78,37 +79,55 @@ public final class Recovery {
                 stage(0.7, 1).accept((double) written / in.databaseBytes());
             }
         }
-        return report(replay, revision != 0);
+        return report(result, revision != 0);
     }
 
-    private Replay newest() throws IOException, InterruptedException {
+    private Recovered newest() throws IOException, InterruptedException {
         for (StartingPoint point : points.bestFirst()) {
+            // A database from the leader may be months older than the member's own, damaged one.
+            boolean isBeforeWal = point.run().isEmpty() && database().isEmpty() && !wal.isMissing();
+            Optional<Salvage> later = isBeforeWal
+                    ? salvage(Long.MAX_VALUE).filter(found -> found.lastIndex() > point.index())
+                    : Optional.empty();
+            if (later.isPresent()) {
+                return later.get().at(later.get().lastRevision());
+            }
             Optional<Replay> replay = replay(point, Long.MAX_VALUE);
             if (replay.isPresent()) {
-                return replay.get();
+                return new Recovered(replay.get());
             }
         }
-        throw noStartingPoint();
+        Salvage salvage = salvage(Long.MAX_VALUE).orElseThrow(this::noStartingPoint);
+        return salvage.at(salvage.lastRevision());
+    }
+
+    private Optional<Salvage> salvage(long oldestWanted) throws IOException, InterruptedException {
+        return Salvage.of(databaseFile, points, wal, oldestWanted, stage(0.1, 0.7));
     }
 
     /** Prefers a replay to a database's history, which has no earlier leases and accounts. */
-    private Replay atRevision(long revision) throws IOException, InterruptedException {
+    private Recovered atRevision(long revision) throws IOException, InterruptedException {
         for (StartingPoint point : points.bestFirst()) {
             Optional<Replay> replay = point.revision() <= revision ? replay(point, revision) : Optional.empty();
             if (replay.isPresent() && replay.get().stores().revision() == revision) {
-                return agreesWithDatabase(replay.get())
-                        ? replay.get()
-                        : replay.get().with(replay.get().stores().uncertain());
+                return new Recovered(
+                        agreesWithDatabase(replay.get())
+                                ? replay.get()
+                                : replay.get().with(replay.get().stores().uncertain()));
             }
         }
         for (StartingPoint point : points.bestFirst()) {
             boolean hasRevision = point.oldestRevision() <= revision && revision < point.revision();
             Optional<Replay> loaded = hasRevision ? points.load(point, stage(0.1, 0.7)) : Optional.empty();
             if (loaded.isPresent()) {
-                return loaded.get().with(loaded.get().stores().rolledBack(revision));
+                return new Recovered(loaded.get().with(loaded.get().stores().rolledBack(revision)));
             }
         }
-        String reach = list(new Deletions(ByteString.EMPTY)).reach().stream()
+        RecoveryListing listing = list(new Deletions(ByteString.EMPTY));
+        if (listing.reach().getFirst().first() <= revision && revision <= listing.lastSalvaged()) {
+            return salvage(revision).orElseThrow(this::noStartingPoint).at(revision);
+        }
+        String reach = listing.reach().stream()
                 .map(range -> range.first() + " to " + range.last())
                 .collect(Collectors.joining(" and "));
         throw new RecoveryException(
@@ -145,6 +164,7 @@ public final class Recovery {
 
     private RecoveryListing list(Deletions deletions) throws IOException, InterruptedException {
         List<Revisions> reach = new ArrayList<>();
+        long lastSalvaged = listSalvaged(deletions, reach);
         long coveredIndex = -1;
         List<StartingPoint> oldestFirst = points.bestFirst().stream()
                 .sorted(Comparator.comparingLong(StartingPoint::oldestRevision)
@@ -173,16 +193,34 @@ public final class Recovery {
         if (reach.isEmpty()) {
             throw noStartingPoint();
         }
-        return new RecoveryListing(points.damage(), reach, deletions.largestFirst());
+        return new RecoveryListing(points.damage(), reach, deletions.largestFirst(), lastSalvaged);
+    }
+
+    /** Lists what precedes the oldest sound starting point, and returns the last such revision, or 0. */
+    private long listSalvaged(Deletions deletions, List<Revisions> reach) throws IOException, InterruptedException {
+        long sound = Long.MAX_VALUE;
+        for (StartingPoint point : points.bestFirst().reversed()) {
+            if (point.oldestRevision() < sound
+                    && points.load(point, stage(0.1, 0.5)).isPresent()) {
+                sound = point.oldestRevision();
+            }
+        }
+        Optional<Salvage> salvage = sound > 1 ? salvage(1) : Optional.empty();
+        if (salvage.isEmpty() || salvage.get().firstRevision() >= sound) {
+            return 0;
+        }
+        salvage.get().list(deletions, sound);
+        reach.add(new Revisions(
+                salvage.get().firstRevision(), Math.min(sound - 1, salvage.get().lastRevision())));
+        return reach.getLast().last();
     }
 
     private static void add(LoggedRequest logged, Stores after, Deletions deletions) {
-        if (logged instanceof LoggedRequest.Store(var request, var caller)) {
+        if (logged instanceof LoggedRequest.Store write) {
             deletions.add(
-                    after.store().keyspace(),
+                    Deletions.changes(after.store().keyspace(), after.revision()),
                     after.revision(),
-                    request instanceof V3Request.LeaseRevoke ? Cause.REVOKE : Cause.DELETE,
-                    caller instanceof Caller.User user ? user.name() : "");
+                    Deletions.Author.of(write));
         }
     }
 
@@ -194,11 +232,13 @@ public final class Recovery {
                         : "the WAL does not reach back to the cluster's first entry";
         return new RecoveryException(
                 Reason.NO_STARTING_POINT,
-                "there is no sound starting point: the database is unusable, and " + log,
+                "there is no sound starting point: the database is unusable, and " + log
+                        + (points.oldBase().isPresent() ? ", nor to the base, which is too old" : ""),
                 points.damage());
     }
 
-    private RecoveryReport report(Replay replay, boolean isAtRevision) throws IOException {
+    private RecoveryReport report(Recovered result, boolean isAtRevision) throws IOException {
+        Replay replay = result.replay();
         StartingPoint start = replay.start();
         Map<Long, EtcdMember> members = points.members(start);
         int voterCount = (int)
@@ -214,6 +254,7 @@ public final class Recovery {
         long revision = replay.stores().revision();
         long certainRevision = isSoleVoter ? revision : replay.certainRevision();
         Set<Caveat> caveats = EnumSet.noneOf(Caveat.class);
+        caveats.addAll(result.caveats());
         if (!isAtRevision) {
             addIf(!isSoleVoter, Caveat.OTHER_MEMBERS, caveats);
             addIf(wal.isMissing(), Caveat.NO_WAL, caveats);
@@ -225,10 +266,13 @@ public final class Recovery {
         addIf(start.source() == Source.BASE && !points.isBaseVerified(), Caveat.UNVERIFIED_BASE, caveats);
         addIf(revision < start.revision(), Caveat.LATER_LEASES, caveats);
         addIf(replay.hasV2Writes(), Caveat.V2_KEYS, caveats);
+        long before = start.source() == Source.SALVAGE
+                ? start.run().map(run -> run.firstIndex() - 1).orElse(start.index())
+                : start.index();
         return new RecoveryReport(
                 points.damage(),
                 new RecoveryReport.Start(start.source(), start.index(), start.revision()),
-                replay.index() - start.index(),
+                replay.index() - before,
                 unknownCount,
                 certainRevision,
                 revision,
@@ -241,7 +285,8 @@ public final class Recovery {
                 database()
                         .flatMap(StartingPoint::file)
                         .map(SnapshotFile::databaseBytes)
-                        .orElse(0L));
+                        .orElse(0L),
+                result.doubts());
     }
 
     private static void addIf(boolean applies, Caveat caveat, Set<Caveat> caveats) {

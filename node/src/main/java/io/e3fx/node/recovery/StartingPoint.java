@@ -11,6 +11,7 @@ import io.e3fx.snapshot.SnapshotInfo;
 import io.e3fx.snapshot.WalRun;
 import io.e3fx.snapshot.recovery.RecoveryReport.Source;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleConsumer;
@@ -19,20 +20,34 @@ import java.util.function.DoubleConsumer;
  * A state from which the WAL might be replayed. Only {@link #load} shows whether it is sound.
  *
  * @param name the file's name, for reports of damage
- * @param file absent for the empty store
+ * @param file absent for the empty store, and for a {@link Salvage}
  * @param run the entries that continue it
  */
 record StartingPoint(
-        Source source, String name, Optional<SnapshotFile> file, Map<Long, EtcdMember> members, Optional<WalRun> run) {
+        Source source,
+        String name,
+        Optional<SnapshotFile> file,
+        Optional<SnapshotInfo> info,
+        Map<Long, EtcdMember> members,
+        Optional<WalRun> run) {
+
+    StartingPoint(
+            Source source,
+            String name,
+            Optional<SnapshotFile> file,
+            Map<Long, EtcdMember> members,
+            Optional<WalRun> run) {
+        this(source, name, file, file.map(SnapshotFile::info), members, run);
+    }
 
     /** The index of the last entry that the state reflects. */
     long index() {
-        return file.map(SnapshotFile::info).map(SnapshotInfo::raftIndex).orElse(0L);
+        return info.map(SnapshotInfo::raftIndex).orElse(0L);
     }
 
     /** The term of that entry; 0 if unknown, as with etcd 3.4. */
     long term() {
-        return file.map(SnapshotFile::info).map(StartingPoint::termOf).orElse(0L);
+        return info.map(StartingPoint::termOf).orElse(0L);
     }
 
     /** etcd 3.4 never updates a term that came with a restored snapshot. */
@@ -41,15 +56,11 @@ record StartingPoint(
     }
 
     long revision() {
-        return file.map(SnapshotFile::info).map(SnapshotInfo::revision).orElse(1L);
+        return info.map(SnapshotInfo::revision).orElse(1L);
     }
 
     long oldestRevision() {
-        return Math.max(
-                1,
-                file.map(SnapshotFile::info)
-                        .map(SnapshotInfo::compactedRevision)
-                        .orElse(0L));
+        return Math.max(1, info.map(SnapshotInfo::compactedRevision).orElse(0L));
     }
 
     /** The index of the last entry that a replay from here reaches. */
@@ -66,10 +77,15 @@ record StartingPoint(
         if (file.isEmpty()) {
             return Stores.EMPTY;
         }
-        Stores stores = new Stores(
-                EtcdSnapshots.readStore(file.get(), progress),
-                EtcdSnapshots.auth(file.get().info().auth()),
-                false);
+        if (source != Source.BASE) {
+            file.get().verifyPages();
+        }
+        List<KeyValue> rows = EtcdSnapshots.rows(file.get(), progress);
+        if (source != Source.BASE
+                && !Audit.leftovers(rows, file.get().finishedCompaction()).isEmpty()) {
+            throw new IOException("it has a page from before its last compaction");
+        }
+        Stores stores = Stores.of(rows, file.get().info());
         requireEveryRevision(stores.store().keyspace());
         for (AlarmMember stored : file.get().alarms()) {
             for (var alarm : LoggedRequest.alarm(stored).stream().toList()) {

@@ -1,5 +1,6 @@
 package io.e3fx.node.recovery;
 
+import io.e3fx.node.v3.KeyValue;
 import io.e3fx.snapshot.Damage;
 import io.e3fx.snapshot.EtcdMember;
 import io.e3fx.snapshot.SnapshotException;
@@ -24,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.DoubleConsumer;
@@ -39,6 +41,7 @@ final class StartingPoints implements Closeable {
     private boolean isWalElsewhere;
     private boolean isBaseVerified;
     private long appliedIndex;
+    private Optional<SnapshotFile> oldBase = Optional.empty();
 
     StartingPoints(Wal wal) {
         this.wal = wal;
@@ -84,6 +87,11 @@ final class StartingPoints implements Closeable {
     /** Returns the candidates that have not proved unsound, with those that reach furthest first. */
     List<StartingPoint> bestFirst() {
         return List.copyOf(points);
+    }
+
+    /** A base that is too old for the WAL, and so can only fill holes. */
+    Optional<SnapshotFile> oldBase() {
+        return oldBase;
     }
 
     List<Damage> damage() {
@@ -157,7 +165,7 @@ final class StartingPoints implements Closeable {
     }
 
     /** Whether a database knows no member that the WAL names. A removed member's own database no longer lists it. */
-    private boolean isForeign(StartingPoint point) throws IOException {
+    boolean isForeign(StartingPoint point) throws IOException {
         Set<Long> logged = new HashSet<>();
         for (WalRun run : wal.runs()) {
             for (WalRun.Entry change : run.membershipChanges()) {
@@ -182,9 +190,15 @@ final class StartingPoints implements Closeable {
         if (isForeign(base)) {
             throw mismatch("the base is a backup of another cluster: it has none of this cluster's members");
         }
+        if (base.run().isEmpty()
+                && !wal.runs().isEmpty()
+                && base.index() < wal.runs().getLast().firstIndex()) {
+            oldBase = base.file();
+            return;
+        }
         if (base.run().isEmpty()) {
             throw mismatch("the WAL does not continue the base, whose last entry is " + base.index()
-                    + ": it is too old, too new, or a backup of another cluster");
+                    + ": it is too new, or a backup of another cluster");
         }
         HistoryCheck.Result history;
         try {
@@ -207,7 +221,7 @@ final class StartingPoints implements Closeable {
                 : HistoryCheck.compare(stores, point.index(), log.get(), isWhole(log.get()));
     }
 
-    private RecoveryException mismatch(String message) {
+    RecoveryException mismatch(String message) {
         return new RecoveryException(Reason.MISMATCH, message, damage());
     }
 
@@ -215,7 +229,7 @@ final class StartingPoints implements Closeable {
     Optional<Replay> load(StartingPoint point, DoubleConsumer progress) throws RecoveryException, InterruptedException {
         try {
             Stores stores = point.load(progress);
-            if (point.source() == Source.BASE || compare(point, stores) != HistoryCheck.Result.DIFFERS) {
+            if (point.source() == Source.BASE || agreesWithWal(point, stores)) {
                 return Optional.of(Replay.of(point, stores));
             }
             if (isWalElsewhere && point.source() == Source.DATABASE) {
@@ -241,6 +255,39 @@ final class StartingPoints implements Closeable {
             }
             return Optional.empty();
         }
+    }
+
+    /**
+     * Returns false if the database may belong to another WAL.
+     *
+     * @throws IOException if it belongs to this one, but has lost or altered one of its writes
+     */
+    private boolean agreesWithWal(StartingPoint point, Stores stores) throws IOException, InterruptedException {
+        if (point.run().isEmpty() || point.file().isEmpty()) {
+            return true;
+        }
+        boolean differs = compare(point, stores) == HistoryCheck.Result.DIFFERS;
+        WalIndex puts = new WalIndex(point.run().get());
+        List<KeyValue> rows = stores.store().keyspace().versions().stream()
+                .sorted(Comparator.comparingLong(KeyValue::modRevision))
+                .toList();
+        Optional<Long> covered = WalIndex.firstCovered(puts.anchors(rows));
+        if (differs && (covered.isEmpty() || isWhole(point.run().get()))) {
+            return false;
+        }
+        for (KeyValue row : rows) {
+            if (row.modRevision() >= covered.orElse(Long.MAX_VALUE) && puts.contradicts(row)) {
+                throw new IOException("its value of revision " + row.modRevision() + " is not that of the WAL");
+            }
+        }
+        OptionalLong lost = new Audit(stores).lostWrite(point.run().get(), point.index());
+        if (lost.isPresent()) {
+            throw new IOException("it lacks the write of entry " + lost.getAsLong() + ", which it had applied");
+        }
+        if (differs) {
+            throw new IOException(DIFFERS);
+        }
+        return true;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.e3fx.node.recovery;
 
 import io.e3fx.node.api.v3.LoggedRequest;
+import io.e3fx.node.machine.EtcdSnapshots;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.node.v3.AuthStore;
 import io.e3fx.node.v3.Caller;
@@ -17,6 +18,7 @@ import io.e3fx.node.v3.V3Rejection;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.node.v3.V3Store;
 import io.e3fx.node.v3.V3User;
+import io.e3fx.snapshot.SnapshotInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +34,11 @@ import java.util.stream.Stream;
 record Stores(V3Store store, AuthStore auth, boolean isUncertain) {
 
     static final Stores EMPTY = new Stores(V3Store.EMPTY, AuthStore.EMPTY, false);
+
+    /** Builds the stores of a database. It may remove elements of {@code rows}. */
+    static Stores of(List<KeyValue> rows, SnapshotInfo info) {
+        return new Stores(EtcdSnapshots.store(rows, info), EtcdSnapshots.auth(info.auth()), false);
+    }
 
     long revision() {
         return store.revision();

@@ -91,12 +91,29 @@ final class RecoverOutput {
                 .with("committedRevision", report.certainRevision())
                 .with("revision", report.revision())
                 .with("keys", report.keyCount())
+                .with(
+                        "holes",
+                        report.doubts().holes().stream()
+                                .map(hole -> JsonObject.EMPTY
+                                        .with("first", hole.first())
+                                        .with("last", hole.last())
+                                        .with("inWal", hole.isInWal()))
+                                .toList())
+                .with("doubtfulKeyCount", report.doubts().keyCount())
+                .with(
+                        "doubtfulKeys",
+                        report.doubts().keys().stream()
+                                .map(key -> JsonObject.EMPTY
+                                        .with("key", text(key.name()))
+                                        .with("reason", name(key.reason())))
+                                .toList())
                 .with("restoreCommand", RecoveryText.restoreCommand(report, file));
     }
 
     static JsonObject json(RecoveryListing listing) {
         return JsonObject.EMPTY
                 .with("damage", json(listing.damage()))
+                .with("partialUpTo", listing.lastSalvaged())
                 .with(
                         "reach",
                         listing.reach().stream()

@@ -10,8 +10,9 @@ import java.util.List;
  *
  * @param reach ascending, and not adjacent
  * @param deletions those that removed most keys first
+ * @param lastSalvaged up to this revision, a result is partial; 0 if none needs salvage
  */
-public record RecoveryListing(List<Damage> damage, List<Revisions> reach, List<Deletion> deletions)
+public record RecoveryListing(List<Damage> damage, List<Revisions> reach, List<Deletion> deletions, long lastSalvaged)
         implements Serializable {
 
     public RecoveryListing {

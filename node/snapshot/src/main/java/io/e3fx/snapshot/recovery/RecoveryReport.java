@@ -23,7 +23,8 @@ public record RecoveryReport(
         long keyCount,
         List<Caveat> caveats,
         Member member,
-        long databaseBytes)
+        long databaseBytes,
+        Doubts doubts)
         implements Serializable {
 
     public RecoveryReport {
@@ -39,7 +40,9 @@ public record RecoveryReport(
         /** The database as of its previous commit, or of its only valid meta page. */
         OTHER_META_PAGE,
         EMPTY_STORE,
-        BASE
+        BASE,
+        /** The readable pages of the database. */
+        SALVAGE
     }
 
     /** The state to which the WAL was applied, and the index of the last entry that it reflects. */
@@ -59,6 +62,12 @@ public record RecoveryReport(
 
     /** A way in which the result may differ from the cluster's state. */
     public enum Caveat {
+        /** Lost rows were rebuilt as far as possible; see {@link Doubts}. */
+        SALVAGED,
+        /** The revision was compacted, and has been rebuilt from the WAL and unused pages. */
+        COMPACTED,
+        DAMAGED_ACCOUNTS,
+        DAMAGED_LEASES,
         /** The cluster has other members, or may have. They can acknowledge a write without this one. */
         OTHER_MEMBERS,
         NO_WAL,

@@ -1,0 +1,129 @@
+package io.e3fx.node.recovery;
+
+import io.e3fx.node.api.v3.LoggedRequest;
+import io.e3fx.node.v3.ByteString;
+import io.e3fx.node.v3.KeyRange;
+import io.e3fx.node.v3.KeyValue;
+import io.e3fx.node.v3.Keyspace;
+import io.e3fx.node.v3.V3Lease;
+import io.e3fx.node.v3.V3Request;
+import io.e3fx.snapshot.WalRun;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Looks for writes that a database has lost, although all its pages are valid. It walks back through the applied entries.
+ * If a request's keys have not changed since, it saw them as they are now, so applying it again must change nothing.
+ * Used once, by one thread.
+ */
+final class Audit {
+    private final Stores stores;
+    private final Keyspace keyspace;
+    private final List<KeyValue> newestRows;
+    private final Set<Long> attachedLeases;
+
+    /** What the entries after the current one may have changed. */
+    private final Set<ByteString> writtenKeys = new HashSet<>();
+
+    private final Set<Long> changedLeases = new HashSet<>();
+    private boolean isAfterNewestRevision = true;
+
+    Audit(Stores stores) {
+        this.stores = stores;
+        keyspace = stores.store().keyspace();
+        attachedLeases = keyspace.live().stream()
+                .map(KeyValue::lease)
+                .filter(lease -> lease != V3Lease.NONE)
+                .collect(Collectors.toSet());
+        newestRows = Deletions.changes(keyspace, stores.revision());
+    }
+
+    /** Returns the rows that a finished compaction would have removed. A leaf with such a row is from before it. */
+    static Set<KeyValue> leftovers(List<KeyValue> rows, long finishedCompaction) {
+        Set<KeyValue> leftovers = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<ByteString> replaced = new HashSet<>();
+        for (KeyValue row : rows.reversed()) {
+            if (row.modRevision() < finishedCompaction && (!replaced.add(row.key()) || row.isDeletion())) {
+                leftovers.add(row);
+            }
+        }
+        return leftovers;
+    }
+
+    /** Returns an entry up to the database's index whose write is missing. */
+    OptionalLong lostWrite(WalRun run, long appliedIndex) throws IOException, InterruptedException {
+        for (long index = run.lastIndex(); index >= run.firstIndex(); index--) {
+            LoggedRequest logged = LoggedRequest.of(run.entry(index));
+            boolean changesAdmission = logged instanceof LoggedRequest.AlarmChange
+                    || (index <= appliedIndex
+                            && (logged instanceof LoggedRequest.Auth || logged == LoggedRequest.Other.UNKNOWN));
+            if (changesAdmission) {
+                break;
+            }
+            if (logged instanceof LoggedRequest.Store write) {
+                if (index <= appliedIndex && isLost(write)) {
+                    return OptionalLong.of(index);
+                }
+                switch (write.request()) {
+                    case V3Request.LeaseGrant grant -> changedLeases.add(grant.id());
+                    case V3Request.LeaseRevoke revoke -> changedLeases.add(revoke.id());
+                    default -> {}
+                }
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    private boolean isLost(LoggedRequest.Store write) {
+        V3Request<?> request = write.request();
+        isAfterNewestRevision &= !newestRows.stream().allMatch(row -> HistoryCheck.mayWrite(request, row, keyspace));
+        Requests.puts(request)
+                .filter(put -> keyspace.get(put.key())
+                        .filter(row -> HistoryCheck.mayWrite(put, row, keyspace))
+                        .isPresent())
+                .forEach(put -> writtenKeys.add(put.key()));
+        if (request instanceof V3Request.LeaseGrant grant) {
+            return !changedLeases.contains(grant.id())
+                    && !hasLease(grant.id())
+                    && stores.apply(write).store().leases().byId().containsKey(grant.id());
+        }
+        if (request instanceof V3Request.LeaseRevoke(long id)) {
+            return !changedLeases.contains(id)
+                    && (hasLease(id) ? !stores.auth().isEnabled() && !stores.hasAlarm() : attachedLeases.contains(id));
+        }
+        if (!(request instanceof V3Request.Op<?>) || !sawCurrentState(request)) {
+            return false;
+        }
+        Stores again = stores.apply(write);
+        return again.revision() > stores.revision() && !again.isUncertain();
+    }
+
+    private boolean hasLease(long id) {
+        return stores.store().leases().byId().containsKey(id);
+    }
+
+    private boolean sawCurrentState(V3Request<?> request) {
+        boolean readsThePast = Requests.parts(request)
+                .anyMatch(part -> part instanceof V3Request.Range range && range.revision() != 0);
+        // With auth, the use of a lease depends on all its keys.
+        boolean dependsOnLease = Requests.puts(request)
+                .anyMatch(put -> put.lease() != V3Lease.NONE
+                        && (changedLeases.contains(put.lease())
+                                || (stores.auth().isEnabled() && !isAfterNewestRevision)));
+        return !readsThePast
+                && !dependsOnLease
+                && (isAfterNewestRevision || Requests.keys(request).stream().allMatch(this::isUnchanged));
+    }
+
+    private boolean isUnchanged(KeyRange keys) {
+        return keys.rangeEnd().isEmpty()
+                && !writtenKeys.contains(keys.key())
+                && keyspace.get(keys.key()).isPresent();
+    }
+}

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -117,6 +118,18 @@ record MemberFiles(byte[] database, NavigableMap<String, byte[]> segments) {
         byte[] changed = database.clone();
         random.ints(random.nextInt(1, 4), 0, different.length)
                 .forEach(i -> System.arraycopy(other, different[i], changed, different[i], size));
+        return new MemberFiles(changed, segments);
+    }
+
+    /** Gives the leaf that has a text the content of the leaf that had it in an earlier image. */
+    MemberFiles withEarlierLeaf(byte[] image, String text) {
+        int size = pageBytes();
+        int earlier = new String(image, StandardCharsets.ISO_8859_1).indexOf(text) / size * size;
+        String now = new String(database, StandardCharsets.ISO_8859_1);
+        byte[] changed = database.clone();
+        for (int at = now.indexOf(text); at >= 0; at = now.indexOf(text, at + 1)) {
+            System.arraycopy(image, earlier + Long.BYTES, changed, at / size * size + Long.BYTES, size - Long.BYTES);
+        }
         return new MemberFiles(changed, segments);
     }
 

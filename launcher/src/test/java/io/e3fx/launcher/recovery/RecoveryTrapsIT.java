@@ -254,6 +254,24 @@ class RecoveryTrapsIT {
         assertThat(report.keyCount()).isEqualTo(11);
     }
 
+    @Test
+    void leafFromBeforeACompactionDoesNotReviveADeletedRange() throws Exception {
+        for (int i = 10; i < 70; i++) {
+            etcd.read("KV/Put", put("key" + i).setValue(text("x".repeat(200))));
+        }
+        byte[] earlier = Files.readAllBytes(etcd.saveSnapshot("earlier.db"));
+        etcd.read(
+                "KV/DeleteRange",
+                DeleteRangeRequest.newBuilder().setKey(text("key13")).setRangeEnd(text("key15")));
+        etcd.read("KV/Put", put("later"));
+        etcd.read("KV/Compact", CompactionRequest.newBuilder().setRevision(64).setPhysical(true));
+
+        RecoveryReport report = recover(kill().withEarlierLeaf(earlier, "key12"));
+
+        assertThat(report.damage().getFirst().detail()).contains("lacks the write");
+        assertThat(report.keyCount()).isEqualTo(60);
+    }
+
     private RecoveryReport recover(MemberFiles files) throws Exception {
         Path copy = folder.resolve("copy");
         files.write(copy);

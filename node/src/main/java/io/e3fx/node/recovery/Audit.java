@@ -2,6 +2,7 @@ package io.e3fx.node.recovery;
 
 import io.e3fx.node.api.v3.LoggedRequest;
 import io.e3fx.node.v3.ByteString;
+import io.e3fx.node.v3.Compare;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.KeyValue;
 import io.e3fx.node.v3.Keyspace;
@@ -101,7 +102,9 @@ final class Audit {
             return false;
         }
         Stores again = stores.apply(write);
-        return again.revision() > stores.revision() && !again.isUncertain();
+        return !again.isUncertain()
+                && again.store().keyspace().changes(stores.revision() + 1).stream()
+                        .anyMatch(row -> isAfterNewestRevision || !writtenKeys.contains(row.key()));
     }
 
     private boolean hasLease(long id) {
@@ -116,9 +119,16 @@ final class Audit {
                 .anyMatch(put -> put.lease() != V3Lease.NONE
                         && (changedLeases.contains(put.lease())
                                 || (stores.auth().isEnabled() && !isAfterNewestRevision)));
-        return !readsThePast
-                && !dependsOnLease
-                && (isAfterNewestRevision || Requests.keys(request).stream().allMatch(this::isUnchanged));
+        return !readsThePast && !dependsOnLease && (isAfterNewestRevision || sawUnchangedKeys(request));
+    }
+
+    /** A deleted range may have gained keys since, so one older key in it is enough. */
+    private boolean sawUnchangedKeys(V3Request<?> request) {
+        return Requests.compares(request).map(Compare::keys).allMatch(this::isUnchanged)
+                && Requests.puts(request).map(put -> KeyRange.of(put.key())).allMatch(this::isUnchanged)
+                && Requests.keys(request).stream()
+                        .flatMap(keys -> keyspace.range(keys).stream())
+                        .anyMatch(row -> !writtenKeys.contains(row.key()));
     }
 
     private boolean isUnchanged(KeyRange keys) {

@@ -185,7 +185,10 @@ final class GuidedReplay {
                 guard -> !remains.isComplete(guard) && (guard <= revision || hasOlderHoles || startError.isEmpty()));
         boolean mayHaveFailed = Requests.compares(request)
                 .anyMatch(compare -> !keys.has(compare.keys().key()));
-        List<KeyValue> changes = keys.changes(write, rest, hasRevision ? revision : revision - 1);
+        // The request of a lost user must not count as denied.
+        boolean knowsAccounts = !remains.hasDamagedAccounts() && continuesDatabase();
+        Stores context = knowsAccounts ? rest : new Stores(rest.store(), Stores.EMPTY.auth(), false);
+        List<KeyValue> changes = keys.changes(write, context, hasRevision ? revision : revision - 1);
         if (changes.isEmpty()) {
             return;
         }
@@ -224,7 +227,11 @@ final class GuidedReplay {
         return first
                 > evidence.anchors().values().stream()
                         .findFirst()
-                        .orElse(remains.info().revision());
+                        .orElse(continuesDatabase() ? remains.info().revision() : Long.MAX_VALUE);
+    }
+
+    private boolean continuesDatabase() {
+        return remains.info().raftIndex() >= evidence.run().firstIndex() - 1;
     }
 
     long startRevision() {

@@ -84,8 +84,9 @@ public final class Recovery {
 
     private Recovered newest() throws IOException, InterruptedException {
         for (StartingPoint point : points.bestFirst()) {
-            // A database from the leader may be months older than the member's own, damaged one.
-            boolean isBeforeWal = point.run().isEmpty() && database().isEmpty() && !wal.isMissing();
+            // A state from before the WAL may be months old, and only a salvage can apply the WAL across the gap.
+            boolean isBeforeWal =
+                    point.run().isEmpty() && wal.runs().stream().anyMatch(run -> run.firstIndex() > point.index());
             Optional<Salvage> later = isBeforeWal
                     ? salvage(Long.MAX_VALUE).filter(found -> found.lastIndex() > point.index())
                     : Optional.empty();

@@ -44,7 +44,8 @@ final class Remains {
                     leaves.add(row.leaf());
                 })
                 .forEach(hole -> holes.add(hole.first(), hole.last()));
-        info = database.info(versions.isEmpty() ? 0 : versions.getLast().revision());
+        info = withLostAccounts(
+                database.info(versions.isEmpty() ? 0 : versions.getLast().revision()));
         Set<KeyValue> leftovers = Audit.leftovers(rows(), database.finishedCompaction());
         Set<Long> stale = IntStream.range(0, versions.size())
                 .filter(i -> leftovers.contains(versions.get(i).row()))
@@ -63,6 +64,32 @@ final class Remains {
                         i + 1 < versions.size() ? versions.get(i + 1).revision() : version.revision());
             }
         }
+    }
+
+    /** Takes the accounts from the old backup if the database's are damaged. Those that it still has take precedence. */
+    private SnapshotInfo withLostAccounts(SnapshotInfo found) {
+        if (!hasDamagedAccounts() || oldBase.isEmpty()) {
+            return found;
+        }
+        SnapshotInfo.Auth old = oldBase.get().info().auth();
+        SnapshotInfo.Auth left = found.auth();
+        var auth = new SnapshotInfo.Auth(
+                old.isEnabled() || left.isEnabled(),
+                Math.max(old.revision(), left.revision()),
+                Stream.concat(old.users().stream(), left.users().stream()).toList(),
+                Stream.concat(old.roles().stream(), left.roles().stream()).toList());
+        return new SnapshotInfo(
+                found.revision(),
+                found.compactedRevision(),
+                found.leases(),
+                auth,
+                found.raftIndex(),
+                found.raftTerm(),
+                found.clusterVersion());
+    }
+
+    boolean hasDamagedAccounts() {
+        return database.hasDamagedAccounts();
     }
 
     /** The state of the tree, whose revision is that of its last row. */
@@ -93,11 +120,13 @@ final class Remains {
     }
 
     /** Marks the rows whose values differ from those that the WAL has put. */
-    void compareWith(WalIndex wal) {
+    void compareWith(WalIndex wal, long estimatedStart) {
         long covered = WalIndex.firstCovered(wal.anchors(rows())).orElse(Long.MAX_VALUE);
-        versions.replaceAll(version -> version.revision() >= covered && wal.contradicts(version.row())
-                ? version.from(Origin.CORRUPT)
-                : version);
+        versions.replaceAll(version -> {
+            boolean isInWal = version.revision() >= covered
+                    || (version.revision() > estimatedStart && wal.isComparable(version.row()));
+            return isInWal && wal.lacks(version.row()) ? version.from(Origin.CORRUPT) : version;
+        });
         addCorruptToHoles();
     }
 

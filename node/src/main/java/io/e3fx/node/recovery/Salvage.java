@@ -22,6 +22,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -96,18 +97,22 @@ final class Salvage {
     private void replay(WalRun run, long oldestWanted, DoubleConsumer progress)
             throws IOException, InterruptedException {
         WalIndex wal = new WalIndex(run);
-        remains.compareWith(wal);
         var evidence = new GuidedReplay.Evidence(remains, run, wal, wal.anchors(remains.rows()));
-        long first = startRevision(evidence);
+        long first = startRevision(evidence, new TreeMap<>());
         boolean goesBack = Math.max(first, oldestWanted) < remains.info().compactedRevision();
-        GuidedReplay done = new GuidedReplay(evidence, first, goesBack ? remains.sparesAt(first) : new TreeMap<>());
+        NavigableMap<ByteString, KeyValue> spares = goesBack ? remains.sparesAt(first) : new TreeMap<>();
+        // With the spare rows, more deletes find keys, and so make a revision.
+        first = spares.isEmpty() ? first : startRevision(evidence, spares);
+        remains.compareWith(wal, first);
+        GuidedReplay done = new GuidedReplay(evidence, first, spares);
         history = Version.merged(Stream.concat(remains.versions().stream(), done.finish(progress).stream()));
         remains.holes().add(remains.info().revision() + 1, done.appliedRevision());
         replay = Optional.of(done);
     }
 
     /** Finds the revision before the WAL's first entry, by counting back from the first one that is known. */
-    private long startRevision(GuidedReplay.Evidence evidence) throws IOException, InterruptedException {
+    private long startRevision(GuidedReplay.Evidence evidence, NavigableMap<ByteString, KeyValue> spares)
+            throws IOException, InterruptedException {
         Map.Entry<Long, Long> known = Objects.requireNonNullElse(
                 evidence.anchors().firstEntry(), Map.entry(remains.info().raftIndex(), lastRevision()));
         long revision = Math.max(
@@ -116,7 +121,7 @@ final class Salvage {
                         - Math.max(0, known.getKey() + 1 - evidence.run().firstIndex()));
         long error = 1;
         for (int attempt = 0; attempt < MAX_START_ATTEMPTS && error != 0; attempt++) {
-            error = new GuidedReplay(evidence, revision, new TreeMap<>()).measureStart();
+            error = new GuidedReplay(evidence, revision, spares).measureStart();
             revision = Math.max(1, revision + error);
         }
         return revision;
@@ -157,7 +162,12 @@ final class Salvage {
         long previous = 1;
         for (Version version : history) {
             Optional<Version> earlier = Optional.ofNullable(newest.get(version.key()));
-            if (version.revision() > revision || (!isCompacted && isOverruled(version, earlier))) {
+            if (version.revision() > revision) {
+                break;
+            }
+            if (!isCompacted && isOverruled(version, earlier)) {
+                earlier.filter(kept -> !kept.row().value().equals(version.row().value()))
+                        .ifPresent(kept -> doubtful.put(kept.key(), Reason.MAYBE_OUTDATED));
                 continue;
             }
             newest.put(version.key(), version);
@@ -176,12 +186,13 @@ final class Salvage {
         return new Recovered(withRest(Stores.of(rows, state)), doubts(doubtful, revision), caveats(revision));
     }
 
-    /** Whether a guess contradicts the tree where that has lost nothing. */
+    /** Whether a guess contradicts the tree where that has lost nothing. A row from before the WAL is certainly older. */
     private boolean isOverruled(Version version, Optional<Version> earlier) {
         boolean isGuess = version.origin() == Origin.GUESS || version.origin() == Origin.NAME;
         return isGuess
                 && !remains.isLost(version.revision())
-                && earlier.filter(other -> other.origin() != Origin.TREE).isEmpty();
+                && earlier.filter(other -> other.origin() != Origin.TREE || other.revision() < firstRevision())
+                        .isEmpty();
     }
 
     private Optional<Reason> doubt(Version version, Optional<Version> earlier, boolean isCompacted) {
@@ -201,7 +212,8 @@ final class Salvage {
             case WAL -> Optional.of(Reason.MAYBE_NEVER_WRITTEN).filter(_ -> contradictsTree);
             case SPARE -> Optional.of(Reason.MAYBE_OUTDATED).filter(_ -> isPut);
             case GUESS ->
-                Optional.of(Reason.MAYBE_NEVER_WRITTEN).filter(_ -> isPut || remains.isLost(version.revision()));
+                Optional.of(Reason.MAYBE_NEVER_WRITTEN)
+                        .filter(_ -> isPut || contradictsTree || remains.isLost(version.revision()));
             case CORRUPT -> Optional.of(Reason.CORRUPT_VALUE);
         };
     }

@@ -276,7 +276,7 @@ final class StartingPoints implements Closeable {
             return false;
         }
         for (KeyValue row : rows) {
-            if (row.modRevision() >= covered.orElse(Long.MAX_VALUE) && puts.contradicts(row)) {
+            if (row.modRevision() >= covered.orElse(Long.MAX_VALUE) && puts.lacks(row)) {
                 throw new IOException("its value of revision " + row.modRevision() + " is not that of the WAL");
             }
         }

@@ -47,6 +47,7 @@ final class WalIndex {
     private final Map<Long, Boolean> startsWithGrant = new HashMap<>();
 
     private final NavigableSet<Long> authChanges = new TreeSet<>();
+    private boolean hasUnknownRequests;
 
     WalIndex(WalRun run) throws IOException, InterruptedException {
         for (long index = run.firstIndex(); index <= run.lastIndex(); index++) {
@@ -57,6 +58,7 @@ final class WalIndex {
                     startsWithGrant.putIfAbsent(revoke.id(), false);
                 case LoggedRequest.Store(var request, var _) -> add(request, index);
                 case LoggedRequest.Auth _ -> authChanges.add(index);
+                case LoggedRequest.Other other -> hasUnknownRequests |= other == LoggedRequest.Other.UNKNOWN;
                 default -> {}
             }
         }
@@ -120,12 +122,14 @@ final class WalIndex {
         return anchors.values().stream().skip(UNSURE_ANCHORS).findFirst();
     }
 
-    /** Whether the WAL puts a value of the row's length into its key, but never the row's value. */
-    boolean contradicts(KeyValue row) {
-        return isComparable(row) && !entries.containsKey(Put.of(row.key(), row.value()));
+    /** Whether no entry can have put the row. */
+    boolean lacks(KeyValue row) {
+        boolean isDecidable = !hasUnknownRequests && !row.isDeletion() && !keptValues.contains(row.key());
+        return isDecidable && !entries.containsKey(Put.of(row.key(), row.value()));
     }
 
-    private boolean isComparable(KeyValue row) {
+    /** Whether the WAL puts a value of the row's length into its key. */
+    boolean isComparable(KeyValue row) {
         return !row.isDeletion()
                 && !keptValues.contains(row.key())
                 && lengths.getOrDefault(row.key(), Set.of())

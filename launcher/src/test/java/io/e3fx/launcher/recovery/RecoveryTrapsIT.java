@@ -264,7 +264,9 @@ class RecoveryTrapsIT {
                 "KV/DeleteRange",
                 DeleteRangeRequest.newBuilder().setKey(text("key13")).setRangeEnd(text("key15")));
         etcd.read("KV/Put", put("later"));
+        history.observe(etcd, true, true);
         etcd.read("KV/Compact", CompactionRequest.newBuilder().setRevision(64).setPhysical(true));
+        etcd.saveSnapshot("commit.db");
 
         RecoveryReport report = recover(kill().withEarlierLeaf(earlier, "key12"));
 

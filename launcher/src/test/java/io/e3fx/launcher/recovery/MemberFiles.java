@@ -148,6 +148,17 @@ record MemberFiles(byte[] database, NavigableMap<String, byte[]> segments) {
         return new MemberFiles(changed, segments);
     }
 
+    /** Replaces the top branch of the keys with its first or last child, which is a valid but smaller tree. */
+    MemberFiles withSubtree(boolean isLast) {
+        byte[] changed = database.clone();
+        ByteBuffer file = numbers(changed);
+        int root = (int) file.getLong(newerMeta() * pageBytes() + 32) * pageBytes();
+        int bucket = new String(database, StandardCharsets.ISO_8859_1).indexOf("key", root) + "key".length();
+        int top = (int) file.getLong(bucket) * pageBytes();
+        file.putLong(bucket, file.getLong(top + 16 * (isLast ? file.getShort(top + 10) : 1) + Long.BYTES));
+        return new MemberFiles(changed, segments);
+    }
+
     MemberFiles withoutLastTenth() {
         return new MemberFiles(Arrays.copyOf(database, usedBytes() / 10 * 9), segments);
     }

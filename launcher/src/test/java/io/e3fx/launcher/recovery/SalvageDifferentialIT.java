@@ -148,6 +148,8 @@ class SalvageDifferentialIT {
         assertThat(check("both meta pages", judge.recover(files.withoutMetaPages()))
                         .errors())
                 .isZero();
+        check("the top branch replaced", judge.recover(files.withSubtree(false)));
+        check("the top branch replaced", judge.recover(files.withSubtree(true)));
         files.withEmptyRoot().write(etcd.directory(0));
         etcd.failToStart();
         etcd.failToStart();

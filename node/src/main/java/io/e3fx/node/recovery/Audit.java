@@ -83,7 +83,7 @@ final class Audit {
 
     private boolean isLost(LoggedRequest.Store write) {
         V3Request<?> request = write.request();
-        isAfterNewestRevision &= !newestRows.stream().allMatch(row -> HistoryCheck.mayWrite(request, row, keyspace));
+        isAfterNewestRevision &= !mayPrecedeNewestRevision(request);
         Requests.puts(request)
                 .filter(put -> keyspace.get(put.key())
                         .filter(row -> HistoryCheck.mayWrite(put, row, keyspace))
@@ -105,6 +105,23 @@ final class Audit {
         return !again.isUncertain()
                 && again.store().keyspace().changes(stores.revision() + 1).stream()
                         .anyMatch(row -> isAfterNewestRevision || !writtenKeys.contains(row.key()));
+    }
+
+    /** If the newest revision has no rows, it is the compacted one, and was made before the request that compacted it. */
+    private boolean mayPrecedeNewestRevision(V3Request<?> request) {
+        if (newestRows.isEmpty()) {
+            return request instanceof V3Request.Compact(long revision) && revision == stores.revision();
+        }
+        return newestRows.stream().allMatch(row -> HistoryCheck.mayWrite(request, row, keyspace));
+    }
+
+    /** Whether a key was updated after the compaction, but lacks the version that the compaction must have kept. */
+    static boolean lacksKeptVersion(Keyspace keyspace) {
+        long compacted = keyspace.compactedRevision();
+        return keyspace.changes(compacted + 1).stream()
+                .filter(row -> !row.isDeletion() && row.createRevision() <= compacted)
+                .anyMatch(
+                        row -> keyspace.range(KeyRange.of(row.key()), compacted).isEmpty());
     }
 
     private boolean hasLease(long id) {

@@ -87,6 +87,9 @@ record StartingPoint(
         }
         Stores stores = Stores.of(rows, file.get().info());
         requireEveryRevision(stores.store().keyspace());
+        if (source != Source.BASE && Audit.lacksKeptVersion(stores.store().keyspace())) {
+            throw new IOException("it lacks rows that its last compaction has kept");
+        }
         for (AlarmMember stored : file.get().alarms()) {
             for (var alarm : LoggedRequest.alarm(stored).stream().toList()) {
                 stores = stores.apply(new LoggedRequest.AlarmChange(alarm, true));

@@ -73,29 +73,28 @@ final class TabConnection implements V3Connection {
     }
 
     @Override
-    public List<String> endpoints(boolean isCluster) {
+    public List<Target> endpoints(boolean isCluster) {
         if (isCluster && cluster.members().isEmpty()) {
             throw new IllegalArgumentException(text("noMembers"));
         }
         return isCluster
                 ? cluster.members().stream()
-                        .map(one -> one.clientUrl()
-                                .map(url -> new Endpoint(url).toString())
-                                .orElse(one.name()))
+                        .map(one -> new Target(
+                                one.clientUrl().map(Object::toString).orElse(one.name()), Optional.of(one.id())))
                         .toList()
-                : entered.stream().map(Endpoint::toString).toList();
+                : entered.stream().map(url -> new Target(url.toString())).toList();
     }
 
     @Override
-    public <A extends Message> A send(Optional<String> endpoint, V3Method<A> method, Message request)
+    public <A extends Message> A send(Optional<Target> endpoint, V3Method<A> method, Message request)
             throws EtcdException, InterruptedException {
         requireApproved(method, request);
         if (endpoint.isPresent()) {
             Endpoint member = addresses(entered, cluster).stream()
-                    .filter(own -> own.toString().equals(endpoint.get()))
+                    .filter(own -> own.toString().equals(endpoint.get().url()))
                     .findFirst()
                     .orElseThrow(() -> new ClientException(EtcdException.Reason.UNREACHABLE, text("noAddress")));
-            return calls.via(member).call(method, request).value();
+            return calls.via(endpoint.get().at(member)).call(method, request).value();
         }
         try {
             A response = sender.send(method, request).value();

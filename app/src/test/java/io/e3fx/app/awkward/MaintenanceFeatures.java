@@ -30,7 +30,7 @@ import java.util.Optional;
  */
 final class MaintenanceFeatures {
 
-    private static final ClusterMaintenance.Monitor UNWATCHED = new ClusterMaintenance.Monitor() {
+    static final ClusterMaintenance.Monitor UNWATCHED = new ClusterMaintenance.Monitor() {
         @Override
         public boolean isCancelled() {
             return false;

@@ -317,8 +317,7 @@ final class ReadFeatures {
         assertThat(columns)
                 .extracting(MemberComparisonDriver.Column::member)
                 .containsExactlyInAnyOrderElementsOf(cell.cluster().members().stream()
-                        .filter(member ->
-                                member.isRunning() && cell.fixture().endpoints().contains(member.endpoint()))
+                        .filter(member -> member.isRunning() && cell.fixture().reaches(member))
                         .map(TestMember::name)
                         .toList());
         assertThat(columns)

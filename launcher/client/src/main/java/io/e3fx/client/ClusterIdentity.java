@@ -28,6 +28,8 @@ public final class ClusterIdentity {
      */
     static final Duration VERIFICATION_TTL = Duration.ofMillis(100);
 
+    public static final String ID_MISMATCH = "cluster ID mismatch";
+
     /** A member reported a lower index than the cluster had reported before. */
     public record Rollback(long fromIndex, long toIndex) {}
 
@@ -96,7 +98,7 @@ public final class ClusterIdentity {
     }
 
     public boolean hasDiverged(Endpoint member) {
-        return diverged.contains(member);
+        return diverged.contains(member) || diverged.contains(member.toAnyMember());
     }
 
     /** Whether this member was verified recently enough to receive a write without another quorum check. */
@@ -127,13 +129,13 @@ public final class ClusterIdentity {
             Endpoint member, Optional<String> reportedId, OptionalLong index, long minIndex)
             throws OtherClusterException {
         if (reportedId.isPresent() && id.isPresent() && !reportedId.equals(id)) {
-            throw new OtherClusterException("cluster ID mismatch: got " + reportedId.get() + ", expected " + id.get());
+            throw new OtherClusterException(ID_MISMATCH + ": got " + reportedId.get() + ", expected " + id.get());
         }
         if (index.isPresent() && index.getAsLong() < minIndex) {
             rollbacks.putIfAbsent(member, new Rollback(minIndex, index.getAsLong()));
             verifiedNanos.remove(member);
         }
-        if (isRetired || rollbacks.containsKey(member)) {
+        if (isRetired || rollbacks.containsKey(member) || rollbacks.containsKey(member.toAnyMember())) {
             Rollback rollback =
                     rollbacks.getOrDefault(member, rollbacks.firstEntry().getValue());
             throw new OtherClusterException(

@@ -3,6 +3,7 @@ package io.e3fx.testkit;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Routing;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.V3AuthChange;
@@ -49,6 +50,14 @@ public enum AwkwardCluster {
         @Override
         void arrange(Fixture fixture) {
             fixture.addTwin();
+        }
+    },
+
+    /** The only address is a round-robin load balancer, whose URL all members advertise. */
+    BEHIND_LOAD_BALANCER(3) {
+        @Override
+        void arrange(Fixture fixture) {
+            fixture.balancer = Optional.of(fixture.kit.balance(fixture.cluster, Routing.PER_CONNECTION));
         }
     },
 
@@ -182,6 +191,7 @@ public enum AwkwardCluster {
         private final List<KeyRange> permitted = new ArrayList<>();
         private final List<Runnable> lateFaults = new ArrayList<>();
         private Optional<Credentials> user = Optional.empty();
+        private Optional<Balancer> balancer = Optional.empty();
         private Optional<TestCluster> twin = Optional.empty();
 
         private Fixture(TestKit kit, TestCluster cluster) {
@@ -201,7 +211,13 @@ public enum AwkwardCluster {
 
         /** The addresses that the user enters. */
         public List<Endpoint> endpoints() {
-            return endpointMembers.stream().map(TestMember::endpoint).toList();
+            return balancer.map(only -> List.of(only.endpoint()))
+                    .orElse(endpointMembers.stream().map(TestMember::endpoint).toList());
+        }
+
+        /** Whether an address that the user enters leads to the member. */
+        public boolean reaches(TestMember member) {
+            return endpointMembers.contains(member);
         }
 
         /** Returns the restricted user's credentials, or empty if authentication is disabled. */

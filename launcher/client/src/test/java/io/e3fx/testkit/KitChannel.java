@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ final class KitChannel implements HttpChannel, GrpcChannel {
     private final TestKit kit;
     private final boolean isIntercepted;
     private final Set<Roundtrip> open = ConcurrentHashMap.newKeySet();
+    private final Map<Endpoint, KitConnection> pool = new HashMap<>();
     private volatile boolean isClosed;
 
     KitChannel(TestKit kit, boolean isIntercepted) {
@@ -40,7 +42,7 @@ final class KitChannel implements HttpChannel, GrpcChannel {
     public HttpChannel.Head send(
             HttpChannel.Message request, Duration timeout, Flow.Subscriber<List<ByteBuffer>> responseBody)
             throws IOException, InterruptedException {
-        TestMember member = connect(request.endpoint());
+        TestMember member = pooled(request.endpoint()).receiver();
         String body = request.body().orElse("");
         StringBuilder text = new StringBuilder("%s %s HTTP/1.1\r\nHost: %s\r\nContent-Length: %d\r\n"
                 .formatted(
@@ -57,16 +59,65 @@ final class KitChannel implements HttpChannel, GrpcChannel {
 
     @Override
     public GrpcChannel.Call open(GrpcChannel.Start start, Duration timeout) throws IOException, InterruptedException {
-        KitCall call = new KitCall(connect(start.endpoint()), start);
-        call.roundtrip.awaitHead(kit.clock(), timeout);
-        return call;
+        return pooled(start.endpoint()).open(start, timeout);
     }
 
-    private TestMember connect(Endpoint endpoint) throws NotSentException, InterruptedException {
+    private synchronized KitConnection pooled(Endpoint endpoint) throws NotSentException, InterruptedException {
+        requireNoInterrupt();
+        KitConnection known = pool.get(endpoint.toAnyMember());
+        KitConnection used = known != null && known.isOpen() ? known : connect(endpoint, Duration.ZERO);
+        pool.put(endpoint.toAnyMember(), used);
+        return used;
+    }
+
+    @Override
+    public KitConnection connect(Endpoint endpoint, Duration timeout) throws NotSentException {
+        return new KitConnection(endpoint, kit.listeningAt(endpoint).orElseThrow(Roundtrip::refused));
+    }
+
+    final class KitConnection implements GrpcChannel.Connection {
+        private final Endpoint endpoint;
+        private final TestMember member;
+        private final int disconnectCount;
+
+        KitConnection(Endpoint endpoint, TestMember member) {
+            this.endpoint = endpoint;
+            this.member = member;
+            this.disconnectCount = member.disconnectCount();
+        }
+
+        TestMember receiver() throws NotSentException, InterruptedException {
+            requireNoInterrupt();
+            if (!isOpen()) {
+                throw Roundtrip.refused();
+            }
+            return kit.balancerAt(endpoint)
+                    .filter(Balancer::selectsPerRequest)
+                    .flatMap(Balancer::next)
+                    .orElse(member);
+        }
+
+        @Override
+        public GrpcChannel.Call open(GrpcChannel.Start start, Duration timeout)
+                throws IOException, InterruptedException {
+            KitCall call = new KitCall(receiver(), start);
+            call.roundtrip.awaitHead(kit.clock(), timeout);
+            return call;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return !isClosed && member.isRunning() && disconnectCount == member.disconnectCount();
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private static void requireNoInterrupt() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        return kit.listeningAt(endpoint).filter(_ -> !isClosed).orElseThrow(Roundtrip::refused);
     }
 
     private Roundtrip begin(SentRequest request, Flow.Subscriber<List<ByteBuffer>> responseBody) {

@@ -5,11 +5,14 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.HttpChannel;
+import io.e3fx.client.transport.Routing;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -22,6 +25,7 @@ public final class TestKit implements AutoCloseable {
 
     private final VirtualScheduler clock = new VirtualScheduler();
     private final List<TestCluster> clusters = new CopyOnWriteArrayList<>();
+    private final Map<Endpoint, Balancer> balancers = new ConcurrentHashMap<>();
     private final Environment environment = new Environment(clock, Optional.of(new KitNetwork(true)));
 
     /**
@@ -70,7 +74,23 @@ public final class TestKit implements AutoCloseable {
         return ClientOptions.defaults().withEnvironment(new Environment(clock, Optional.of(new KitNetwork(false))));
     }
 
+    /** Puts a load balancer in front of the cluster, and makes all members advertise its URL. */
+    public Balancer balance(TestCluster cluster, Routing routing) {
+        Balancer balancer = new Balancer(freeEndpoint(), cluster.members(), routing);
+        balancers.put(balancer.endpoint(), balancer);
+        cluster.members().forEach(member -> member.advertise(balancer.endpoint().toString()));
+        return balancer;
+    }
+
+    Optional<Balancer> balancerAt(Endpoint endpoint) {
+        return Optional.ofNullable(balancers.get(endpoint.toAnyMember()));
+    }
+
+    /** Returns the member that a new connection reaches. */
     Optional<TestMember> listeningAt(Endpoint endpoint) {
+        if (balancerAt(endpoint).isPresent()) {
+            return balancerAt(endpoint).flatMap(Balancer::next);
+        }
         String url = endpoint.toString().replace("//localhost:", "//127.0.0.1:");
         return members()
                 .filter(member ->

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** A member of a {@link TestCluster}: the real APIs and state machine, without Raft, a disk or a port. Thread-safe. */
@@ -37,6 +38,7 @@ public final class TestMember {
     private final ReplicatedLog.Replica replica;
     private final MemberCounters stats;
     private final Set<Roundtrip> open = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger disconnects = new AtomicInteger();
     private volatile Endpoint endpoint;
     private volatile InMemoryServer server;
     private volatile Hold frozen = Hold.released();
@@ -120,6 +122,7 @@ public final class TestMember {
 
     /** Closes the open client connections. Clients can reconnect. */
     public void disconnectClients() {
+        disconnects.incrementAndGet();
         List.copyOf(open).forEach(Roundtrip::abort);
     }
 
@@ -178,6 +181,10 @@ public final class TestMember {
                 && Stream.of(this, peer).allMatch(member -> member.replica.link() != ReplicatedLog.Link.DISCONNECTED)) {
             stats.metrics().peers().succeeded(peer.id.text(), Duration.ofMillis(1));
         }
+    }
+
+    int disconnectCount() {
+        return disconnects.get();
     }
 
     TestCluster cluster() {

@@ -6,6 +6,7 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.maintenance.Maintenance.KeysHash;
 import io.e3fx.client.members.MaintenanceMembers;
+import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
@@ -31,6 +32,10 @@ public record ConsistencyCheck(Maintenance maintenance, ObservedCluster cluster)
 
     private Finding compare() throws EtcdException, InterruptedException {
         List<ObservedMember> members = new MaintenanceMembers(cluster).ready();
+        boolean isProxied = members.stream().anyMatch(member -> member.route().kind() == MemberRoute.Kind.PROXIED);
+        if (isProxied) {
+            return new Finding.Unchecked(Finding.Check.PROXIED_HASHES, List.of());
+        }
         OptionalLong current = members.size() < 2 ? OptionalLong.empty() : maintenance.revision();
         if (current.isEmpty()) {
             return new Finding.Unchecked(Finding.Check.CONSISTENCY, List.of());
@@ -38,7 +43,7 @@ public record ConsistencyCheck(Maintenance maintenance, ObservedCluster cluster)
         long revision = Math.max(current.getAsLong(), cluster.etcdIndex().orElse(0));
         Map<Optional<KeysHash>, List<String>> groups = new LinkedHashMap<>();
         for (ObservedMember member : members) {
-            Optional<KeysHash> hash = hash(new Endpoint(member.clientUrl().orElseThrow()), revision);
+            Optional<KeysHash> hash = hash(member.target(), revision);
             groups.computeIfAbsent(hash, _ -> new ArrayList<>()).add(member.name());
         }
         List<KeysHash> hashes =

@@ -12,6 +12,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.usage.Space;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ public final class FactsReader {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long MAX_METRICS_BYTES = 4 << 20;
     private static final String METRICS = "/metrics";
+    private static final int MAX_SHARED_SCRAPES = 10;
+    private static final Duration MAX_UNCLAIMED_AGE = Duration.ofSeconds(1);
     private static final Pattern ALARM = Pattern.compile("\"reason\":\"ALARM (\\w+)\"");
     private static final Pattern HEALTHY = Pattern.compile("\"health\":\"true\"");
 
@@ -37,6 +40,8 @@ public final class FactsReader {
 
     /** Maps each member's client URL to the URL that last served its metrics. */
     private final Map<Endpoint, Endpoint> sources = new ConcurrentHashMap<>();
+
+    private final Map<String, Scrape> unclaimed = new ConcurrentHashMap<>();
 
     /**
      * Creates a reader.
@@ -87,7 +92,7 @@ public final class FactsReader {
      * returns the scrape of the member's client URL. Behind a proxy, that scrape may come from another member.
      */
     private Optional<Scrape> scrape(ObservedMember member) throws InterruptedException {
-        Endpoint client = new Endpoint(member.clientUrl().orElseThrow());
+        Endpoint client = member.address();
         Set<Endpoint> candidates = new LinkedHashSet<>();
         Optional.ofNullable(sources.get(client)).ifPresent(candidates::add);
         metricsUrl.ifPresent(url ->
@@ -95,8 +100,7 @@ public final class FactsReader {
         candidates.add(client);
         Optional<Scrape> proxied = Optional.empty();
         for (Endpoint source : candidates) {
-            Optional<Scrape> scrape = get(source, METRICS, TIMEOUT)
-                    .map(text -> Scrape.parse(text, options.scheduler().instant()));
+            Optional<Scrape> scrape = member.route().kind().isShared() ? scrapeShared(source, member) : scrape(source);
             if (scrape.isPresent() && isFrom(member, scrape.get())) {
                 sources.put(client, source);
                 return scrape;
@@ -104,6 +108,26 @@ public final class FactsReader {
             proxied = source.equals(client) ? scrape : proxied;
         }
         return proxied;
+    }
+
+    private Optional<Scrape> scrape(Endpoint source) throws InterruptedException {
+        return get(source, METRICS, TIMEOUT)
+                .map(text -> Scrape.parse(text, options.scheduler().instant()));
+    }
+
+    /** Reads until a load balancer selects the member. What it reads from other members is kept for their turn. */
+    private Optional<Scrape> scrapeShared(Endpoint source, ObservedMember member) throws InterruptedException {
+        Instant oldest = options.scheduler().instant().minus(MAX_UNCLAIMED_AGE);
+        unclaimed.values().removeIf(scrape -> scrape.at().isBefore(oldest));
+        for (int i = 0; i < MAX_SHARED_SCRAPES && !unclaimed.containsKey(member.id()); i++) {
+            Optional<Scrape> scrape = scrape(source);
+            Optional<String> id = scrape.flatMap(Scrape::memberId);
+            if (id.isEmpty()) {
+                return scrape;
+            }
+            unclaimed.put(id.get(), scrape.orElseThrow());
+        }
+        return Optional.ofNullable(unclaimed.remove(member.id()));
     }
 
     private static boolean isFrom(ObservedMember member, Scrape scrape) {

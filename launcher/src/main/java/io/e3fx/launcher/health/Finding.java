@@ -41,7 +41,7 @@ public sealed interface Finding {
                 || this instanceof Isolated
                 || (this instanceof Impaired impaired && impaired.cause() == KnownCause.ISOLATED);
         return switch (check) {
-            case CLUSTER -> this instanceof DifferentClusters;
+            case CLUSTER -> this instanceof DifferentClusters || this instanceof Replaced;
             case LEADER -> lacksLeader || this instanceof SeveralLeaders;
             case READS -> lacksLeader || this instanceof ReadsFail;
             case COMMITS -> this instanceof NoQuorum || this instanceof CommitsFail;
@@ -114,17 +114,31 @@ public sealed interface Finding {
     /** These members do not respond, and nothing suggests that they are running. */
     record Down(List<String> members) implements Finding {}
 
+    /** These members have left the cluster, and another cluster accepts their clients' requests. */
+    record Replaced(List<String> members) implements Finding {
+        @Override
+        public Severity severity() {
+            return Severity.CRITICAL;
+        }
+    }
+
     /**
      * These members cannot be reached from this computer, all for the same reason.
      *
      * @param advertised their client URLs
      * @param areRunning whether their peers report all of them as connected
+     * @param isSuspect whether one of them has responded before, or a peer reports it as disconnected
      */
-    record Unreachable(List<String> members, MemberRoute.Kind route, List<String> advertised, boolean areRunning)
+    record Unreachable(
+            List<String> members,
+            MemberRoute.Kind route,
+            List<String> advertised,
+            boolean areRunning,
+            boolean isSuspect)
             implements Finding {
         @Override
         public Severity severity() {
-            return areRunning ? Severity.UNCHECKED : Severity.WARNING;
+            return isSuspect ? Severity.WARNING : Severity.UNCHECKED;
         }
     }
 
@@ -208,6 +222,10 @@ public sealed interface Finding {
         LEADER,
         /** Entered addresses do not respond, so they may belong to any cluster. */
         ADDRESSES,
+        /** Reads could not be checked at each member, because a proxy selects a member for each request. */
+        PROXIED,
+        /** Hashes were not requested, for the same reason. */
+        PROXIED_HASHES,
         /** Database sizes could not be checked. */
         STATUS,
         QUOTA,

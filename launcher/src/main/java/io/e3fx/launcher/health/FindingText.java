@@ -56,10 +56,11 @@ public record FindingText(String cause, Finding finding, String title, String re
                         Sizes.text(full.quotaBytes()),
                         Sizes.text(full.bytesInUse()));
             case Finding.Impaired(String member, KnownCause cause) -> words.of("impaired." + cause, member);
+            case Finding.Replaced(var members) -> words.of("replaced", list(members));
             case Finding.Down(var members) -> words.of("down", list(members));
-            case Finding.Unreachable(var members, var route, var advertised, boolean areRunning) ->
+            case Finding.Unreachable(var members, var route, var advertised, boolean areRunning, var _) ->
                 words.of(
-                        "unreachable." + route,
+                        "unreachable." + (route.isShared() ? "SHARED" : route),
                         list(members),
                         list(advertised),
                         texts.get(areRunning ? "health.unreachable.running" : "health.unreachable.unknown"));

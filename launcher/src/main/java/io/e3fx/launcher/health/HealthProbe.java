@@ -164,7 +164,7 @@ public final class HealthProbe {
     private List<Endpoint> addresses(ObservedCluster cluster) {
         Stream<Endpoint> voters = cluster.voters().stream()
                 .filter(member -> member.observedState().isUp())
-                .map(HealthProbe::address);
+                .map(ObservedMember::address);
         return Stream.concat(entered.stream(), voters).distinct().toList();
     }
 
@@ -197,7 +197,7 @@ public final class HealthProbe {
                 .filter(member -> isV3 && member.observedState().isUp())
                 .max(Comparator.comparing((ObservedMember member) ->
                                 member.observedState().isConnected())
-                        .thenComparing(member -> !before.readFailures().containsKey(address(member)))
+                        .thenComparing(member -> !before.readFailures().containsKey(member.address()))
                         .thenComparing(ObservedMember::isLeader));
     }
 
@@ -213,7 +213,7 @@ public final class HealthProbe {
      * the alarms from {@code /health} and proposes an empty transaction.
      */
     private Proposal propose(ObservedMember member, Evidence before, Instant start) throws InterruptedException {
-        V3Client client = (V3Client) surveyor.at(address(member));
+        V3Client client = (V3Client) surveyor.at(member.address());
         Optional<Maintenance.Errors> errors = Optional.empty();
         try {
             try {
@@ -222,7 +222,7 @@ public final class HealthProbe {
                 if (!isNotAllowed(failure) || failure.needsLogin()) {
                     throw failure;
                 }
-                errors = facts.alarms(address(member));
+                errors = facts.alarms(member.address());
                 client.commitNoOp();
             }
             return new Proposal(Optional.of(start), Optional.empty(), errors);
@@ -240,9 +240,5 @@ public final class HealthProbe {
 
     private static boolean isNotAllowed(EtcdException failure) {
         return failure.is(Reason.PERMISSION_DENIED) || failure.is(Reason.READ_ONLY) || failure.is(Reason.NOT_ETCD);
-    }
-
-    static Endpoint address(ObservedMember member) {
-        return new Endpoint(member.clientUrl().orElseThrow());
     }
 }

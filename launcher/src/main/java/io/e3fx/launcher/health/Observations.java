@@ -143,11 +143,20 @@ public record Observations(
     }
 
     private Stream<Finding> members() {
+        Predicate<ObservedMember> isReplaced = member -> member.route().report() == MemberRoute.Report.REPLACED;
         return Stream.of(
                         causes.entrySet().stream()
                                 .<Finding>map(known -> new Finding.Impaired(known.getKey(), known.getValue())),
+                        findingIfAny(unexplained(isReplaced), Finding.Replaced::new),
                         findingIfAny(
-                                unexplained(member -> member.observedState() == ObservedState.DOWN), Finding.Down::new),
+                                unexplained(isReplaced
+                                        .negate()
+                                        .and(member -> member.observedState() == ObservedState.DOWN)),
+                                Finding.Down::new),
+                        findingIfAny(
+                                names(member -> member.observedState().isUp()
+                                        && member.route().kind() == MemberRoute.Kind.PROXIED),
+                                members -> new Finding.Unchecked(Finding.Check.PROXIED, members)),
                         findingIfAny(unexplained(ObservedMember::isUnresponsive), Finding.Unresponsive::new),
                         Stream.of(MemberRoute.Kind.values()).flatMap(this::unreachable),
                         advertisedUrlsUnreachable(),
@@ -179,8 +188,13 @@ public record Observations(
         boolean areRunning = names(applies.and(member -> member.clientUrl().isPresent()
                         || !member.route().report().isRunning()))
                 .isEmpty();
+        boolean isSuspect = cluster.members().stream()
+                .filter(applies)
+                .anyMatch(member ->
+                        member.clientUrl().isPresent() || member.route().report() == MemberRoute.Report.DISCONNECTED);
         return findingIfAny(
-                names(applies), members -> new Finding.Unreachable(members, route, advertised(applies), areRunning));
+                names(applies),
+                members -> new Finding.Unreachable(members, route, advertised(applies), areRunning, isSuspect));
     }
 
     private Stream<Finding> advertisedUrlsUnreachable() {

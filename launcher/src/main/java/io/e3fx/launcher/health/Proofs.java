@@ -175,7 +175,7 @@ record Proofs(ObservedCluster cluster, HealthHistory history, Evidence evidence,
 
     private Optional<Visit> visit(ObservedMember member) {
         return survey().visits().stream()
-                .filter(visit -> visit.address().equals(HealthProbe.address(member)))
+                .filter(visit -> cluster.at(visit.address()).equals(Optional.of(member)))
                 .findFirst();
     }
 

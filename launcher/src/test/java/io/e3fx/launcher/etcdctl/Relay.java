@@ -24,7 +24,8 @@ public final class Relay implements AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final ServerSocket front;
-    private final int serverPort;
+    private volatile int[] serverPorts;
+    private int turn;
     private final Set<Integer> clientPorts = ConcurrentHashMap.newKeySet();
     private volatile AtomicBoolean hasWatch = new AtomicBoolean();
     private final AtomicLong responseBytes = new AtomicLong();
@@ -33,10 +34,16 @@ public final class Relay implements AutoCloseable {
     private volatile boolean discardsRequests;
     private volatile Predicate<String> discardsResponsesTo = _ -> false;
 
-    public Relay(int serverPort) throws IOException {
+    /** With several ports, the relay is a round-robin load balancer. */
+    public Relay(int... serverPorts) throws IOException {
         this.front = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        this.serverPort = serverPort;
+        this.serverPorts = serverPorts.clone();
         Thread.ofVirtual().start(this::accept);
+    }
+
+    /** Sends new connections to these ports. */
+    public void use(int... ports) {
+        serverPorts = ports.clone();
     }
 
     public int port() {
@@ -122,7 +129,7 @@ public final class Relay implements AutoCloseable {
 
     private Socket connect(Socket client) throws IOException {
         try {
-            return new Socket(InetAddress.getLoopbackAddress(), serverPort);
+            return new Socket(InetAddress.getLoopbackAddress(), serverPorts[turn++ % serverPorts.length]);
         } catch (IOException e) {
             client.close();
             throw e;

@@ -9,9 +9,10 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
-import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
@@ -105,6 +106,9 @@ final class MemberComparisonViewModel {
         if (!member.observedState().isUp()) {
             throw new ClientException(Reason.UNREACHABLE, member.name());
         }
-        return Polling.read(() -> reads.read(new Endpoint(member.clientUrl().orElseThrow()), wanted));
+        if (member.route().kind() == MemberRoute.Kind.PROXIED) {
+            throw new ClientException(Reason.UNREACHABLE, FailureText.PER_REQUEST_PROXY);
+        }
+        return Polling.read(() -> reads.read(member.target(), wanted));
     }
 }

@@ -3,7 +3,6 @@ package io.e3fx.app.cluster.usage;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.members.ObservedCluster;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.launcher.usage.Usage;
 import java.time.Duration;
@@ -67,9 +66,8 @@ final class StorageViewModel {
                 .filter(member ->
                         member.status().isPresent() && member.clientUrl().isPresent())
                 .findFirst()
-                .map(member -> scanned.withStatus(
-                        Endpoint.parse(member.clientUrl().orElseThrow().toString()),
-                        member.status().orElseThrow()))
+                .map(member ->
+                        scanned.withStatus(member.address(), member.status().orElseThrow()))
                 .orElse(scanned);
     }
 

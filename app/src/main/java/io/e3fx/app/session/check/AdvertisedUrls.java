@@ -25,7 +25,8 @@ final class AdvertisedUrls {
                 access.enteredAddresses(),
                 access.scheduler(),
                 new MemberPoller(client, access.scheduler())::poll,
-                (_, _) -> TwinCheck.Verdict.PLAUSIBLE);
+                (_, _) -> TwinCheck.Verdict.PLAUSIBLE,
+                client::routing);
     }
 
     /**

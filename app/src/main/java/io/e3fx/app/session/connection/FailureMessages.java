@@ -64,6 +64,12 @@ public final class FailureMessages implements Function<EtcdException, String> {
         if (details.contains(FailureText.EMPTY_ISSUER)) {
             return texts.get("check.emptyIssuer");
         }
+        if (details.contains(FailureText.PER_REQUEST_PROXY)) {
+            return texts.get("problem.perRequestProxy");
+        }
+        if (details.contains(FailureText.OTHER_MEMBER)) {
+            return texts.get("problem.otherMember");
+        }
         Matcher reason = V3_MESSAGE.matcher(details);
         String message = reason.find() ? reason.group() : "";
         return NextStep.of(message)

@@ -8,7 +8,6 @@ import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.files.SaveTarget;
 import io.e3fx.launcher.health.ConsistencyCheck;
 import io.e3fx.launcher.health.Finding;
@@ -127,7 +126,7 @@ public final class ClusterMaintenance {
             return new Outcome.Unreachable(members.skipped());
         }
         return run(() -> {
-            maintenance.moveLeader(endpoint(cluster.leader().orElseThrow()), next.id());
+            maintenance.moveLeader(cluster.leader().orElseThrow().target(), next.id());
             return new Outcome.Done();
         });
     }
@@ -186,10 +185,5 @@ public final class ClusterMaintenance {
             Thread.currentThread().interrupt();
             return new Outcome.Cancelled();
         }
-    }
-
-    /** Returns the member's endpoint, which is always known for a member that is up. */
-    static Endpoint endpoint(ObservedMember member) {
-        return new Endpoint(member.clientUrl().orElseThrow());
     }
 }

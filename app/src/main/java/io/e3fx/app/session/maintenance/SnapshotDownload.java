@@ -1,7 +1,5 @@
 package io.e3fx.app.session.maintenance;
 
-import static io.e3fx.app.session.maintenance.ClusterMaintenance.endpoint;
-
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Monitor;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
 import io.e3fx.client.EtcdException;
@@ -36,7 +34,7 @@ record SnapshotDownload(Maintenance maintenance, SaveTarget file, Monitor monito
             }
             try {
                 if (required.isPresent()) {
-                    maintenance.catchUp(endpoint(member));
+                    maintenance.catchUp(member.target());
                 }
                 result = save(member, required);
                 if (!(result instanceof Outcome.Outdated)) {
@@ -71,7 +69,7 @@ record SnapshotDownload(Maintenance maintenance, SaveTarget file, Monitor monito
             throws EtcdException, IOException, InterruptedException {
         Path unverified = file.temporary();
         try {
-            SnapshotCopy copy = SnapshotCopy.download(maintenance, endpoint(member), unverified, fraction -> {
+            SnapshotCopy copy = SnapshotCopy.download(maintenance, member.target(), unverified, fraction -> {
                 monitor.onProgress(member.name(), fraction);
                 return !monitor.isCancelled();
             });

@@ -1,7 +1,5 @@
 package io.e3fx.app.session.maintenance;
 
-import static io.e3fx.app.session.maintenance.ClusterMaintenance.endpoint;
-
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Monitor;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Quotas;
@@ -48,10 +46,10 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
 
     static Defragmented defragment(Maintenance maintenance, ObservedMember member)
             throws EtcdException, InterruptedException {
-        long before = maintenance.status(endpoint(member)).bytes();
-        maintenance.defragment(endpoint(member));
+        long before = maintenance.status(member.target()).bytes();
+        maintenance.defragment(member.target());
         return new Defragmented(
-                member.name(), before, maintenance.status(endpoint(member)).bytes());
+                member.name(), before, maintenance.status(member.target()).bytes());
     }
 
     /**
@@ -60,7 +58,7 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
      */
     private void compact(ObservedMember member, long revision) throws EtcdException, InterruptedException {
         try {
-            maintenance.compactPhysically(endpoint(member), revision);
+            maintenance.compactPhysically(member.target(), revision);
         } catch (RejectedException rejected) {
             if (!rejected.is(Reason.COMPACTED)) {
                 throw rejected;
@@ -72,7 +70,7 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
         Set<Alarm> alarms = new LinkedHashSet<>();
         boolean isQuotaKnown = true;
         for (ObservedMember member : members) {
-            Maintenance.Status status = maintenance.status(endpoint(member));
+            Maintenance.Status status = maintenance.status(member.target());
             OptionalLong quota = quotas.read(member);
             if (quota.isPresent() && status.bytes() >= quota.getAsLong()) {
                 return new ClusterMaintenance.Outcome.OverQuota(member.name(), status.bytes(), quota.getAsLong());

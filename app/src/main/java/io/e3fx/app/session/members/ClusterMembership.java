@@ -7,7 +7,6 @@ import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberChange;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
@@ -88,7 +87,7 @@ public final class ClusterMembership {
                 return new Outcome.NotSent(current);
             }
         }
-        V3Client receiver = client.via(endpoint(plan.receivers().getFirst()));
+        V3Client receiver = client.via(plan.receivers().getFirst().target());
         // The polled member list may be stale, so read it again from the member that will receive the change. That
         // member is up to date, because it has just served a linearizable read.
         if (!hasSameRoles(cluster, receiver.members().value()) || isCancelled.getAsBoolean()) {
@@ -125,7 +124,7 @@ public final class ClusterMembership {
      */
     private Optional<String> idIfStalled(ObservedMember member) throws InterruptedException {
         try {
-            var _ = pollClient.via(endpoint(member)).confirm();
+            var _ = pollClient.via(member.target()).confirm();
             return Optional.empty();
         } catch (EtcdException failure) {
             // A rejection proves that the member is not stalled. etcd rejects a read for missing permissions or a
@@ -147,9 +146,5 @@ public final class ClusterMembership {
             }
         }
         return Optional.empty();
-    }
-
-    static Endpoint endpoint(ObservedMember member) {
-        return new Endpoint(member.clientUrl().orElseThrow());
     }
 }

@@ -1,7 +1,5 @@
 package io.e3fx.app.session.members;
 
-import static io.e3fx.app.session.members.ClusterMembership.endpoint;
-
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.http.RawRequest;
@@ -67,7 +65,7 @@ record VoterCheck(V3Client client, V2Client http) {
 
     private boolean transfer(ObservedMember leader, ObservedMember next) throws InterruptedException {
         try {
-            client.maintenance().moveLeader(endpoint(leader), next.id());
+            client.maintenance().moveLeader(leader.target(), next.id());
             return true;
         } catch (EtcdException _) {
             // The transfer may have succeeded although its response was lost.
@@ -77,7 +75,7 @@ record VoterCheck(V3Client client, V2Client http) {
 
     private boolean isLeader(ObservedMember member) throws InterruptedException {
         try {
-            MemberStats stats = client.via(endpoint(member)).stats().value();
+            MemberStats stats = client.via(member.target()).stats().value();
             return stats.leaderId().equals(Optional.of(member.id()));
         } catch (EtcdException _) {
             return false;
@@ -86,7 +84,7 @@ record VoterCheck(V3Client client, V2Client http) {
 
     private Optional<String> idIfVoted(ObservedMember member) throws InterruptedException {
         try {
-            String variables = http.via(endpoint(member))
+            String variables = http.via(member.address())
                     .send(RawRequest.parse("GET", "/debug/vars", Optional.empty()))
                     .body();
             return VOTED.matcher(variables)

@@ -167,14 +167,17 @@ class ObservationsTest {
 
     @ParameterizedTest
     @EnumSource(MemberRoute.Kind.class)
-    void warnsOfUnreachableMemberUnlessPeersReportItConnected(MemberRoute.Kind route) {
+    void warnsOfUnreachableMemberOnlyOnEvidence(MemberRoute.Kind route) {
         ObservedMember leader = member("a", LEADER, 10);
         List<String> advertised = List.of("http://localhost:2379");
 
         assertThat(poll(leader, routed(ObservedState.UNREACHABLE, route, MemberRoute.Report.CONNECTED)))
-                .containsExactly(new Finding.Unreachable(List.of("b"), route, advertised, true))
+                .containsExactly(new Finding.Unreachable(List.of("b"), route, advertised, true, false))
                 .allMatch(finding -> finding.severity() == Finding.Severity.UNCHECKED);
         assertThat(poll(leader, routed(ObservedState.UNREACHABLE, route, MemberRoute.Report.NONE)))
+                .extracting(Finding::severity)
+                .containsExactly(Finding.Severity.UNCHECKED);
+        assertThat(poll(leader, routed(ObservedState.UNREACHABLE, route, MemberRoute.Report.DISCONNECTED)))
                 .extracting(Finding::severity)
                 .containsExactly(Finding.Severity.WARNING);
     }

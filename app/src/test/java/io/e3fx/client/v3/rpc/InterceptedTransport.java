@@ -34,7 +34,7 @@ public record InterceptedTransport(V3Transport real, Interceptor interceptor) im
     @Override
     public <A extends Message> Responses<A> open(
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
-            throws IOException, InterruptedException {
+            throws IOException, GrpcException, InterruptedException {
         return real.open(endpoint, rpc, requests, token);
     }
 

@@ -10,6 +10,7 @@ import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Routing;
 import io.e3fx.client.tree.KeyAccess;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,11 @@ public interface ClusterClient extends AutoCloseable {
     /** Like {@link #via}, but the client shares no auth token, so the address may belong to another cluster. */
     default ClusterClient withOwnLogin(Endpoint endpoint) {
         return via(endpoint);
+    }
+
+    /** Finds out whether the address leads to several members. Empty if this API cannot select one of them. */
+    default Optional<Routing> routing(Endpoint address) throws EtcdException, InterruptedException {
+        return Optional.empty();
     }
 
     /** Returns access to the keys with {@linkplain Retries#brief brief retries}, valid until this client is closed. */

@@ -66,13 +66,18 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
      */
     public Optional<Response> poll(Endpoint address) throws InterruptedException {
         try {
-            Instant start = scheduler.instant();
-            // Poll with the Status call rather than MemberList, which a learner rejects.
-            Reply<MemberStats> stats = client.via(address).stats();
-            return Optional.of(new Response(stats, Duration.between(start, scheduler.instant())));
+            return Optional.of(request(address));
         } catch (EtcdException _) {
             return Optional.empty();
         }
+    }
+
+    /** Like {@link #poll}, but reports why the request has failed. */
+    public Response request(Endpoint address) throws EtcdException, InterruptedException {
+        Instant start = scheduler.instant();
+        // Poll with the Status call rather than MemberList, which a learner rejects.
+        Reply<MemberStats> stats = client.via(address).stats();
+        return new Response(stats, Duration.between(start, scheduler.instant()));
     }
 
     /**

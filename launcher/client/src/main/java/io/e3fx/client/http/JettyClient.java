@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
+import org.eclipse.jetty.client.Connection;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.ProxyAuthenticationProtocolHandler;
 import org.eclipse.jetty.client.Request;
@@ -86,6 +87,24 @@ public final class JettyClient implements AutoCloseable {
         return client.http().newRequest(uri).agent(options.userAgent());
     }
 
+    /** Opens a connection outside the pool. */
+    public Connection connect(Endpoint endpoint, Duration timeout) throws NotSentException, InterruptedException {
+        Request request = newRequest(endpoint, "/");
+        CompletableFuture<Connection> opened =
+                started().http().resolveDestination(request).newConnection();
+        try {
+            return opened.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            var _ = opened.thenAccept(Connection::close);
+            throw e;
+        } catch (TimeoutException e) {
+            var _ = opened.thenAccept(Connection::close);
+            throw notSent(new NoResponseException(timeout, e));
+        } catch (ExecutionException e) {
+            throw notSent(e.getCause() == null ? e : e.getCause());
+        }
+    }
+
     /**
      * Sends a request and waits for the head of the response. Aborts the request on a timeout or an interrupt.
      *
@@ -93,6 +112,12 @@ public final class JettyClient implements AutoCloseable {
      * @throws IOException if the member may have received the request
      */
     public static Response send(Request request, Response.CompleteListener listener, Duration timeout)
+            throws IOException, InterruptedException {
+        return send(request, () -> request.send(listener), timeout);
+    }
+
+    /** Like the other {@code send}, but {@code dispatch} hands the request to Jetty. */
+    public static Response send(Request request, Runnable dispatch, Duration timeout)
             throws IOException, InterruptedException {
         // Jetty begins a request once it has an open connection, and before it writes the first byte.
         AtomicBoolean hasBegun = new AtomicBoolean();
@@ -103,8 +128,8 @@ public final class JettyClient implements AutoCloseable {
                     if (result.isFailed()) {
                         head.completeExceptionally(result.getFailure());
                     }
-                })
-                .send(listener);
+                });
+        dispatch.run();
         try {
             return head.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {

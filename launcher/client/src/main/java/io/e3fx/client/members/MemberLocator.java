@@ -1,11 +1,14 @@
 package io.e3fx.client.members;
 
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberPoller.Response;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FanOut;
+import io.e3fx.client.transport.Routing;
 import io.e3fx.client.transport.Scheduler;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +29,7 @@ import java.util.stream.Stream;
  *     matches its advertised host and port, which shows that ports are not remapped.
  * <li>Once a {@link TwinCheck} has found another cluster at an advertised URL, only entered and mapped addresses are
  *     used.
+ * <li>An address that leads to several members is used only for those that do not respond at an address of their own.
  * </ol>
  *
  * <p>Behind an SSH tunnel, both entered and advertised addresses are relative to the SSH host, so the same rules hold.
@@ -53,12 +57,17 @@ public final class MemberLocator {
      * The result of one round of probes.
      *
      * @param responses the response from each probed address; all user-entered addresses are included
+     * @param shared the addresses that lead to several members
      */
-    public record Round(List<Location> locations, Map<Endpoint, Optional<Response>> responses) {
-
+    public record Round(List<Location> locations, Map<Endpoint, Optional<Response>> responses, Set<Endpoint> shared) {
         Optional<Response> at(Endpoint address) {
             return responses.getOrDefault(address, Optional.empty());
         }
+    }
+
+    /** See {@link io.e3fx.client.cluster.ClusterClient#routing}. */
+    public interface RoutingCheck {
+        Optional<Routing> routing(Endpoint address) throws EtcdException, InterruptedException;
     }
 
     private final EnteredAddresses enteredAddresses;
@@ -69,9 +78,7 @@ public final class MemberLocator {
     /** The member that most recently responded at each user-entered address. */
     private final Map<Endpoint, Member> anchors = new HashMap<>();
 
-    /** The user-entered addresses at which different members have responded, as happens behind a load balancer. */
-    private final Set<Endpoint> shared = new HashSet<>();
-
+    private final SharedAddresses shared;
     private final Map<String, Endpoint> lastAddresses = new HashMap<>();
 
     /** Addresses that are safe to probe, because the user has mapped them or they have passed the {@link TwinCheck}. */
@@ -83,7 +90,9 @@ public final class MemberLocator {
             EnteredAddresses enteredAddresses,
             Scheduler scheduler,
             FanOut.Poll<Endpoint, Optional<Response>> prober,
-            TwinCheck twins) {
+            TwinCheck twins,
+            RoutingCheck routing) {
+        this.shared = new SharedAddresses(scheduler, prober, routing);
         this.twins = twins;
         this.admitted = new HashSet<>(enteredAddresses.mapped().values());
         this.enteredAddresses = enteredAddresses;
@@ -97,7 +106,7 @@ public final class MemberLocator {
      */
     public Round locate(List<Member> members) throws InterruptedException {
         Map<Endpoint, Optional<Response>> responses = new HashMap<>();
-        Round round = new Round(List.of(), responses);
+        Round round = new Round(List.of(), responses, Set.of());
         probe(
                 Stream.concat(
                         enteredAddresses.endpoints().stream(), members.stream().flatMap(this::lastAddress)),
@@ -105,6 +114,7 @@ public final class MemberLocator {
         enteredAddresses
                 .endpoints()
                 .forEach(entered -> round.at(entered).ifPresent(found -> anchor(entered, found, members)));
+        shared.learn(responses, members);
         Optional<Endpoint> reference = Stream.concat(enteredAddresses.endpoints().stream(), responses.keySet().stream())
                 .filter(trusted -> round.at(trusted).isPresent())
                 .findFirst();
@@ -117,6 +127,7 @@ public final class MemberLocator {
                     .filter(address -> !responses.containsKey(address))
                     .toList();
             probe(admit(untried, reference), responses);
+            shared.learn(responses, members);
         }
         List<Location> locations = members.stream()
                 .map(member -> locate(new Candidates(member, candidates(member, members)), round))
@@ -126,7 +137,25 @@ public final class MemberLocator {
             locations.forEach(location -> location.address()
                     .ifPresent(address -> lastAddresses.put(location.member().id(), address)));
         }
-        return new Round(locations, Map.copyOf(responses));
+        List<Location> all = throughSharedAddresses(locations, responses);
+        return new Round(all, Map.copyOf(responses), shared.all());
+    }
+
+    private List<Location> throughSharedAddresses(List<Location> locations, Map<Endpoint, Optional<Response>> responses)
+            throws InterruptedException {
+        List<Member> missing = locations.stream()
+                .filter(location -> location.response().isEmpty())
+                .map(Location::member)
+                .filter(member -> !member.clientUrls().isEmpty())
+                .toList();
+        Map<String, Location> found = shared.locate(missing, locations.size(), responses);
+        List<Location> all = new ArrayList<>();
+        for (Location own : locations) {
+            Location other = found.getOrDefault(own.member().id(), own);
+            other.address().ifPresent(address -> responses.putIfAbsent(address, other.response()));
+            all.add(other.response().isEmpty() && own.address().isPresent() ? own : other);
+        }
+        return all;
     }
 
     /**
@@ -173,12 +202,7 @@ public final class MemberLocator {
                 .filter(member -> member.id().equals(response.memberId())
                         || (members.size() == 1 && member.id().equals(PROXY_ID)))
                 .findFirst()
-                .ifPresent(member -> {
-                    if (belongsToAnother(entered, member, members)) {
-                        shared.add(entered);
-                    }
-                    anchors.put(entered, member);
-                });
+                .ifPresent(member -> anchors.put(entered, member));
     }
 
     private boolean belongsToAnother(Endpoint address, Member member, List<Member> members) {
@@ -210,9 +234,7 @@ public final class MemberLocator {
 
     private Location locate(Candidates candidates, Round round) {
         Member member = candidates.member();
-        // Prefer an address that leads only to this member. Behind a shared address, such as a load balancer, the next
-        // request may reach a different member.
-        Optional<Endpoint> found = candidates.find(round).or(() -> new Candidates(member, entered(member)).find(round));
+        Optional<Endpoint> found = candidates.find(round);
         Optional<Endpoint> address =
                 found.or(() -> Stream.concat(lastAddress(member), enteredAddresses.endpoints().stream())
                         .filter(candidates.addresses()::contains)
@@ -261,7 +283,7 @@ public final class MemberLocator {
                 .toList();
         return (mapped.isEmpty() ? urls.stream().flatMap(url -> resolve(url, member).stream()) : mapped.stream())
                 .filter(enteredAddresses::allows)
-                .filter(address -> !belongsToAnother(address, member, members))
+                .filter(address -> !shared.contains(address) && !belongsToAnother(address, member, members))
                 .distinct()
                 .limit(MAX_URLS_PER_MEMBER)
                 .toList();

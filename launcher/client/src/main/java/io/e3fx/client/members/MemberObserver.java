@@ -2,6 +2,7 @@ package io.e3fx.client.members;
 
 import static java.util.function.Predicate.not;
 
+import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.ClusterClient;
@@ -20,6 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -37,12 +40,17 @@ public final class MemberObserver {
     private final MemberLocator locator;
     private final UnresponsiveMembers silentMembers;
     private List<Member> knownMembers = List.of();
+    private Optional<String> clusterId = Optional.empty();
+
+    /** The addresses at which another cluster has responded during this poll. */
+    private final Set<Endpoint> foreign = ConcurrentHashMap.newKeySet();
 
     public MemberObserver(
             MemberPoller poller, EnteredAddresses enteredAddresses, TwinCheck twins, PeerConnections.Metrics metrics) {
         this.client = poller.client();
         this.enteredAddresses = enteredAddresses;
-        this.locator = new MemberLocator(enteredAddresses, poller.scheduler(), poller::poll, twins);
+        this.locator = new MemberLocator(
+                enteredAddresses, poller.scheduler(), address -> probe(poller, address), twins, client::routing);
         this.silentMembers = new UnresponsiveMembers(metrics, poller.scheduler());
     }
 
@@ -68,7 +76,9 @@ public final class MemberObserver {
             throws InterruptedException {
         Optional<EtcdException> listFailure = Optional.empty();
         try {
-            knownMembers = client.members().value();
+            Reply<List<Member>> list = client.members();
+            knownMembers = list.value();
+            clusterId = list.clusterId();
         } catch (EtcdException failure) {
             listFailure = Optional.of(failure);
             if (failure.needsLogin()) {
@@ -76,6 +86,7 @@ public final class MemberObserver {
                 knownMembers = List.of();
             }
         }
+        foreign.clear();
         Round round = locator.locate(knownMembers);
         List<Location> silent = round.locations().stream()
                 .filter(location -> location.response().isEmpty())
@@ -83,12 +94,27 @@ public final class MemberObserver {
         List<ObservedMember> members = new ArrayList<>(FanOut.poll(
                 executor,
                 round.locations().stream().filter(not(silent::contains)).toList(),
-                location ->
-                        responding(location, withIndexes.of(location.response().orElseThrow()))));
-        members.addAll(silentMembers.describe(silent, new ObservedCluster(members, listFailure), round));
+                location -> responding(location, withIndexes)));
+        members.addAll(silentMembers.describe(silent, new ObservedCluster(members, listFailure), round, foreign));
         ObservedCluster view = new ObservedCluster(members, listFailure);
         stateListener.accept(observedStates(view, round));
         return view;
+    }
+
+    private Optional<Response> probe(MemberPoller poller, Endpoint address) throws InterruptedException {
+        try {
+            Response response = poller.request(address);
+            Optional<String> reported = response.stats().clusterId();
+            if (reported.isEmpty() || clusterId.isEmpty() || reported.equals(clusterId)) {
+                return Optional.of(response);
+            }
+            foreign.add(address);
+        } catch (EtcdException failure) {
+            if (failure.details().contains(ClusterIdentity.ID_MISMATCH)) {
+                foreign.add(address);
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -107,6 +133,16 @@ public final class MemberObserver {
                         round.at(address)
                                 .map(response -> observedState(address, response, view))
                                 .orElse(ObservedState.DOWN)));
+        // A load balancer may select a member that is stale, hangs or is a learner. Avoid it if there is another way.
+        boolean hasUnfitMember = view.members().stream()
+                .anyMatch(
+                        member -> member.isLearner() || !member.observedState().isConnected());
+        boolean hasOtherWay = view.voters().stream()
+                .anyMatch(member ->
+                        member.observedState().isConnected() && !round.shared().contains(member.address()));
+        if (hasUnfitMember && hasOtherWay) {
+            round.shared().forEach(address -> observedStates.replace(address, ObservedState.UNREACHABLE));
+        }
         return observedStates;
     }
 
@@ -124,7 +160,11 @@ public final class MemberObserver {
                 .orElseGet(() -> observedState(response));
     }
 
-    private static ObservedMember responding(Location location, Response response) {
+    private static ObservedMember responding(Location location, FanOut.Poll<Response, Response> withIndexes)
+            throws InterruptedException {
+        Response status = location.response().orElseThrow();
+        // Through a proxy, a second request may reach another member.
+        Response response = location.route() == MemberRoute.Kind.PROXIED ? status : withIndexes.of(status);
         Member member = location.member();
         Endpoint address = location.address().orElseThrow();
         Reply<MemberStats> stats = response.stats();

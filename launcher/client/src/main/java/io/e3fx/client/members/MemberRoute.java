@@ -30,7 +30,16 @@ public record MemberRoute(Kind kind, List<URI> advertised, List<URI> peerUrls, R
          */
         AMBIGUOUS,
         /** No address is usable: the member advertises only Unix sockets, or only http URLs on a TLS connection. */
-        UNSUPPORTED
+        UNSUPPORTED,
+        /** The member is reached through a load balancer, on connections on which it has identified itself. */
+        BALANCED,
+        /** The member is seen only through a proxy that selects a member for each request. */
+        PROXIED;
+
+        /** Whether the member's address also leads to other members. */
+        public boolean isShared() {
+            return this == BALANCED || this == PROXIED;
+        }
     }
 
     /** The state of a member according to its peers. */
@@ -38,6 +47,8 @@ public record MemberRoute(Kind kind, List<URI> advertised, List<URI> peerUrls, R
         LEADER,
         CONNECTED,
         DISCONNECTED,
+        /** The member is down, and a server of another cluster responds at its address. */
+        REPLACED,
         NONE;
 
         /** Whether the member is known to be running. */

@@ -125,11 +125,12 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
                 failure);
     }
 
-    /** The member at this endpoint; absent when none is known there. */
+    /** The member at this endpoint; absent when none is known there, or if it leads to several. */
     public Optional<ObservedMember> at(Endpoint endpoint) {
         return members.stream()
                 .filter(member ->
-                        member.clientUrl().filter(endpoint.uri()::equals).isPresent())
+                        member.clientUrl().isPresent() && member.route().kind() != MemberRoute.Kind.PROXIED)
+                .filter(member -> member.address().equals(endpoint))
                 .findFirst();
     }
 }

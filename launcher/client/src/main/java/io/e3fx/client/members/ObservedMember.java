@@ -2,6 +2,7 @@ package io.e3fx.client.members;
 
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.transport.Endpoint;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,6 +41,16 @@ public record ObservedMember(
     @Override
     public boolean isLeader() {
         return observedState == ObservedState.LEADER;
+    }
+
+    /** The endpoint at which the member is polled. Requires a {@link #clientUrl}. */
+    public Endpoint address() {
+        return route.kind() == MemberRoute.Kind.BALANCED ? target() : new Endpoint(clientUrl.orElseThrow());
+    }
+
+    /** The endpoint for an action that must reach this member and no other. Requires a {@link #clientUrl}. */
+    public Endpoint target() {
+        return new Endpoint(clientUrl.orElseThrow()).toMember(id);
     }
 
     /** The allocated size of the member's database, which counts towards the quota. */

@@ -4,6 +4,7 @@ import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,8 @@ public final class PeerConnections {
     public static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
     private static final Pattern ACTIVE_PEERS = samplesOf("etcd_network_active_peers", "Remote");
+    private static final Pattern SERVER_ID = samplesOf("etcd_server_id", "server_id");
+    private static final Pattern HAS_LEADER = Pattern.compile("^etcd_server_has_leader 1", Pattern.MULTILINE);
     private static final Pattern ROUND_TRIPS = samplesOf("etcd_network_peer_round_trip_time_seconds_count", "To");
 
     /** Reads {@code /metrics}. */
@@ -30,7 +33,7 @@ public final class PeerConnections {
     }
 
     /** A responding member, whose metrics show which of its peers are connected. */
-    record Witness(Endpoint address, boolean isLeader) {}
+    record Witness(Endpoint address, String id, boolean isLeader) {}
 
     private record Query(Witness witness, Set<String> silentIds) {}
 
@@ -82,8 +85,16 @@ public final class PeerConnections {
      */
     private Optional<Set<String>> connected(String text, Witness witness) {
         Map<String, Double> active = samples(ACTIVE_PEERS, text);
+        Map<String, Double> source = samples(SERVER_ID, text);
+        // A load balancer may have selected another member. Without a leader, that one may be partitioned itself.
+        boolean isFromOther = !source.isEmpty() && !source.containsKey(witness.id());
+        if (isFromOther && (active.isEmpty() || !HAS_LEADER.matcher(text).find())) {
+            return connected;
+        }
         if (!active.isEmpty()) {
-            return Optional.of(above(active, Map.of()));
+            Map<String, Double> running = new HashMap<>(active);
+            running.putAll(source);
+            return Optional.of(above(running, Map.of()));
         }
         Map<String, Double> before = roundTrips;
         roundTrips = samples(ROUND_TRIPS, text);

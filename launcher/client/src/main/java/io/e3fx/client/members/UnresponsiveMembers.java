@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Classifies unresponsive members as down or merely unreachable, based on what a responding member reports about them.
@@ -36,8 +37,12 @@ final class UnresponsiveMembers {
         peers.forget();
     }
 
-    /** Classifies each unresponsive member as down, unreachable or unstarted. May block. */
-    List<ObservedMember> describe(List<Location> silent, ObservedCluster responding, Round round)
+    /**
+     * Classifies each unresponsive member as down, unreachable or unstarted. May block.
+     *
+     * @param foreign the addresses at which another cluster responds
+     */
+    List<ObservedMember> describe(List<Location> silent, ObservedCluster responding, Round round, Set<Endpoint> foreign)
             throws InterruptedException {
         Optional<ObservedMember> witness = responding
                 .leader()
@@ -45,12 +50,12 @@ final class UnresponsiveMembers {
                         .max(Comparator.comparing((ObservedMember member) ->
                                         member.observedState().isConnected())
                                 .thenComparingLong(member -> member.raftTerm().orElse(0))));
-        Optional<Endpoint> address = witness.flatMap(ObservedMember::clientUrl).map(Endpoint::new);
+        Optional<Endpoint> address = witness.map(ObservedMember::address);
         Optional<String> leaderId = address.flatMap(round::at)
                 .flatMap(response -> response.stats().value().leaderId());
         Optional<Set<String>> connected = peers.of(
-                address.map(at ->
-                        new PeerConnections.Witness(at, responding.leader().isPresent())),
+                witness.map(member -> new PeerConnections.Witness(
+                        member.address(), member.id(), responding.leader().isPresent())),
                 silent.stream()
                         .map(Location::member)
                         .filter(member -> !member.clientUrls().isEmpty())
@@ -59,7 +64,11 @@ final class UnresponsiveMembers {
         boolean isWitnessConnected =
                 witness.filter(member -> member.observedState().isConnected()).isPresent();
         List<ObservedMember> views = silent.stream()
-                .map(location -> view(location, report(location.member(), leaderId, connected), isWitnessConnected))
+                .map(location -> view(
+                        location,
+                        report(location.member(), leaderId, connected),
+                        isWitnessConnected,
+                        witness.isPresent() && isAtAny(location, foreign)))
                 .toList();
         downSince
                 .keySet()
@@ -88,26 +97,35 @@ final class UnresponsiveMembers {
         if (location.member().clientUrls().isEmpty()) {
             return ObservedState.UNSTARTED;
         }
-        boolean wasProbed = location.address().isPresent() || location.route() == MemberRoute.Kind.ADVERTISED;
+        boolean wasProbed = ownAddress(location).isPresent() || location.route() == MemberRoute.Kind.ADVERTISED;
         boolean isDown = switch (report) {
             case LEADER, CONNECTED -> false;
             // A peer reports the member as disconnected. If that peer has no leader, it may be partitioned itself. In
             // that case, trust the report only if this client has also failed to reach the member.
-            case DISCONNECTED -> isWitnessConnected || wasProbed;
+            case DISCONNECTED, REPLACED -> isWitnessConnected || wasProbed;
             // Without a peer's report, an unresponsive member counts as down only if its address has worked before.
-            case NONE -> location.address().isPresent();
+            case NONE -> ownAddress(location).isPresent();
         };
         return isDown ? ObservedState.DOWN : ObservedState.UNREACHABLE;
     }
 
-    private ObservedMember view(Location location, Report report, boolean isWitnessConnected) {
+    private static boolean isAtAny(Location location, Set<Endpoint> addresses) {
+        return Stream.concat(location.address().stream(), MemberLocator.advertised(location.member()).stream())
+                .anyMatch(addresses::contains);
+    }
+
+    private static Optional<Endpoint> ownAddress(Location location) {
+        return location.address().filter(_ -> !location.route().isShared());
+    }
+
+    private ObservedMember view(Location location, Report report, boolean isWitnessConnected, boolean isAddressTaken) {
         Member member = location.member();
         ObservedState observedState = observedState(location, report, isWitnessConnected);
         OptionalLong none = OptionalLong.empty();
         return new ObservedMember(
                 member.id(),
                 MemberObserver.name(member),
-                location.address().map(Endpoint::uri),
+                ownAddress(location).map(Endpoint::uri),
                 observedState,
                 none,
                 none,
@@ -118,6 +136,10 @@ final class UnresponsiveMembers {
                         : Optional.empty(),
                 member.isLearner(),
                 Optional.empty(),
-                new MemberRoute(location.route(), member.clientUrls(), member.peerUrls(), report));
+                new MemberRoute(
+                        location.route(),
+                        member.clientUrls(),
+                        member.peerUrls(),
+                        isAddressTaken && observedState == ObservedState.DOWN ? Report.REPLACED : report));
     }
 }

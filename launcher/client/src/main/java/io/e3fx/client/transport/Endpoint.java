@@ -5,6 +5,7 @@ import java.net.URISyntaxException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -12,8 +13,10 @@ import java.util.regex.Pattern;
  * docker-compose names do. {@link URI#getHost} is null for those, so use {@link #host} and {@link #port}.
  *
  * @param uri an http or https URL with nothing after the host and port; a trailing slash is dropped
+ * @param memberId the member that must serve the v3 calls to this endpoint. A load balancer can lead one URL to several
+ *     members; without an ID, any of them may serve a call.
  */
-public record Endpoint(URI uri) {
+public record Endpoint(URI uri, Optional<String> memberId) {
     private static final Pattern WITH_UNDERSCORE = Pattern.compile("[A-Za-z0-9.-]*_[A-Za-z0-9._-]*(:[0-9]{1,5})?");
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
@@ -36,6 +39,19 @@ public record Endpoint(URI uri) {
             throw new IllegalArgumentException("URL must end after the port: " + uri);
         }
         uri = URI.create(scheme + "://" + authority);
+    }
+
+    public Endpoint(URI uri) {
+        this(uri, Optional.empty());
+    }
+
+    /** Returns the endpoint whose calls reach the member with this hexadecimal ID at this URL, or are not sent. */
+    public Endpoint toMember(String id) {
+        return new Endpoint(uri, Optional.of(id));
+    }
+
+    public Endpoint toAnyMember() {
+        return memberId.isEmpty() ? this : new Endpoint(uri);
     }
 
     /**

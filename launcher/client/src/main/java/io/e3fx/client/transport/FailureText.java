@@ -32,6 +32,9 @@ public final class FailureText {
     public static final String NO_HTTP2 =
             "the server does not speak HTTP/2, which gRPC requires: it may be a proxy that forwards only HTTP/1";
 
+    public static final String PER_REQUEST_PROXY =
+            "a proxy selects a member for each request; use the member's own address";
+    public static final String OTHER_MEMBER = "only other members respond at this address";
     public static final String GRPC_ONLY = "the port serves only gRPC";
 
     public static final String CONNECT_TIMEOUT = "connection timed out";

@@ -46,6 +46,19 @@ public interface GrpcChannel extends AutoCloseable {
      */
     Call open(Start start, Duration timeout) throws IOException, InterruptedException;
 
+    /** Opens a connection that no other call uses. The caller closes it. */
+    Connection connect(Endpoint endpoint, Duration timeout) throws NotSentException, InterruptedException;
+
+    /** A single connection. It never reconnects, because a new connection may lead to another member. */
+    interface Connection {
+        /** Like {@link GrpcChannel#open}. */
+        Call open(Start start, Duration timeout) throws IOException, InterruptedException;
+
+        boolean isOpen();
+
+        void close();
+    }
+
     /** Cancels all calls. */
     @Override
     void close();

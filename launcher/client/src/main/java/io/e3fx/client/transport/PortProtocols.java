@@ -64,6 +64,6 @@ public final class PortProtocols {
     }
 
     private Port port(Endpoint endpoint) {
-        return ports.computeIfAbsent(endpoint, _ -> new Port());
+        return ports.computeIfAbsent(endpoint.toAnyMember(), _ -> new Port());
     }
 }

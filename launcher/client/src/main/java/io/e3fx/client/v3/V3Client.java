@@ -22,6 +22,7 @@ import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.RequestBudget.Priority;
+import io.e3fx.client.transport.Routing;
 import io.e3fx.client.v3.kv.V3Keys;
 import io.e3fx.client.v3.kv.V3LeaseAccess;
 import io.e3fx.client.v3.range.PastChanges;
@@ -149,6 +150,11 @@ public final class V3Client implements ClusterClient, KeyHistory {
     @Override
     public V3Client withOwnLogin(Endpoint endpoint) {
         return new V3Client(calls.withOwnLogin(endpoint), false);
+    }
+
+    @Override
+    public Optional<Routing> routing(Endpoint address) throws EtcdException, InterruptedException {
+        return Optional.of(calls.routing(address));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.members.MemberLocator.Location;
 import io.e3fx.client.members.MemberRoute.Kind;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Routing;
 import io.e3fx.client.transport.Scheduler;
 import java.net.URI;
 import java.time.Duration;
@@ -108,7 +109,11 @@ class MemberLocatorTest {
                 Endpoint.parse("localhost:1"), Endpoint.parse("here:3"),
                 Endpoint.parse("localhost:2"), Endpoint.parse("here:2"));
         MemberLocator locator = new MemberLocator(
-                new EnteredAddresses(Endpoint.parseList("here:1"), map), Scheduler.SYSTEM, this::probe, this::check);
+                new EnteredAddresses(Endpoint.parseList("here:1"), map),
+                Scheduler.SYSTEM,
+                this::probe,
+                this::check,
+                _ -> Optional.of(Routing.ONE_MEMBER));
 
         assertThat(responding(
                         locator, List.of(member("a", "a", "localhost:1"), member("b", "b", "b:1", "localhost:2"))))
@@ -186,7 +191,8 @@ class MemberLocatorTest {
     }
 
     private MemberLocator locator(String entered) {
-        return new MemberLocator(access(entered), Scheduler.SYSTEM, this::probe, this::check);
+        return new MemberLocator(
+                access(entered), Scheduler.SYSTEM, this::probe, this::check, _ -> Optional.of(Routing.ONE_MEMBER));
     }
 
     private static EnteredAddresses access(String entered) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class UnresponsiveMembersTest {
@@ -48,6 +49,16 @@ class UnresponsiveMembersTest {
         ObservedMember down = poll(LEADER, "a");
         assertThat(down.observedState()).isEqualTo(DOWN);
         assertThat(down.downSince()).contains(now);
+    }
+
+    @Test
+    void trustsMetricsOfAnotherMemberOnlyIfThatOneHasLeader() throws Exception {
+        metrics = DISCONNECTED + "etcd_server_id{server_id=\"a\"} 1\netcd_server_has_leader 0\n";
+        assertThat(poll(LEADER, "a").observedState()).isEqualTo(UNREACHABLE);
+
+        metrics =
+                "etcd_network_active_peers{Local=\"b\",Remote=\"1\"} 1\netcd_server_id{server_id=\"b\"} 1\netcd_server_has_leader 1\n";
+        assertThat(poll(LEADER, "a").route().report()).isEqualTo(MemberRoute.Report.CONNECTED);
     }
 
     @Test
@@ -103,8 +114,11 @@ class UnresponsiveMembersTest {
         Endpoint address = new Endpoint(witness.clientUrl().orElseThrow());
         Location silent = new Location(MemberLocatorTest.member("b", "b", "b:1"), lastAddress, Optional.empty(), route);
         Round round = new Round(
-                List.of(silent), Map.of(address, Optional.of(MemberLocatorTest.response("a", leaderId, address))));
-        return members.describe(List.of(silent), new ObservedCluster(List.of(witness), Optional.empty()), round)
+                List.of(silent),
+                Map.of(address, Optional.of(MemberLocatorTest.response("a", leaderId, address))),
+                Set.of());
+        return members.describe(
+                        List.of(silent), new ObservedCluster(List.of(witness), Optional.empty()), round, Set.of())
                 .getFirst();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Routing;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cluster.MachineFinding;
 import io.e3fx.testkit.SentRequest;
@@ -200,6 +201,41 @@ class HealthReportTest {
                         "WARN Not checked: " + silent.authority(),
                         "WARN One cluster: not checked",
                         "WARN Not fully checked");
+    }
+
+    @Test
+    void checksEveryMemberThroughLoadBalancer() throws Exception {
+        endpoints = List.of(kit.balance(cluster, Routing.PER_CONNECTION).endpoint());
+        kit.clock().schedule(Duration.ofSeconds(2), () -> cluster.member("m2").reportFsyncs(5, Duration.ofSeconds(2)));
+
+        assertThat(examine())
+                .contains("OK Linearizable reads: passed", "OK Consistent at revision 1")
+                .anyMatch(row -> row.startsWith("OK m1: "))
+                .anyMatch(row -> row.startsWith("FAIL m2: fsync"))
+                .anyMatch(row -> row.startsWith("OK m3: "));
+        assertThat(cluster.traffic().takeRequests())
+                .filteredOn(SentRequest.named("HashKV"))
+                .extracting(SentRequest::member)
+                .containsExactlyInAnyOrderElementsOf(cluster.members());
+    }
+
+    @Test
+    void saysThatProxyPreventsChecksOfSingleMembers() throws Exception {
+        endpoints = List.of(kit.balance(cluster, Routing.PER_REQUEST).endpoint());
+
+        assertThat(examine())
+                .contains("WARN A proxy selects a member for each request", "WARN Not fully checked")
+                .noneMatch(row -> row.contains("Down") || row.contains("Consistent") || row.startsWith("FAIL"));
+    }
+
+    @Test
+    void namesMemberThatHasStartedItsOwnCluster() throws Exception {
+        cluster.member("m3").kill();
+        kit.cluster().member("m1").listenAt(cluster.member("m3").endpoint());
+
+        assertThat(examine())
+                .contains("FAIL Another cluster responds at the address of m3", "FAIL One cluster: failed")
+                .noneMatch(row -> row.contains("Down"));
     }
 
     @Test

@@ -11,11 +11,13 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cluster.SickEtcd;
 import io.e3fx.launcher.cluster.SickEtcd.DiskFault;
+import io.e3fx.launcher.etcdctl.Relay;
 import io.e3fx.testkit.ExternalProgram;
 import io.e3fx.testkit.Needs;
 import java.io.IOException;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -42,9 +45,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Needs({ETCD, ETCDCTL})
 class SickEtcdIT {
-
-    private static final Pattern STATUS_SERVED =
-            Pattern.compile("grpc_server_started_total\\{grpc_method=\"Status\".*} (\\d+)");
 
     private final List<SickEtcd> clusters = new ArrayList<>();
 
@@ -137,6 +137,41 @@ class SickEtcdIT {
                         full.endpoints().getFirst().authority());
         assertThat(file).doesNotExist();
         assertThat(doctor(both, "5s")).anyMatch(row -> row.startsWith("fail check.cluster"));
+    }
+
+    @Test
+    void reachesEachMemberThroughLoadBalancerAndCallsOnlyTheDeadOneDown() throws Exception {
+        SickEtcd etcd = cluster(3);
+        try (Relay balancer =
+                new Relay(etcd.endpoints().stream().mapToInt(Endpoint::port).toArray())) {
+            String url = "http://127.0.0.1:" + balancer.port();
+            etcd.withFlags("--advertise-client-urls=" + url).start();
+            await(
+                    "all members are ready",
+                    TIMEOUT,
+                    () -> etcd.etcdctl("endpoint", "health").status() == 0);
+
+            CommandRun defrag = CommandRun.of(folder, "etcdctl", "--endpoints=" + url, "defrag", "--cluster");
+
+            assertThat(defrag.status()).as(defrag.err()).isZero();
+            for (Endpoint member : etcd.endpoints()) {
+                assertThat(requests(member, "Defragment")).isOne();
+            }
+            assertThat(doctor(url, "5s"))
+                    .noneMatch(row -> row.contains("Down"))
+                    .anyMatch(row -> row.startsWith("ok check.reads"));
+
+            int follower = (etcd.leader() + 1) % etcd.size();
+            etcd.kill(follower);
+            balancer.use(IntStream.range(0, etcd.size())
+                    .filter(i -> i != follower)
+                    .map(i -> etcd.endpoints().get(i).port())
+                    .toArray());
+            assertThat(doctor(url, "5s"))
+                    .filteredOn(row -> row.contains("Down"))
+                    .singleElement()
+                    .matches(row -> isProblemOf(row, follower) && !row.contains(","));
+        }
     }
 
     @Test
@@ -237,9 +272,13 @@ class SickEtcdIT {
     }
 
     private static int statusRequests(SickEtcd etcd) throws IOException {
-        try (InputStream metrics =
-                etcd.endpoints().getFirst().uri().resolve("/metrics").toURL().openStream()) {
-            Matcher count = STATUS_SERVED.matcher(new String(metrics.readAllBytes(), StandardCharsets.UTF_8));
+        return requests(etcd.endpoints().getFirst(), "Status");
+    }
+
+    private static int requests(Endpoint member, String method) throws IOException {
+        Pattern served = Pattern.compile("grpc_server_started_total\\{grpc_method=\"" + method + "\".*} (\\d+)");
+        try (InputStream metrics = member.uri().resolve("/metrics").toURL().openStream()) {
+            Matcher count = served.matcher(new String(metrics.readAllBytes(), StandardCharsets.UTF_8));
             return count.find() ? Integer.parseInt(count.group(1)) : 0;
         }
     }

@@ -10,10 +10,13 @@ import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.RequestListener;
+import io.e3fx.client.transport.Routing;
 import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.messages.MemberListRequest;
 import io.e3fx.messages.MessageJson;
 import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.ResponseHeader;
+import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.TxnRequest;
 import java.io.EOFException;
 import java.io.IOException;
@@ -44,6 +47,7 @@ final class GrpcTransport implements V3Transport {
     private final ClientLimits limits;
     private final Duration streamIdleTimeout;
     private final GrpcChannel channel;
+    private final MemberConnections members;
 
     GrpcTransport(ClientOptions options) {
         this.options = options;
@@ -53,6 +57,7 @@ final class GrpcTransport implements V3Transport {
                 .network()
                 .map(Environment.Network::grpc)
                 .orElseGet(() -> new JettyChannel(options));
+        this.members = new MemberConnections(channel, options.scheduler(), limits.responseTimeout());
     }
 
     private GrpcTransport(GrpcTransport origin, ClientLimits limits) {
@@ -60,6 +65,7 @@ final class GrpcTransport implements V3Transport {
         this.limits = limits;
         this.streamIdleTimeout = limits.idleTimeout();
         this.channel = origin.channel;
+        this.members = origin.members;
     }
 
     @Override
@@ -126,7 +132,7 @@ final class GrpcTransport implements V3Transport {
         try {
             var _ = new GrpcTransport(this, limits.withTimeouts(limits.connectTimeout(), timeout))
                     .call(
-                            endpoint,
+                            new Route(endpoint, members.existing(endpoint)),
                             V3Method.MEMBERS,
                             MemberListRequest.getDefaultInstance(),
                             Map.of("hasleader", "true"),
@@ -147,7 +153,66 @@ final class GrpcTransport implements V3Transport {
     private <A extends Message> A call(
             Endpoint endpoint, V3Method<A> rpc, Message payload, Map<String, String> metadata, Runnable onHeaders)
             throws IOException, GrpcException, InterruptedException {
-        try (GrpcResponse<A> response = open(endpoint, rpc, List.of(payload), metadata, limits.idleTimeout())) {
+        boolean isLocalRead = payload instanceof RangeRequest range && range.getSerializable();
+        if (rpc.equals(V3Method.AUTHENTICATE) || isLocalRead) {
+            // Any member can issue a token, which identifying a member may need. A local read identifies its member.
+            A response = call(new Route(endpoint, members.existing(endpoint)), rpc, payload, metadata, onHeaders);
+            if (!isLocalRead || MemberConnections.isFrom(endpoint, rpc.header().apply(response))) {
+                return response;
+            }
+        }
+        A response = call(route(endpoint, metadata), rpc, payload, metadata, onHeaders);
+        // A follower forwards the lease calls to the leader, and may return the leader's header.
+        boolean isForwarded = rpc.path().startsWith("/etcdserverpb.Lease/");
+        if (!isForwarded && !MemberConnections.isFrom(endpoint, rpc.header().apply(response))) {
+            members.discard(endpoint);
+            throw new IOException(FailureText.PER_REQUEST_PROXY);
+        }
+        return response;
+    }
+
+    /** Where a call is sent: on the given connection, or else on any connection to the endpoint's URL. */
+    private record Route(Endpoint endpoint, Optional<GrpcChannel.Connection> connection) {}
+
+    private Route route(Endpoint endpoint, Map<String, String> metadata)
+            throws IOException, GrpcException, InterruptedException {
+        return new Route(
+                endpoint,
+                endpoint.memberId().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(members.to(endpoint, identifier(endpoint, metadata))));
+    }
+
+    @Override
+    public Routing routing(Endpoint address, Optional<String> token)
+            throws IOException, GrpcException, InterruptedException {
+        return members.routing(address, identifier(address, metadata(token)));
+    }
+
+    /** Prefers Status, because a learner rejects MemberList. Some releases allow Status only for root. */
+    private MemberConnections.Identifier identifier(Endpoint address, Map<String, String> metadata) {
+        GrpcTransport usual = new GrpcTransport(this, options.limits());
+        return connection -> {
+            Route route = new Route(address, Optional.of(connection));
+            ResponseHeader header;
+            try {
+                header = usual.call(route, V3Method.STATUS, StatusRequest.getDefaultInstance(), metadata, () -> {})
+                        .getHeader();
+            } catch (GrpcException rejection) {
+                if (!rejection.text().contains("permission denied")) {
+                    throw rejection;
+                }
+                header = usual.call(route, V3Method.MEMBERS, MemberListRequest.getDefaultInstance(), metadata, () -> {})
+                        .getHeader();
+            }
+            return Long.toHexString(header.getMemberId());
+        };
+    }
+
+    private <A extends Message> A call(
+            Route route, V3Method<A> rpc, Message payload, Map<String, String> metadata, Runnable onHeaders)
+            throws IOException, GrpcException, InterruptedException {
+        try (GrpcResponse<A> response = open(route, rpc, List.of(payload), metadata, limits.idleTimeout())) {
             onHeaders.run();
             A message = response.next().orElseThrow(() -> new EOFException("the response has no message"));
             if (response.next().isPresent()) {
@@ -160,17 +225,18 @@ final class GrpcTransport implements V3Transport {
     @Override
     public <A extends Message> GrpcResponse<A> open(
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
-            throws IOException, InterruptedException {
-        return open(endpoint, rpc, requests, metadata(token), streamIdleTimeout);
+            throws IOException, GrpcException, InterruptedException {
+        return open(route(endpoint, metadata(token)), rpc, requests, metadata(token), streamIdleTimeout);
     }
 
     private <A extends Message> GrpcResponse<A> open(
-            Endpoint endpoint,
+            Route route,
             V3Method<A> rpc,
             List<? extends Message> requests,
             Map<String, String> metadata,
             Duration idleTimeout)
             throws IOException, InterruptedException {
+        Endpoint endpoint = route.endpoint().toAnyMember();
         URI shown = URI.create(endpoint + rpc.gatewayPath());
         // Do not log the body of an authenticate request, because it contains the password.
         boolean isLogged = !options.listener().equals(RequestListener.NONE)
@@ -185,8 +251,10 @@ final class GrpcTransport implements V3Transport {
             List<ByteBuffer> messages =
                     requests.stream().map(GrpcTransport::framed).toList();
             var start = new GrpcChannel.Start(endpoint, rpc.path(), metadata, messages, idleTimeout);
-            GrpcResponse<A> response =
-                    new GrpcResponse<>(channel.open(start, limits.responseTimeout()), rpc, limits.maxReplyBytes());
+            GrpcChannel.Call call = route.connection().isPresent()
+                    ? route.connection().get().open(start, limits.responseTimeout())
+                    : channel.open(start, limits.responseTimeout());
+            GrpcResponse<A> response = new GrpcResponse<>(call, rpc, limits.maxReplyBytes());
             status = OptionalInt.of(OK);
             problem = Optional.empty();
             return response;

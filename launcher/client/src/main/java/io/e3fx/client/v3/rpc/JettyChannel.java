@@ -2,7 +2,9 @@ package io.e3fx.client.v3.rpc;
 
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.http.JettyClient;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.GrpcChannel;
+import io.e3fx.client.transport.NotSentException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
@@ -42,6 +44,35 @@ final class JettyChannel implements GrpcChannel {
 
     @Override
     public Call open(Start start, Duration timeout) throws IOException, InterruptedException {
+        return open(start, timeout, Request::send);
+    }
+
+    @Override
+    public Connection connect(Endpoint endpoint, Duration timeout) throws NotSentException, InterruptedException {
+        var connection = client.connect(endpoint, timeout);
+        return new Connection() {
+            @Override
+            public Call open(Start start, Duration responseTimeout) throws IOException, InterruptedException {
+                return JettyChannel.this.open(start, responseTimeout, connection::send);
+            }
+
+            @Override
+            public boolean isOpen() {
+                return !connection.isClosed();
+            }
+
+            @Override
+            public void close() {
+                connection.close();
+            }
+        };
+    }
+
+    private interface Sender {
+        void send(Request request, Response.CompleteListener listener);
+    }
+
+    private Call open(Start start, Duration timeout, Sender sender) throws IOException, InterruptedException {
         AsyncRequestContent content = new AsyncRequestContent(CONTENT_TYPE);
         for (int i = 0; i < start.messages().size(); i++) {
             // Send END_STREAM with the last message. A separate END_STREAM frame could arrive after etcd has responded.
@@ -59,15 +90,15 @@ final class JettyChannel implements GrpcChannel {
                     start.metadata().forEach(fields::put);
                 })
                 .body(content);
-        Call call = send(request, content, timeout);
+        Call call = send(request, content, timeout, sender);
         options.environment().ports().ifPresent(ports -> ports.grpcResponded(start.endpoint()));
         return call;
     }
 
-    private static Call send(Request request, AsyncRequestContent content, Duration timeout)
+    private static Call send(Request request, AsyncRequestContent content, Duration timeout, Sender sender)
             throws IOException, InterruptedException {
         InputStreamResponseListener listener = new InputStreamResponseListener();
-        Response response = JettyClient.send(request, listener, timeout);
+        Response response = JettyClient.send(request, () -> sender.send(request, listener), timeout);
         String type =
                 Optional.ofNullable(response.getHeaders().get("content-type")).orElse("");
         if (response.getStatus() != OK || !type.startsWith(CONTENT_TYPE)) {

@@ -17,6 +17,7 @@ import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.RequestBudget;
 import io.e3fx.client.transport.RequestBudget.Permit;
 import io.e3fx.client.transport.RequestBudget.Priority;
+import io.e3fx.client.transport.Routing;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.ResponseHeader;
@@ -319,6 +320,13 @@ public final class V3Calls {
 
     private static OptionalLong positive(long number) {
         return number > 0 ? OptionalLong.of(number) : OptionalLong.empty();
+    }
+
+    /** Finds out whether the address leads to several members. This opens eight connections. */
+    public Routing routing(Endpoint address) throws EtcdException, InterruptedException {
+        return via(address)
+                .rotation
+                .execute(true, _ -> asUser(address, V3Method.STATUS, token -> transport.routing(address, token)));
     }
 
     /** Whether the member is known to have {@linkplain ClusterIdentity#diverged diverged} from others. */

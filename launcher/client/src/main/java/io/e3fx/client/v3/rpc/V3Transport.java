@@ -2,6 +2,7 @@ package io.e3fx.client.v3.rpc;
 
 import com.google.protobuf.Message;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Routing;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,13 @@ public interface V3Transport extends AutoCloseable {
     /** Opens a streaming call. */
     <A extends Message> Responses<A> open(
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
-            throws IOException, InterruptedException;
+            throws IOException, GrpcException, InterruptedException;
+
+    /** Finds out whether the address leads to several members. */
+    default Routing routing(Endpoint address, Optional<String> token)
+            throws IOException, GrpcException, InterruptedException {
+        return Routing.ONE_MEMBER;
+    }
 
     /** Returns a transport with long timeouts. Use it for slow calls that send only one request message. */
     V3Transport withLongTimeouts();

@@ -72,12 +72,12 @@ public record EmbeddedCommand(List<String> words, Map<String, String> environmen
     private record DryRun(V3Arguments arguments, ByteArrayInputStream in, List<Planned> planned)
             implements V3Connection {
         @Override
-        public List<String> endpoints(boolean isCluster) {
-            return List.of("");
+        public List<Target> endpoints(boolean isCluster) {
+            return List.of(new Target(""));
         }
 
         @Override
-        public <A extends Message> A send(Optional<String> endpoint, V3Method<A> method, Message request)
+        public <A extends Message> A send(Optional<Target> endpoint, V3Method<A> method, Message request)
                 throws InterruptedException {
             throw stop(method, request);
         }

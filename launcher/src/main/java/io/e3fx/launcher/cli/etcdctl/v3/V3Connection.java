@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.rpc.V3Stream;
 import java.util.List;
@@ -10,11 +11,27 @@ import java.util.Optional;
 /** The connection that an {@link EmbeddedCommand} uses instead of its connection flags. */
 public interface V3Connection {
 
+    /** An endpoint as the output names it, and the ID of the member that must be reached there, if any. */
+    record Target(String url, Optional<String> memberId) {
+        public Target(String url) {
+            this(url, Optional.empty());
+        }
+
+        public Endpoint at(Endpoint address) {
+            return memberId.map(address::toMember).orElse(address);
+        }
+
+        @Override
+        public String toString() {
+            return url;
+        }
+    }
+
     /** Returns one endpoint per member if {@code isCluster} is set, and otherwise the configured endpoints. */
-    List<String> endpoints(boolean isCluster);
+    List<Target> endpoints(boolean isCluster);
 
     /** Sends a request to one of the {@link #endpoints}, or to any member if {@code endpoint} is empty. */
-    <A extends Message> A send(Optional<String> endpoint, V3Method<A> method, Message request)
+    <A extends Message> A send(Optional<Target> endpoint, V3Method<A> method, Message request)
             throws EtcdException, InterruptedException;
 
     <A extends Message> V3Stream<A> open(V3Method<A> method, Message request)

@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.json.JsonObject;
+import io.e3fx.launcher.cli.etcdctl.v3.V3Connection.Target;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.Member;
 import io.e3fx.messages.MemberAddRequest;
@@ -29,8 +30,10 @@ import io.e3fx.text.Sizes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** {@code member}, {@code endpoint} and {@code move-leader}: the members and their state. */
@@ -173,17 +176,28 @@ final class V3MemberCommands {
     }
 
     /** Returns the configured endpoints or, if {@code --cluster} is given, the client URLs of all members. */
-    static List<String> endpoints(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+    static List<Target> endpoints(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         if (session.embeddedConnection().isPresent()) {
             return session.embeddedConnection()
                     .get()
                     .endpoints(session.arguments().isEnabled(V3Flag.CLUSTER));
         }
         if (!session.arguments().isEnabled(V3Flag.CLUSTER)) {
-            return session.endpoints();
+            return session.endpoints().stream().map(Target::new).toList();
         }
         return session.send(V3Method.MEMBERS, MemberListRequest.newBuilder()).getMembersList().stream()
-                .flatMap(member -> clientUrls(member.getClientURLsList()).stream())
+                .flatMap(member -> clientUrls(member.getClientURLsList()).stream()
+                        .map(url -> new Target(url, Optional.of(hex(member.getID())))))
+                .toList();
+    }
+
+    /** Like {@link #endpoints}, for a report about URLs. It identifies only the members that share theirs. */
+    private static List<Target> reportedEndpoints(V3Session session)
+            throws EtcdException, V3CommandException, InterruptedException {
+        List<Target> all = endpoints(session);
+        List<String> urls = all.stream().map(Target::url).toList();
+        return all.stream()
+                .map(one -> Collections.frequency(urls, one.url()) > 1 ? one : new Target(one.url()))
                 .toList();
     }
 
@@ -204,7 +218,7 @@ final class V3MemberCommands {
     static void health(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         V3Output output = session.output();
         List<JsonObject> all = new ArrayList<>();
-        for (String endpoint : endpoints(session)) {
+        for (Target endpoint : reportedEndpoints(session)) {
             all.add(health(endpoint, session));
         }
         switch (output.format()) {
@@ -236,11 +250,11 @@ final class V3MemberCommands {
     }
 
     /** Checks health with a linearizable read. "Permission denied" counts as healthy, an active alarm as unhealthy. */
-    private static JsonObject health(String endpoint, V3Session session)
+    private static JsonObject health(Target endpoint, V3Session session)
             throws V3CommandException, InterruptedException {
         RangeRequest.Builder request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health"));
         long startedAt = System.nanoTime();
-        String problem = isUnixSocket(endpoint) ? NO_UNIX_SOCKETS : "";
+        String problem = isUnixSocket(endpoint.url()) ? NO_UNIX_SOCKETS : "";
         try {
             if (problem.isEmpty()) {
                 session.sendTo(endpoint, V3Method.RANGE, request);
@@ -256,14 +270,14 @@ final class V3MemberCommands {
             problem = alarmProblem(endpoint, session);
         }
         JsonObject health = JsonObject.EMPTY
-                .with("endpoint", endpoint)
+                .with("endpoint", endpoint.url())
                 .with("health", problem.isEmpty())
                 .with("took", Durations.format(took));
         return problem.isEmpty() ? health : health.with("error", problem);
     }
 
     /** Lists the active alarms, or returns an empty string. As in etcdctl, a space follows each name. */
-    private static String alarmProblem(String endpoint, V3Session session)
+    private static String alarmProblem(Target endpoint, V3Session session)
             throws V3CommandException, InterruptedException {
         try {
             String names =
@@ -287,21 +301,21 @@ final class V3MemberCommands {
                 : health.text("endpoint") + " is unhealthy: failed to commit proposal: " + health.text("error");
     }
 
-    private static void statusFailed(String endpoint, String problem, V3Session session) {
+    private static void statusFailed(Target endpoint, String problem, V3Session session) {
         session.console().err().println("Failed to get the status of endpoint " + endpoint + " (" + problem + ")");
     }
 
     static void status(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<EndpointStatus> all = new ArrayList<>();
-        List<String> endpoints = endpoints(session);
-        for (String endpoint : endpoints) {
-            if (isUnixSocket(endpoint)) {
+        List<Target> endpoints = reportedEndpoints(session);
+        for (Target endpoint : endpoints) {
+            if (isUnixSocket(endpoint.url())) {
                 statusFailed(endpoint, NO_UNIX_SOCKETS, session);
                 continue;
             }
             try {
                 StatusResponse status = session.sendTo(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
-                all.add(new EndpointStatus(endpoint, status));
+                all.add(new EndpointStatus(endpoint.url(), status));
             } catch (EtcdException e) {
                 statusFailed(endpoint, V3Session.problem(e), session);
             }
@@ -372,11 +386,11 @@ final class V3MemberCommands {
             throw V3CommandException.badArguments(V3LeaseCommands.syntaxError("ParseUint", target));
         }
         for (String endpoint : session.endpoints()) {
-            StatusResponse status = session.sendTo(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
+            StatusResponse status = session.sendTo(new Target(endpoint), V3Method.STATUS, StatusRequest.newBuilder());
             long leader = status.getLeader();
             if (leader == status.getHeader().getMemberId()) {
                 MoveLeaderResponse response = session.sendTo(
-                        endpoint,
+                        new Target(endpoint, Optional.of(hex(leader))),
                         V3Method.MOVE_LEADER,
                         MoveLeaderRequest.newBuilder().setTargetID(id));
                 session.output()

@@ -110,11 +110,13 @@ final class V3Session implements AutoCloseable {
         });
     }
 
-    <A extends Message> A sendTo(String endpoint, V3Method<A> method, Message.Builder request)
+    <A extends Message> A sendTo(V3Connection.Target endpoint, V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
         return embeddedConnection.isPresent()
                 ? embeddedConnection.get().send(Optional.of(endpoint), method, request.build())
-                : calls().via(parse(endpoint)).call(method, request.build()).value();
+                : calls().via(endpoint.at(parse(endpoint.url())))
+                        .call(method, request.build())
+                        .value();
     }
 
     <A extends Message> V3Stream<A> open(V3Method<A> method, Message.Builder request)

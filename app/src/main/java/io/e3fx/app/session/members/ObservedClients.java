@@ -53,7 +53,8 @@ public record ObservedClients(List<ClientReport> clients, SortedMap<String, Gap>
     private static List<ClientReport> readMember(ObservedMember member, Opener admin, Map<String, Gap> missing)
             throws InterruptedException {
         Gap gap = Gap.UNAVAILABLE;
-        if (member.observedState().isUp()) {
+        // The admin API does not say which member has responded.
+        if (member.observedState().isUp() && !member.route().kind().isShared()) {
             try (AdminClient client = admin.open(member)) {
                 return client.clients(member.name());
             } catch (IOException | EtcdException e) {

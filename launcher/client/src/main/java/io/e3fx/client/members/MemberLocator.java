@@ -332,7 +332,8 @@ public final class MemberLocator {
                 && advertised(anchor).stream().anyMatch(url -> isDirect(url, entered));
     }
 
-    private static boolean isDirect(Endpoint url, Endpoint entered) {
+    /** Whether {@code entered} is the advertised {@code url}, without a mapping in between. */
+    public static boolean isDirect(Endpoint url, Endpoint entered) {
         return Hosts.isSame(url, entered) || (Hosts.isWildcard(url.host()) && url.port() == entered.port());
     }
 
@@ -352,7 +353,8 @@ public final class MemberLocator {
         return endpoints(member.clientUrls());
     }
 
-    private static List<Endpoint> endpoints(List<URI> urls) {
+    /** Omits the URLs that the app cannot connect to. */
+    public static List<Endpoint> endpoints(List<URI> urls) {
         return urls.stream().flatMap(url -> endpoint(url).stream()).toList();
     }
 

@@ -321,18 +321,24 @@ public final class V3Client implements ClusterClient, KeyHistory {
      * linearizable MemberList fails, the member is assumed to have no quorum.
      */
     private Reply<MemberStats> statsWithoutStatus(Endpoint member) throws EtcdException, InterruptedException {
+        if (calls.learners().isAt(member)) {
+            return learnerStats(member);
+        }
         try {
             return stats(MemberListRequest.newBuilder().setLinearizable(true).build(), MemberStats.Role.UNKNOWN);
         } catch (UnavailableException failure) {
             if (failure.attempts().stream()
                     .allMatch(attempt -> attempt.problem().contains(EtcdError.LEARNER))) {
-                // A learner does not serve MemberList, so we know only that it is up.
-                OptionalLong none = OptionalLong.empty();
-                return new Reply<>(
-                        minimalStats("", MemberStats.Role.UNKNOWN), none, none, none, Optional.empty(), member);
+                return learnerStats(member);
             }
             return stats(MemberListRequest.getDefaultInstance(), MemberStats.Role.CANDIDATE);
         }
+    }
+
+    /** A learner does not serve MemberList, so we know only that it is up. */
+    private static Reply<MemberStats> learnerStats(Endpoint member) {
+        OptionalLong none = OptionalLong.empty();
+        return new Reply<>(minimalStats("", MemberStats.Role.UNKNOWN), none, none, none, Optional.empty(), member);
     }
 
     private Reply<MemberStats> stats(MemberListRequest request, MemberStats.Role role)

@@ -64,7 +64,7 @@ public final class ReadableKeys {
 
     private static List<ByteRange> read(V3Calls calls) throws EtcdException, InterruptedException {
         Optional<String> user = calls.userName();
-        return user.isEmpty() || mayReadAll(calls) ? ALL : ofUser(user.get(), Permission.Type.READ, calls);
+        return user.isEmpty() || mayReadAll(calls) ? ALL : ofUser(user.get(), Permission.Type.READ, calls.viaVoter());
     }
 
     /** Asks the cluster which key ranges the user may write. The result is not cached. */

@@ -41,6 +41,7 @@ public final class V3Calls {
     private final Login login;
     private final ReadableKeys readableKeys;
     private final DatabaseSize database;
+    private final Learners learners;
     private final long pinnedRevision;
     private final boolean isSerializable;
     private final Demand demand;
@@ -61,7 +62,8 @@ public final class V3Calls {
                 transport,
                 new Login(options.credentials(), transport, options.scheduler()),
                 new ReadableKeys(),
-                new DatabaseSize());
+                new DatabaseSize(),
+                new Learners());
     }
 
     private V3Calls(
@@ -70,13 +72,15 @@ public final class V3Calls {
             V3Transport transport,
             Login login,
             ReadableKeys readableKeys,
-            DatabaseSize database) {
+            DatabaseSize database,
+            Learners learners) {
         this.transport = transport;
         this.options = options;
         this.rotation = new EndpointRotation(endpoints, options.writeRule());
         this.login = login;
         this.readableKeys = readableKeys;
         this.database = database;
+        this.learners = learners;
         this.pinnedRevision = 0;
         this.isSerializable = false;
         this.demand = Demand.IMMEDIATE;
@@ -89,6 +93,7 @@ public final class V3Calls {
         this.login = origin.login;
         this.readableKeys = origin.readableKeys;
         this.database = origin.database;
+        this.learners = origin.learners;
         this.pinnedRevision = pinnedRevision;
         this.isSerializable = isSerializable;
         this.demand = demand;
@@ -145,7 +150,7 @@ public final class V3Calls {
 
     /** Returns a view that calls only the given member. */
     public V3Calls via(Endpoint endpoint) {
-        V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys, database);
+        V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys, database, learners);
         return new V3Calls(member, transport, pinnedRevision, isSerializable, demand);
     }
 
@@ -159,7 +164,8 @@ public final class V3Calls {
      * member's whole database.
      */
     public V3Calls withLongTimeouts(Endpoint member) {
-        return new V3Calls(List.of(member), options, transport.withLongTimeouts(), login, readableKeys, database);
+        return new V3Calls(
+                List.of(member), options, transport.withLongTimeouts(), login, readableKeys, database, learners);
     }
 
     public Scheduler scheduler() {
@@ -168,6 +174,16 @@ public final class V3Calls {
 
     public EndpointRotation rotation() {
         return rotation;
+    }
+
+    public Learners learners() {
+        return learners;
+    }
+
+    /** Returns this view, unless it calls only a learner. */
+    V3Calls viaVoter() {
+        List<Endpoint> own = rotation.endpoints();
+        return own.size() == 1 && learners.isAt(own.getFirst()) ? via(learners.voterFor(own.getFirst())) : this;
     }
 
     /** The path separator in keys. */
@@ -259,6 +275,7 @@ public final class V3Calls {
             if (!(isAboutMember && hasSameId && hasDiverged(endpoint))) {
                 check(reply, isNew ? newestIndex : 0);
             }
+            learners.record(endpoint, response);
             // A write that was committed proves what a quorum check does, so the next write needs no such check.
             boolean isCommitted = rpc.equals(V3Method.TXN) || rpc.equals(V3Method.GRANT) || rpc.equals(V3Method.REVOKE);
             if (isCommitted && hasSameId && reply.etcdIndex().orElse(0) >= newestIndex) {
@@ -276,7 +293,7 @@ public final class V3Calls {
     private <T> T asUser(Endpoint endpoint, V3Method<?> rpc, Call<T> call)
             throws IOException, EtcdException, InterruptedException {
         try {
-            Optional<String> token = login.token(endpoint);
+            Optional<String> token = login.token(learners.voterFor(endpoint));
             try {
                 return call.run(token);
             } catch (GrpcException rejection) {
@@ -285,13 +302,14 @@ public final class V3Calls {
                 }
                 login.forget(token);
                 readableKeys.forget();
-                return call.run(login.token(endpoint));
+                return call.run(login.token(learners.voterFor(endpoint)));
             }
         } catch (GrpcException rejection) {
             // A learner rejects a request without processing it, so treat the request as not sent. Recognize this
             // rejection by its message, because its status code changed from UNAVAILABLE to FAILED_PRECONDITION in etcd
             // 3.6.
             if (rejection.text().contains(EtcdError.LEARNER)) {
+                learners.rejectedAt(endpoint);
                 throw new NotSentException(rejection.text(), rejection);
             }
             throw GrpcErrors.of(endpoint, rpc, rejection);
@@ -300,7 +318,7 @@ public final class V3Calls {
         } catch (IOException e) {
             options.cluster().ifPresent(ours -> ours.lost(endpoint));
             if (e instanceof NoResponseException) {
-                login.renewAfterTimeout(endpoint);
+                login.renewAfterTimeout(learners.voterFor(endpoint));
             }
             throw e;
         }

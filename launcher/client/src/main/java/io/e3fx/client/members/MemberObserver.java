@@ -143,6 +143,10 @@ public final class MemberObserver {
         if (hasUnfitMember && hasOtherWay) {
             round.shared().forEach(address -> observedStates.replace(address, ObservedState.UNREACHABLE));
         }
+        // A learner rejects most requests, so it is of use only for its own data, when there is no quorum.
+        if (view.voters().stream().anyMatch(voter -> voter.observedState().isConnected())) {
+            observedStates.keySet().removeIf(address -> view.isLearnerAt(address));
+        }
         return observedStates;
     }
 

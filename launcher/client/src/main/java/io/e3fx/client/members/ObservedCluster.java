@@ -125,6 +125,13 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
                 failure);
     }
 
+    /** Whether a learner, and no voter, responds at this endpoint. */
+    public boolean isLearnerAt(Endpoint endpoint) {
+        return at(endpoint)
+                .filter(member -> member.isLearner() && member.observedState().isUp())
+                .isPresent();
+    }
+
     /** The member at this endpoint; absent when none is known there, or if it leads to several. */
     public Optional<ObservedMember> at(Endpoint endpoint) {
         return members.stream()

@@ -3,6 +3,7 @@ package io.e3fx.client.members;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
 
 /**
@@ -33,9 +34,16 @@ public interface TwinCheck {
     static TwinCheck of(ClusterClient client) {
         return (entered, advertised) -> {
             try {
-                var _ = client.via(advertised).stats();
-            } catch (EtcdException _) {
-                return Verdict.SILENT;
+                if (client.via(advertised)
+                        .stats()
+                        .value()
+                        .status()
+                        .filter(Maintenance.Status::isLearner)
+                        .isPresent()) {
+                    return Verdict.PLAUSIBLE;
+                }
+            } catch (EtcdException failure) {
+                return failure.isFromLearner() ? Verdict.PLAUSIBLE : Verdict.SILENT;
             }
             try {
                 Reply<?> before = client.via(entered).confirm();

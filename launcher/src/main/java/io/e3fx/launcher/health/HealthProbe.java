@@ -161,11 +161,15 @@ public final class HealthProbe {
         }
     }
 
+    /** Omits the learners that the poll has identified, because they reject every request of a survey. */
     private List<Endpoint> addresses(ObservedCluster cluster) {
         Stream<Endpoint> voters = cluster.voters().stream()
                 .filter(member -> member.observedState().isUp())
                 .map(ObservedMember::address);
-        return Stream.concat(entered.stream(), voters).distinct().toList();
+        return Stream.concat(entered.stream(), voters)
+                .filter(address -> !cluster.isLearnerAt(address))
+                .distinct()
+                .toList();
     }
 
     private Map<Endpoint, Failure> readFailures(

@@ -41,9 +41,13 @@ public final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
         endpoints = all;
     }
 
+    /** Omits the members that have rejected a probe as learners, because the v2 API does not tell them from voters. */
     @Override
-    public List<Endpoint> endpoints() {
-        return endpoints;
+    public synchronized List<Endpoint> endpoints() {
+        List<Endpoint> voters = endpoints.stream()
+                .filter(address -> client == null || !client.calls().learners().isAt(address))
+                .toList();
+        return voters.isEmpty() ? endpoints : voters;
     }
 
     @Override

@@ -172,28 +172,9 @@ public final class AddressSurveyor {
 
     /** Lists the members first, because that needs no quorum, and so shows whether anything responds at all. */
     private Visit visit(Endpoint address) throws InterruptedException {
-        Visit listed = list(address);
-        return reads && listed.read() instanceof Read.Skipped ? read(listed) : listed;
-    }
-
-    /** Lists the members after the read, so that the list includes every change that the first round saw. */
-    private Visit revisit(Visit before) throws InterruptedException {
-        Visit read = read(before);
-        return read.hasQuorum()
-                ? new Visit(
-                        read.address(), read.clusterId(), list(read.address()).members(), read.read())
-                : read;
-    }
-
-    private Visit list(Endpoint address) throws InterruptedException {
+        Visit listed;
         try {
-            Reply<List<Member>> list = at(address).members();
-            boolean isProxy =
-                    list.value().stream().anyMatch(member -> member.id().equals(MemberLocator.PROXY_ID));
-            // A gRPC proxy lists only itself, so its response says nothing about the cluster.
-            return isProxy
-                    ? new Visit(address, Optional.empty(), List.of(), new Read.Skipped())
-                    : new Visit(address, list.clusterId(), list.value(), new Read.Skipped());
+            listed = list(address);
         } catch (EtcdException failure) {
             if (failure.isFromLearner()) {
                 return new Visit(address, stats(address).flatMap(Reply::clusterId), List.of(), new Read.Skipped());
@@ -201,8 +182,32 @@ public final class AddressSurveyor {
             Read read = failure.needsLogin()
                     ? new Read.NeedsLogin()
                     : failure.isTransient() ? new Read.Failed(failure) : new Read.Skipped();
-            return new Visit(address, Optional.empty(), List.of(), read);
+            listed = new Visit(address, Optional.empty(), List.of(), read);
         }
+        return reads && listed.read() instanceof Read.Skipped ? read(listed) : listed;
+    }
+
+    /** Lists the members after the read, so that the list includes every change that the first round saw. */
+    private Visit revisit(Visit before) throws InterruptedException {
+        Visit read = read(before);
+        if (!read.hasQuorum()) {
+            return read;
+        }
+        try {
+            return new Visit(
+                    read.address(), read.clusterId(), list(read.address()).members(), read.read());
+        } catch (EtcdException _) {
+            return new Visit(read.address(), read.clusterId(), List.of(), read.read());
+        }
+    }
+
+    private Visit list(Endpoint address) throws EtcdException, InterruptedException {
+        Reply<List<Member>> list = at(address).members();
+        boolean isProxy = list.value().stream().anyMatch(member -> member.id().equals(MemberLocator.PROXY_ID));
+        // A gRPC proxy lists only itself, so its response says nothing about the cluster.
+        return isProxy
+                ? new Visit(address, Optional.empty(), List.of(), new Read.Skipped())
+                : new Visit(address, list.clusterId(), list.value(), new Read.Skipped());
     }
 
     private Visit read(Visit listed) throws InterruptedException {

@@ -35,6 +35,9 @@ class AddressSurveyorTest {
 
         assertThat(survey.isOneCluster()).isTrue();
         assertThat(survey.divergedRevisions()).isEmpty();
+        assertThat(cluster.traffic().takeRequests())
+                .filteredOn(request -> request.member().equals(learner))
+                .noneMatch(SentRequest::isRead);
     }
 
     @Test

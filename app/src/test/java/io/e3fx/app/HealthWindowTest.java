@@ -11,12 +11,16 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.launcher.health.SilentMember;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.MemberFlags;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -57,6 +61,23 @@ class HealthWindowTest extends KitWindow {
         driver.reveal("/other/key");
         driver.expect("a read after that revision", () -> driver.value().equals("1"));
         assertThat(driver.showsPartly("may be stale")).isFalse();
+    }
+
+    @Test
+    void connectionCheckFindsMemberThatWaitsForQuorum() {
+        cluster = kit.cluster(2);
+        cluster.member("m1").freeze();
+        Endpoint silent = cluster.member("m1").endpoint();
+        Endpoint metrics = cluster.member("m2").endpoint();
+        ConnectionSettings access = ConnectionSettings.of(List.of(silent))
+                .withEnvironment(kit.options().environment())
+                .withMetricsUrl(Optional.of(metrics.uri()));
+
+        var check = kit.clock().submit(new ConnectionCheck(access, kit.clock(), _ -> {})::run);
+        driver.advance(Duration.ofSeconds(20));
+
+        assertThat(check.resultNow().failure())
+                .contains(new ConnectionFinding.NotServing(new SilentMember(silent, Optional.of(metrics))));
     }
 
     @Test

@@ -57,8 +57,17 @@ class RealEtcdProbesIT {
             }
 
             assertThat(facts.get().quotaBytes()).hasValue(2L << 30);
-            assertThat(facts.get().certificate().orElseThrow().notAfter()).isAfter(Instant.now());
-            assertThat(tls.clientCertificate().orElseThrow().notAfter()).isAfter(Instant.now());
+            assertThat(facts.get()
+                            .certificates()
+                            .server()
+                            .orElseThrow()
+                            .chain()
+                            .leaf()
+                            .validity()
+                            .notAfter())
+                    .isAfter(Instant.now());
+            assertThat(tls.clientCertificate().orElseThrow().leaf().validity().notAfter())
+                    .isAfter(Instant.now());
         }
     }
 }

@@ -33,6 +33,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Tunnel;
 import io.e3fx.client.tree.TreePath;
@@ -183,7 +184,8 @@ class SshTunnelIT {
     @Tag("long")
     void connectionCheckReportsHostnameMismatch() throws Exception {
         assertThat(check(access("plain", "https://localhost:" + secure.port())).failure())
-                .contains(new ConnectionFinding.HostnameMismatch("localhost", List.of("127.0.0.1")));
+                .contains(new ConnectionFinding.BadCertificate(
+                        new CertificateProblem.WrongName("localhost", List.of("127.0.0.1"))));
     }
 
     @ParameterizedTest
@@ -254,7 +256,7 @@ class SshTunnelIT {
                         .flatMap(session::facts)
                         .filter(known -> known.quotaBytes().isPresent());
             }
-            assertThat(facts.get().certificate()).isPresent();
+            assertThat(facts.get().certificates().server()).isPresent();
             assertThat(session.clusterId().orElseThrow()).contains(new SshHost("plain").digest());
 
             List<ProcessHandle> first = sshProcesses();

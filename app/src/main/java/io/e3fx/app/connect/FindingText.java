@@ -1,20 +1,15 @@
 package io.e3fx.app.connect;
 
 import io.e3fx.app.session.connection.ConnectionFinding;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ssh.TunnelFailure;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.time.format.FormatStyle;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Describes why a step of the connection check failed, and what to do next. Immutable. */
 final class FindingText {
-
-    private static final DateTimeFormatter DAY =
-            DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM).withZone(ZoneId.systemDefault());
 
     private final Texts texts;
     private final Function<? super EtcdException, String> failureMessages;
@@ -32,15 +27,13 @@ final class FindingText {
             case ConnectionFinding.Refused f -> texts.get("check.refused", f.address());
             case ConnectionFinding.NotConnected f -> texts.get("check.notConnected", f.address(), f.reason());
             case ConnectionFinding.NoResponse f -> texts.get("check.silent", f.address());
+            case ConnectionFinding.NotServing f ->
+                texts.join(f.member().title(texts::get), f.member().remedy(texts::get));
             case ConnectionFinding.PlainServer f -> texts.get("check.plainServer", f.address());
             case ConnectionFinding.TlsServer f -> texts.get("check.tlsServer", f.address());
-            case ConnectionFinding.Expired f ->
-                texts.get("check.expired", DAY.format(f.notBefore()), DAY.format(f.notAfter()), f.issuer());
-            case ConnectionFinding.HostnameMismatch f ->
-                texts.get("check.otherName", f.host(), String.join(", ", f.names()));
-            case ConnectionFinding.Untrusted f -> texts.get("check.untrusted", f.issuer());
+            case ConnectionFinding.BadCertificate f -> FailureMessages.describe(f.problem(), texts);
             case ConnectionFinding.EmptyIssuer _ -> texts.get("check.emptyIssuer");
-            case ConnectionFinding.ClientCertificate _ -> texts.get("check.clientCertificate");
+
             case ConnectionFinding.NoTls f -> texts.get("check.noTls", f.details());
             case ConnectionFinding.NotEtcd f -> texts.get("check.notEtcd", f.details());
             case ConnectionFinding.NoGrpc f -> texts.get("check.noGrpc", f.version());

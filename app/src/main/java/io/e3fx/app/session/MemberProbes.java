@@ -60,13 +60,9 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
             Probe probe = probes.computeIfAbsent(member.id(), _ -> new Probe());
             boolean isUp = member.observedState().isUp();
             probe.wasDown |= !isUp;
-            boolean isFirstContact = probe.wasDown
-                    && isUp
-                    && probe.facts
-                            .filter(known -> known.metrics().scrapes().isEmpty())
-                            .isPresent();
-            if (!probe.isRunning && (isFirstContact || !now.isBefore(probe.due))) {
-                boolean readsCertificate = now.isAfter(probe.certificateDue) || (probe.wasDown && isUp);
+            boolean hasReturned = probe.wasDown && isUp;
+            if (!probe.isRunning && (hasReturned || !now.isBefore(probe.due))) {
+                boolean readsCertificate = now.isAfter(probe.certificateDue) || hasReturned;
                 probe.certificateDue = readsCertificate ? now.plus(CERTIFICATE_INTERVAL) : probe.certificateDue;
                 probe.isRunning = true;
                 probe.wasDown = !isUp;

@@ -1,11 +1,13 @@
 package io.e3fx.client;
 
+import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
 import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
+import java.util.Optional;
 import java.util.OptionalInt;
 import javax.net.ssl.SSLException;
 
@@ -14,8 +16,14 @@ import javax.net.ssl.SSLException;
  *
  * @param problem a description, such as {@code connection refused}
  * @param httpStatus the status of the server error, if the member returned one
+ * @param certificate what is wrong with a certificate, if that explains the failure
  */
-public record Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt httpStatus) {
+public record Attempt(
+        Endpoint endpoint,
+        Kind kind,
+        String problem,
+        OptionalInt httpStatus,
+        Optional<CertificateProblem> certificate) {
 
     public enum Kind {
         /** The connection was refused, or the host is unknown. */
@@ -34,11 +42,15 @@ public record Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt 
         OTHER_CLUSTER
     }
 
+    public Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt httpStatus) {
+        this(endpoint, kind, problem, httpStatus, Optional.empty());
+    }
+
     /** Classifies a failure at an endpoint. */
     public static Attempt of(Endpoint endpoint, Throwable failure) {
         OptionalInt status =
                 failure instanceof ServerFaultException fault ? OptionalInt.of(fault.status()) : OptionalInt.empty();
-        return new Attempt(endpoint, kind(failure), FailureText.of(failure), status);
+        return new Attempt(endpoint, kind(failure), FailureText.of(failure), status, CertificateProblem.of(failure));
     }
 
     private static Kind kind(Throwable failure) {

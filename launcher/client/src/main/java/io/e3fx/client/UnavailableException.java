@@ -1,6 +1,7 @@
 package io.e3fx.client;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +25,13 @@ public final class UnavailableException extends EtcdException {
             return Reason.NO_QUORUM;
         }
         return kinds.contains(Attempt.Kind.OTHER_CLUSTER) ? Reason.OTHER_CLUSTER : Reason.UNREACHABLE;
+    }
+
+    /** Returns the first attempt that failed because of a certificate. */
+    public Optional<Attempt> certificateFailure() {
+        return attempts.stream()
+                .filter(attempt -> attempt.certificate().isPresent())
+                .findFirst();
     }
 
     /** The endpoints that were tried, in that order, and what went wrong with each. */

@@ -6,8 +6,9 @@ import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.members.EnteredAddresses;
 import io.e3fx.client.members.MemberObserver;
 import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.TwinCheck;
-import io.e3fx.client.tls.Validity;
+import io.e3fx.client.tls.CertificateChain;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.launcher.health.Finding.Severity;
@@ -43,7 +44,7 @@ public final class Examination {
     private final ClusterClient client;
     private final FactsReader reader;
     private final Scheduler clock;
-    private final Optional<Validity> clientCertificate;
+    private final Optional<CertificateChain> clientCertificate;
     private final MemberObserver observer;
     private final HealthProbe probe;
     private final Map<String, MemberFacts> facts = new ConcurrentHashMap<>();
@@ -54,7 +55,7 @@ public final class Examination {
     private Optional<EtcdException> outage = Optional.empty();
 
     public Examination(
-            ClusterClient client, FactsReader reader, Scheduler clock, Optional<Validity> clientCertificate) {
+            ClusterClient client, FactsReader reader, Scheduler clock, Optional<CertificateChain> clientCertificate) {
         this.client = client;
         this.reader = reader;
         this.clock = clock;
@@ -96,7 +97,7 @@ public final class Examination {
         if (outage.isPresent()) {
             throw outage.get();
         }
-        scrape(true);
+        scrape(cluster.members(), true);
         long scrapes = Math.max(2, window.dividedBy(MetricsWindow.INTERVAL));
         for (long i = 0; i < scrapes; i++) {
             Instant due = clock.instant().plus(window.dividedBy(scrapes));
@@ -104,7 +105,7 @@ public final class Examination {
                 clock.sleep(POLL_INTERVAL);
                 poll(threads);
             }
-            scrape(false);
+            scrape(cluster.members(), false);
         }
         Instant end = clock.instant();
         while (!isDecided(end) && clock.instant().isBefore(end.plus(MAX_OVERTIME))) {
@@ -123,6 +124,10 @@ public final class Examination {
     }
 
     private void poll(ExecutorService threads) throws InterruptedException {
+        Set<String> absent = cluster.members().stream()
+                .filter(member -> !member.observedState().isUp())
+                .map(ObservedMember::id)
+                .collect(Collectors.toSet());
         cluster = observer.poll(
                 threads, response -> response, found -> client.useEndpoints(MemberObserver.preferred(found)));
         if (cluster.upCount() == 0) {
@@ -131,6 +136,12 @@ public final class Examination {
         history = history.withObservation(cluster, clock.instant());
         probe.refresh(cluster, threads);
         remember(observations().verdict().findings());
+        // A member in a crash loop may be gone again before the next regular scrape.
+        scrape(
+                cluster.members().stream()
+                        .filter(member -> member.observedState().isUp() && absent.contains(member.id()))
+                        .toList(),
+                true);
     }
 
     /** Keeps a warning only if two polls in a row show it, because a poll during an election sees mixed terms. */
@@ -154,8 +165,8 @@ public final class Examination {
                 cluster, history, facts, probe.evidence(), Map.of(), clientCertificate, false, clock.instant());
     }
 
-    private void scrape(boolean readsCertificate) throws InterruptedException {
-        var _ = FanOut.poll(clock, cluster.members(), member -> {
+    private void scrape(List<ObservedMember> members, boolean readsCertificate) throws InterruptedException {
+        var _ = FanOut.poll(clock, members, member -> {
             MemberFacts known = facts.getOrDefault(member.id(), MemberFacts.NONE);
             facts.put(member.id(), reader.read(member, known, Duration.ofDays(1), readsCertificate));
             return member;

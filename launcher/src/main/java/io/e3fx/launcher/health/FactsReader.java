@@ -7,10 +7,10 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.maintenance.Maintenance.Errors;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tls.TlsHandshake;
-import io.e3fx.client.tls.Validity;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.usage.Space;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -28,6 +28,10 @@ import java.util.stream.Stream;
 public final class FactsReader {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** The timeout for a port that a firewall may hide. */
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
+
     private static final long MAX_METRICS_BYTES = 4 << 20;
     private static final String METRICS = "/metrics";
     private static final int MAX_SHARED_SCRAPES = 10;
@@ -64,14 +68,9 @@ public final class FactsReader {
      */
     public MemberFacts read(ObservedMember member, MemberFacts previous, Duration window, boolean readsCertificate)
             throws InterruptedException {
-        Optional<Validity> certificate = !readsCertificate
-                ? previous.certificate()
-                : member.clientUrl()
-                        .map(Endpoint::new)
-                        .filter(Endpoint::isSecure)
-                        .flatMap(TlsHandshake.of(options, TIMEOUT)::validity);
+        MemberCertificates certificates = certificates(member, previous.certificates(), readsCertificate);
         if (!member.observedState().isUp()) {
-            return new MemberFacts(previous.quotaBytes(), certificate, previous.metrics());
+            return new MemberFacts(previous.quotaBytes(), certificates, previous.metrics(), previous.process());
         }
         Optional<Scrape> scrape = scrape(member);
         OptionalLong quota = member.status().stream()
@@ -79,12 +78,54 @@ public final class FactsReader {
                         status.quotaBytes(), scrape.map(Scrape::quotaBytes).orElse(previous.quotaBytes())))
                 .flatMapToLong(OptionalLong::stream)
                 .findFirst();
+        Optional<Scrape> own = scrape.filter(found -> isFrom(member, found));
         return new MemberFacts(
                 quota,
-                certificate,
-                scrape.filter(own -> isFrom(member, own))
-                        .map(next -> previous.metrics().with(next, window))
-                        .orElse(MetricsWindow.EMPTY));
+                certificates,
+                own.map(next -> previous.metrics().with(next, window)).orElse(MetricsWindow.EMPTY),
+                own.map(previous.process()::with).orElse(previous.process()));
+    }
+
+    private MemberCertificates certificates(ObservedMember member, MemberCertificates previous, boolean readsServer) {
+        Optional<TlsHandshake.Presented> server = previous.server();
+        if (readsServer) {
+            boolean checksName = !member.observedState().isUp();
+            server = member.clientUrl()
+                    .map(Endpoint::new)
+                    .filter(Endpoint::isSecure)
+                    .flatMap(url -> TlsHandshake.of(options, TIMEOUT).inspect(url, checksName));
+        }
+        Instant now = options.scheduler().instant();
+        if (options.tunnel().isPresent() || !previous.isPeerDue(now)) {
+            return new MemberCertificates(server, previous.peer(), previous.peerReadAt());
+        }
+        Optional<Endpoint> peer = MemberCertificates.peerAddress(member);
+        return new MemberCertificates(
+                server,
+                peer.flatMap(TlsHandshake.of(options, SHORT_TIMEOUT)::inspectPeer),
+                peer.isPresent() ? now : previous.peerReadAt());
+    }
+
+    boolean acceptsConnections(Endpoint address) {
+        try (var _ = TlsHandshake.of(options, SHORT_TIMEOUT).connect(address)) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Returns the metrics URL, if the member there reports that it has no leader. */
+    Optional<Endpoint> leaderlessMetricsUrl() throws InterruptedException {
+        if (metricsUrl.isEmpty()) {
+            return Optional.empty();
+        }
+        Scrape scrape = Scrape.parse(
+                get(metricsUrl.get(), METRICS, SHORT_TIMEOUT).orElse(""),
+                options.scheduler().instant());
+        // A gRPC proxy also exports the gauge, but has no member ID.
+        boolean isLeaderless = scrape.memberId().isPresent()
+                && scrape.value(Scrape.HAS_LEADER, "").orElse(1) == 0;
+        return isLeaderless ? metricsUrl : Optional.empty();
     }
 
     /**

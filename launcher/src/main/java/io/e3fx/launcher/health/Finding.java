@@ -3,6 +3,8 @@ package io.e3fx.launcher.health;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.AddressSurvey;
 import io.e3fx.client.members.MemberRoute;
+import io.e3fx.client.tls.Validity;
+import io.e3fx.client.transport.CertificateProblem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +110,9 @@ public sealed interface Finding {
     record NearQuota(String member, long bytes, long bytesInUse, long quotaBytes, Severity severity)
             implements Finding {}
 
+    /** Less than half of these members' databases is in use. */
+    record Fragmented(List<String> members) implements Finding {}
+
     /** A local member is impaired for a known reason. Reported instead of the symptoms, such as being down. */
     record Impaired(String member, KnownCause cause) implements Finding {}
 
@@ -177,11 +182,26 @@ public sealed interface Finding {
     /** There were {@code count} elections within {@link HealthHistory#ELECTION_WINDOW}. */
     record FrequentElections(int count) implements Finding {}
 
-    /** The certificates of these members expire soon; {@code notAfter} is the earliest expiry. */
-    record ServerCertificate(List<String> members, Instant notAfter, Severity severity) implements Finding {}
+    /** A member has seen {@code count} leader changes since its process started, which is many for that time. */
+    record PastElections(String member, long count, Instant startedAt) implements Finding {}
 
-    /** The client certificate of this connection expires soon. */
-    record ClientCertificate(Instant notAfter, Severity severity) implements Finding {}
+    /** A member has restarted at least {@code count} times within {@link HealthHistory#ELECTION_WINDOW}. */
+    record Restarts(String member, int count) implements Finding {}
+
+    /** A member is close to its limit of open file descriptors. */
+    record Descriptors(String member, long open, long max, Severity severity) implements Finding {}
+
+    /**
+     * Certificates expire soon, have expired or are not yet valid.
+     *
+     * @param names the members, or the subjects of client and CA certificates
+     * @param validity that of the most urgent certificate
+     */
+    record Certificate(CertificateProblem.Role role, List<String> names, Validity validity, Severity severity)
+            implements Finding {}
+
+    /** A certificate that is within its validity period prevents connections to a member. */
+    record HandshakeFails(String member, String problem) implements Finding {}
 
     /**
      * A performance metric exceeds its threshold.

@@ -1,11 +1,13 @@
 package io.e3fx.launcher.health;
 
 import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.tls.Validity;
 import io.e3fx.text.Sizes;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -55,7 +57,8 @@ public record FindingText(String cause, Finding finding, String title, String re
                         Sizes.text(full.bytes()),
                         Sizes.text(full.quotaBytes()),
                         Sizes.text(full.bytesInUse()));
-            case Finding.Impaired(String member, KnownCause cause) -> words.of("impaired." + cause, member);
+            case Finding.Fragmented(var members) -> words.of("fragmented", list(members));
+            case Finding.Impaired(String member, KnownCause cause) -> words.ofMember("impaired." + cause, member);
             case Finding.Replaced(var members) -> words.of("replaced", list(members));
             case Finding.Down(var members) -> words.of("down", list(members));
             case Finding.Unreachable(var members, var route, var advertised, boolean areRunning, var _) ->
@@ -71,17 +74,16 @@ public record FindingText(String cause, Finding finding, String title, String re
                 words.of(areLearners ? "unstartedLearner" : "unstarted", list(members));
             case Finding.Learners(var members) -> words.of("learners", list(members));
             case Finding.Isolated(var members) -> words.of("isolated", list(members));
-            case Finding.Lagging(String member, long entries) -> words.of("lagging", member, entries);
+            case Finding.Lagging(String member, long entries) -> words.ofMember("lagging", member, entries);
             case Finding.FrequentElections(int count) ->
                 words.of("elections", count, HealthHistory.ELECTION_WINDOW.toMinutes());
-            case Finding.ServerCertificate server ->
-                words.of(
-                        "serverCertificate",
-                        time(server.notAfter()),
-                        expired(server.notAfter(), now),
-                        list(server.members()));
-            case Finding.ClientCertificate client ->
-                words.of("clientCertificate", time(client.notAfter()), expired(client.notAfter(), now));
+            case Finding.PastElections(String member, long count, Instant start) ->
+                words.of("pastElections", member, count, time(start));
+            case Finding.Restarts(String member, int count) ->
+                words.ofMember("restarts", member, count, HealthHistory.ELECTION_WINDOW.toMinutes());
+            case Finding.Descriptors used -> words.ofMember("descriptors", used.member(), used.open(), used.max());
+            case Finding.Certificate certificate -> certificate(certificate, now, words);
+            case Finding.HandshakeFails(String member, String problem) -> words.ofMember("handshake", member, problem);
             case Finding.Slow slow -> words.of("slow." + slow.signal(), list(slow.members()), slow.worst());
             case Finding.MixedVersions(var versions) ->
                 words.of(
@@ -121,8 +123,15 @@ public record FindingText(String cause, Finding finding, String title, String re
         return TIME.format(instant.atZone(ZoneId.systemDefault()));
     }
 
-    private static int expired(Instant notAfter, Instant now) {
-        return notAfter.isBefore(now) ? 1 : 0;
+    private static FindingText certificate(Finding.Certificate found, Instant now, Words words) {
+        String cause = found.role().name().toLowerCase(Locale.ROOT) + "Certificate";
+        Validity validity = found.validity();
+        // The texts choose between "expires" (0), "expired" (1) and "not valid until" (2).
+        if (validity.notBefore().isAfter(now)) {
+            return words.of(cause, time(validity.notBefore()), 2, list(found.names()));
+        }
+        return words.of(
+                cause, time(validity.notAfter()), validity.notAfter().isBefore(now) ? 1 : 0, list(found.names()));
     }
 
     private record Words(Finding finding, Texts texts) {
@@ -131,11 +140,15 @@ public record FindingText(String cause, Finding finding, String title, String re
                     cause, finding, texts.get("health." + cause), texts.get("health." + cause + ".remedy." + remedy));
         }
 
+        /** For a finding that each member can have separately. The first argument is the member. */
+        FindingText ofMember(String cause, Object... messageArguments) {
+            FindingText text = of(cause, messageArguments);
+            return new FindingText(cause + "-" + messageArguments[0], finding, text.title(), text.remedy());
+        }
+
         FindingText of(String cause, Object... messageArguments) {
             return new FindingText(
-                    finding instanceof Finding.Lagging || finding instanceof Finding.Impaired
-                            ? cause + "-" + messageArguments[0]
-                            : cause,
+                    cause,
                     finding,
                     texts.get("health." + cause, messageArguments),
                     texts.get("health." + cause + ".remedy", messageArguments));

@@ -5,6 +5,7 @@ import io.e3fx.client.members.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,15 +21,18 @@ import java.util.TreeMap;
  * @param elections when new terms with a leader were first seen
  * @param progress the cluster's Raft index at recent polls, oldest first
  * @param resting where each connected member stands, by name
+ * @param absences when members last did not respond, by ID, within the {@link #ELECTION_WINDOW}
  */
 public record HealthHistory(
         Optional<Instant> leaderlessSince,
         long raftTerm,
         List<Instant> elections,
         List<Progress> progress,
-        Map<String, Resting> resting) {
+        Map<String, Resting> resting,
+        Map<String, Instant> absences) {
 
-    public static final HealthHistory EMPTY = new HealthHistory(Optional.empty(), 0, List.of(), List.of(), Map.of());
+    public static final HealthHistory EMPTY =
+            new HealthHistory(Optional.empty(), 0, List.of(), List.of(), Map.of(), Map.of());
     public static final Duration ELECTION_WINDOW = Duration.ofMinutes(10);
 
     /**
@@ -81,7 +85,19 @@ public record HealthHistory(
                 Math.max(term, raftTerm),
                 List.copyOf(recent),
                 List.copyOf(indexes),
-                resting(connected, now));
+                resting(connected, now),
+                absences(cluster, now));
+    }
+
+    private Map<String, Instant> absences(ObservedCluster cluster, Instant now) {
+        Map<String, Instant> next = new HashMap<>(absences);
+        next.values().removeIf(now.minus(ELECTION_WINDOW)::isAfter);
+        for (ObservedMember member : cluster.members()) {
+            if (!member.observedState().isUp()) {
+                next.put(member.id(), now);
+            }
+        }
+        return Map.copyOf(next);
     }
 
     private Map<String, Resting> resting(List<ObservedMember> members, Instant now) {

@@ -1,18 +1,17 @@
 package io.e3fx.launcher.health;
 
-import io.e3fx.client.tls.Validity;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A member's quota, certificate and recent metrics. Each is empty if it could not be read.
+ * A member's quota, certificates and recent metrics. Each is empty if it could not be read.
  *
  * @param quotaBytes the space quota; {@link Long#MAX_VALUE} if disabled
- * @param certificate the validity of the certificate presented at the client URL
  */
-public record MemberFacts(OptionalLong quotaBytes, Optional<Validity> certificate, MetricsWindow metrics) {
+public record MemberFacts(
+        OptionalLong quotaBytes, MemberCertificates certificates, MetricsWindow metrics, ProcessHistory process) {
 
-    public static final MemberFacts NONE = new MemberFacts(OptionalLong.empty(), Optional.empty(), MetricsWindow.EMPTY);
+    public static final MemberFacts NONE =
+            new MemberFacts(OptionalLong.empty(), MemberCertificates.NONE, MetricsWindow.EMPTY, ProcessHistory.EMPTY);
 
     /** The fraction of the quota at which a database is reported as nearly full. */
     public static final double QUOTA_WARNING = 0.8;

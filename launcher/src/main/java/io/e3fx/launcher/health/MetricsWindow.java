@@ -29,14 +29,8 @@ public record MetricsWindow(List<Scrape> scrapes) {
         Stream<Scrape> kept = scrapes.stream()
                 .filter(old ->
                         old.at().isBefore(next.at()) && !old.at().plus(length).isBefore(next.at()))
-                .filter(old -> !hasRestarted(old, next));
+                .filter(old -> !next.hasRestartedSince(old));
         return new MetricsWindow(Stream.concat(kept, Stream.of(next)).toList());
-    }
-
-    private static boolean hasRestarted(Scrape old, Scrape next) {
-        String fsyncs = Signal.FSYNC.metric();
-        return !old.value(Scrape.START_TIME, "").equals(next.value(Scrape.START_TIME, ""))
-                || old.value(fsyncs, "").orElse(0) > next.value(fsyncs, "").orElse(0);
     }
 
     /** Returns whether the latest scrape is less than three scrape intervals old. */

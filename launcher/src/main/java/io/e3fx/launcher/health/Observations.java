@@ -6,14 +6,14 @@ import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
-import io.e3fx.client.tls.Validity;
+import io.e3fx.client.tls.CertificateChain;
+import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.launcher.health.Finding.Check;
 import io.e3fx.launcher.health.Finding.Severity;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ public record Observations(
         Map<String, MemberFacts> facts,
         Evidence evidence,
         Map<String, KnownCause> causes,
-        Optional<Validity> clientCertificate,
+        Optional<CertificateChain> clientCertificate,
         boolean isQuorumDenied,
         Instant now) {
 
@@ -48,10 +48,8 @@ public record Observations(
      */
     static final Duration MAX_ELECTION = Duration.ofSeconds(4);
 
-    private static final int FREQUENT_ELECTIONS = 3;
-
-    private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
-    private static final Duration EXPIRY_CRITICAL = Duration.ofDays(7);
+    /** As in etcd's alert rule, fragmentation is reported only if more than this is in use. */
+    private static final long MIN_FRAGMENTED_BYTES = 100 << 20;
 
     public Verdict verdict() {
         List<Finding> findings = Stream.of(
@@ -59,12 +57,13 @@ public record Observations(
                         proofs().findings(lacksQuorum()),
                         alarms(),
                         quota(),
+                        fragmentation(),
                         members(),
                         lag(),
-                        elections(),
+                        new ProcessFindings(cluster, history, facts, now).findings(),
                         performance(_ -> true),
                         versions(),
-                        certificates(),
+                        CertificateFindings.of(this),
                         unchecked())
                 .flatMap(Function.identity())
                 .toList();
@@ -129,6 +128,16 @@ public record Observations(
                         member.dbSizeInUseBytes().orElseThrow(),
                         quotaBytes(member).orElseThrow(),
                         usage(member) >= MemberFacts.QUOTA_CRITICAL ? Severity.CRITICAL : Severity.WARNING));
+    }
+
+    private Stream<Finding> fragmentation() {
+        return findingIfAny(names(Observations::isFragmented), Finding.Fragmented::new);
+    }
+
+    private static boolean isFragmented(ObservedMember member) {
+        long bytesInUse = member.dbSizeInUseBytes().orElse(0);
+        return bytesInUse > MIN_FRAGMENTED_BYTES
+                && 2 * bytesInUse < member.dbSizeBytes().orElse(0);
     }
 
     private double usage(ObservedMember member) {
@@ -230,11 +239,6 @@ public record Observations(
                         new Finding.Lagging(member.name(), cluster.lag(member).orElseThrow()));
     }
 
-    private Stream<Finding> elections() {
-        int count = history.elections().size();
-        return count < FREQUENT_ELECTIONS ? Stream.empty() : Stream.of(new Finding.FrequentElections(count));
-    }
-
     /** Returns the performance problems that the selected members' metrics show. */
     public Stream<Finding> performance(Predicate<ObservedMember> selected) {
         List<ObservedMember> running = cluster.members().stream()
@@ -262,42 +266,6 @@ public record Observations(
         return versions.size() > 1
                 ? Stream.concat(downgrade, Stream.of(new Finding.MixedVersions(versions)))
                 : downgrade;
-    }
-
-    private Stream<Finding> certificates() {
-        Predicate<ObservedMember> expires =
-                member -> certificate(member).flatMap(this::expirySeverity).isPresent();
-        List<Validity> expiring = cluster.members().stream()
-                .filter(expires)
-                .flatMap(member -> certificate(member).stream())
-                .toList();
-        Stream<Finding> server = findingIfAny(
-                names(expires),
-                members -> new Finding.ServerCertificate(
-                        members,
-                        Collections.min(
-                                expiring.stream().map(Validity::notAfter).toList()),
-                        Collections.min(expiring.stream()
-                                .flatMap(validity -> expirySeverity(validity).stream())
-                                .toList())));
-        Stream<Finding> client = clientCertificate.stream()
-                .flatMap(validity -> expirySeverity(validity).stream()
-                        .map(severity -> new Finding.ClientCertificate(validity.notAfter(), severity)));
-        return Stream.concat(server, client);
-    }
-
-    /**
-     * Returns the severity of a certificate's expiry, if it is near. Short-lived certificates get shorter warning
-     * thresholds. Otherwise a certificate that is renewed daily would always be reported as expiring.
-     */
-    private Optional<Severity> expirySeverity(Validity validity) {
-        Duration lifetime = Duration.between(validity.notBefore(), validity.notAfter());
-        Duration left = Duration.between(now, validity.notAfter());
-        if (left.compareTo(EXPIRY_CRITICAL) <= 0 && left.compareTo(lifetime.dividedBy(10)) <= 0) {
-            return Optional.of(Severity.CRITICAL);
-        }
-        boolean isNear = left.compareTo(EXPIRY_WARNING) <= 0 && left.compareTo(lifetime.dividedBy(5)) <= 0;
-        return isNear ? Optional.of(Severity.WARNING) : Optional.empty();
     }
 
     private Stream<Finding> unchecked() {
@@ -342,8 +310,8 @@ public record Observations(
         return member.clientUrl().filter(url -> "https".equals(url.getScheme())).isPresent();
     }
 
-    private Optional<Validity> certificate(ObservedMember member) {
-        return facts(member).flatMap(MemberFacts::certificate);
+    private Optional<TlsHandshake.Presented> certificate(ObservedMember member) {
+        return facts(member).flatMap(known -> known.certificates().server());
     }
 
     private Optional<MemberFacts> facts(ObservedMember member) {

@@ -19,7 +19,14 @@ import java.util.stream.Stream;
  */
 public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBytes, Map<Series, Double> samples) {
 
-    static final String START_TIME = "process_start_time_seconds";
+    static final String OPEN_FDS = "process_open_fds";
+    static final String MAX_FDS = "process_max_fds";
+    static final String HAS_LEADER = "etcd_server_has_leader";
+    private static final String START_TIME = "process_start_time_seconds";
+    private static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
+
+    /** Linux derives a start time from the boot time in whole seconds, which moves when the clock is adjusted. */
+    private static final double START_TIME_JITTER_SECONDS = 1.5;
 
     private static final String NUMBER = "\\d+(?:\\.\\d+)?(?:[eE][-+]?\\d+)?";
     private static final Pattern SAMPLE = Pattern.compile("(\\w+)(\\{.*})? (" + NUMBER + ")(?: \\d+)?");
@@ -27,7 +34,8 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
     private static final Pattern PEER = Pattern.compile("\\bTo=\"(\\w+)\"");
     private static final Pattern ID = Pattern.compile("\netcd_server_id\\{.*server_id=\"(\\w+)\"");
     private static final List<String> NAMES = Stream.concat(
-                    Stream.of(START_TIME), Stream.of(Signal.values()).map(Signal::metric))
+                    Stream.of(START_TIME, OPEN_FDS, MAX_FDS, HAS_LEADER, LEADER_CHANGES),
+                    Stream.of(Signal.values()).map(Signal::metric))
             .toList();
 
     /**
@@ -42,7 +50,7 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
     public static Scrape parse(String text, Instant at) {
         // Most of the text is about gRPC and Go. Drop that first, because an idle app spends much of its time here.
         String relevant = text.lines()
-                .filter(line -> line.startsWith("etcd_") || line.startsWith(START_TIME))
+                .filter(line -> line.startsWith("etcd_") || line.startsWith("process_"))
                 .collect(Collectors.joining("\n", "\n", ""));
         Map<Series, Double> samples = relevant.lines()
                 .filter(line -> NAMES.stream().anyMatch(line::startsWith))
@@ -56,6 +64,31 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
     OptionalDouble value(String name, String peerId) {
         Double value = samples.get(new Series(name, peerId, Double.POSITIVE_INFINITY));
         return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
+    }
+
+    /** When the process started, by its machine's clock. */
+    Optional<Instant> startedAt() {
+        return value(START_TIME, "").stream()
+                .mapToObj(seconds -> Instant.ofEpochMilli((long) (1e3 * seconds)))
+                .findFirst();
+    }
+
+    boolean startedAfter(Scrape other) {
+        return value(START_TIME, "").orElse(Double.NaN)
+                        - other.value(START_TIME, "").orElse(Double.NaN)
+                > START_TIME_JITTER_SECONDS;
+    }
+
+    /** Some systems report no start time, so a counter that has decreased is evidence too. */
+    boolean hasRestartedSince(Scrape old) {
+        String fsyncs = Signal.FSYNC.metric();
+        return startedAfter(old)
+                || old.value(fsyncs, "").orElse(0) > value(fsyncs, "").orElse(0);
+    }
+
+    /** The leader changes that the process has seen, without its first leader, which etcd counts too. */
+    long leaderChanges() {
+        return Math.max(0, (long) value(LEADER_CHANGES, "").orElse(0) - 1);
     }
 
     private static Series series(Matcher line) {

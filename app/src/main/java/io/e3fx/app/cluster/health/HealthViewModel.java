@@ -19,9 +19,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -38,6 +40,10 @@ public final class HealthViewModel {
     private final ReadOnlyObjectWrapper<Verdict> verdict = new ReadOnlyObjectWrapper<>();
     private Optional<Badge> badge = Optional.empty();
     private HealthHistory history = HealthHistory.EMPTY;
+
+    /** The members that are known to be local, and so restart only when the user asks for it. */
+    private final Set<String> localMembers = new HashSet<>();
+
     private Instant polledAt = Instant.EPOCH;
     private Optional<Finding.Compared> mismatch = Optional.empty();
 
@@ -140,7 +146,7 @@ public final class HealthViewModel {
                 cluster.members().stream().map(ObservedMember::name).toList();
         mismatch =
                 mismatch.filter(old -> names.isEmpty() || old.groups().stream().allMatch(names::containsAll));
-        verdict.set(observed.with(mismatch.stream()));
+        verdict.set(withoutPlannedRestarts(observed, causes).with(mismatch.stream()));
         List<Finding> found = verdict.get().findings();
         badge = found.stream()
                 .flatMap(finding -> badgeOf(finding).map(text -> new Badge(text, tone(finding))).stream())
@@ -154,6 +160,16 @@ public final class HealthViewModel {
                 .filter(finding -> !(isStale && finding instanceof Finding.NoQuorum))
                 .map(finding -> FindingText.of(finding, now, texts::get))
                 .toList());
+    }
+
+    private Verdict withoutPlannedRestarts(Verdict observed, Map<String, KnownCause> causes) {
+        localMembers.addAll(causes.keySet());
+        return new Verdict(
+                observed.findings().stream()
+                        .filter(finding -> !(finding instanceof Finding.Restarts restarts
+                                && localMembers.contains(restarts.member())))
+                        .toList(),
+                observed.proven());
     }
 
     /** The colour of the finding, wherever it is shown. */

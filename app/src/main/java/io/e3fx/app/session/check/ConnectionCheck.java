@@ -24,6 +24,8 @@ import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.launcher.health.FactsReader;
+import io.e3fx.launcher.health.SilentMember;
 import io.e3fx.os.SystemError;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -198,8 +200,18 @@ public final class ConnectionCheck {
 
         return switch (probe.probe(endpoint)) {
             case TlsProbe.Outcome.Trusted trusted -> passed(CheckStep.TLS, trusted.issuer());
-            case TlsProbe.Outcome.Failed not -> failed(CheckStep.TLS, not.finding());
+            case TlsProbe.Outcome.Failed not ->
+                failed(
+                        CheckStep.TLS,
+                        not.finding() instanceof ConnectionFinding.NoResponse ? notServing() : not.finding());
         };
+    }
+
+    /** Diagnoses a timeout after the TCP step has passed. */
+    private ConnectionFinding notServing() throws InterruptedException {
+        FactsReader reader =
+                new FactsReader(access.options(), access.metricsUrl().map(Endpoint::new));
+        return new ConnectionFinding.NotServing(SilentMember.at(endpoint, reader));
     }
 
     /** Reads the version over gRPC first, so that no HTTP request goes to a port that serves only gRPC. */
@@ -242,12 +254,12 @@ public final class ConnectionCheck {
      * Diagnoses a failed version request. First checks whether the URL is http but the server expects TLS. The failure
      * itself does not show this, because such a server just disconnects or responds with 400.
      */
-    private ConnectionFinding versionFinding(EtcdException failure) {
+    private ConnectionFinding versionFinding(EtcdException failure) throws InterruptedException {
         if (!endpoint.isSecure() && speaksTls()) {
             return new ConnectionFinding.TlsServer(endpoint.authority());
         }
         if (isTimeout(failure)) {
-            return new ConnectionFinding.NoResponse(endpoint.authority());
+            return notServing();
         }
         return failure instanceof UnavailableException || failure.is(Reason.NOT_ETCD)
                 ? new ConnectionFinding.NotEtcd(failure.details())
@@ -261,11 +273,7 @@ public final class ConnectionCheck {
             case TlsProbe.Outcome.Trusted _ -> true;
             case TlsProbe.Outcome.Failed not ->
                 switch (not.finding()) {
-                    case ConnectionFinding.Expired _,
-                            ConnectionFinding.HostnameMismatch _,
-                            ConnectionFinding.Untrusted _,
-                            ConnectionFinding.EmptyIssuer _,
-                            ConnectionFinding.ClientCertificate _ -> true;
+                    case ConnectionFinding.BadCertificate _, ConnectionFinding.EmptyIssuer _ -> true;
                     default -> false;
                 };
         };

@@ -3,8 +3,9 @@ package io.e3fx.app.session.connection;
 import io.e3fx.app.ssh.TunnelFailure;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.members.AddressSurvey;
+import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
-import java.time.Instant;
+import io.e3fx.launcher.health.SilentMember;
 import java.util.List;
 import java.util.Map;
 
@@ -29,26 +30,20 @@ public sealed interface ConnectionFinding {
     /** No response arrived in time: the host is down or behind a firewall. */
     record NoResponse(String address) implements ConnectionFinding {}
 
+    /** The address accepts connections, but serves none. */
+    record NotServing(SilentMember member) implements ConnectionFinding {}
+
     /** The URL is https, but the server does not use TLS. */
     record PlainServer(String address) implements ConnectionFinding {}
 
     /** The URL is http, but the server requires TLS. */
     record TlsServer(String address) implements ConnectionFinding {}
 
-    /** The certificate has expired, or is not valid yet. */
-    record Expired(String issuer, Instant notBefore, Instant notAfter) implements ConnectionFinding {}
-
-    /** The certificate was issued for other host names. */
-    record HostnameMismatch(String host, List<String> names) implements ConnectionFinding {}
-
-    /** The certificate is not signed by a trusted CA. */
-    record Untrusted(String issuer) implements ConnectionFinding {}
+    /** The client or the server has rejected the other's certificate. */
+    record BadCertificate(CertificateProblem problem) implements ConnectionFinding {}
 
     /** The certificate names no issuer, so Java cannot parse it, even without verification. */
     record EmptyIssuer() implements ConnectionFinding {}
-
-    /** The server requires a client certificate, or rejected the one presented. */
-    record ClientCertificate() implements ConnectionFinding {}
 
     /** TLS failed for a reason that no other finding covers. */
     record NoTls(String details) implements ConnectionFinding {}

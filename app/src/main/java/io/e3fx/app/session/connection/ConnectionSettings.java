@@ -14,8 +14,9 @@ import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Role;
 import io.e3fx.client.members.AddressSurvey;
 import io.e3fx.client.members.EnteredAddresses;
+import io.e3fx.client.tls.CertificateChain;
+import io.e3fx.client.tls.TlsContext;
 import io.e3fx.client.tls.TlsFiles;
-import io.e3fx.client.tls.Validity;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
@@ -62,7 +63,10 @@ public record ConnectionSettings(
 
     /** The TLS files and their parsed contents. */
     public record Tls(
-            TlsFiles files, SSLContext context, Optional<String> commonName, Optional<Validity> clientCertificate) {
+            TlsFiles files,
+            SSLContext context,
+            Optional<String> commonName,
+            Optional<CertificateChain> clientCertificate) {
 
         /**
          * Reads the files. Blocks on disk I/O.
@@ -71,11 +75,8 @@ public record ConnectionSettings(
          * @throws IOException with the path in its message
          */
         public static Tls read(TlsFiles files, String password) throws IOException {
-            return new Tls(
-                    files,
-                    files.context(password),
-                    files.commonName(password),
-                    files.clientCertificate(password).map(Validity::of));
+            TlsContext context = files.context(password);
+            return new Tls(files, context, files.commonName(password), context.clientChain());
         }
     }
 

@@ -6,10 +6,15 @@ import io.e3fx.client.DefectException;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.keyspace.task.Messages;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +26,8 @@ public final class FailureMessages implements Function<EtcdException, String> {
     private static final int MISDIRECTED = 421;
 
     private static final Pattern V3_MESSAGE = Pattern.compile("etcdserver: [a-z ]*[a-z]");
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
     private final Messages texts;
 
@@ -34,7 +41,7 @@ public final class FailureMessages implements Function<EtcdException, String> {
             case NOT_FOUND, COMPACTED, PERMISSION_DENIED, LEASE_NOT_FOUND, NO_SPACE, REJECTED, TOO_LARGE ->
                 failure instanceof RejectedException rejected ? explain(rejected.error()) : failure.details();
             case READ_ONLY -> texts.get("problem.readOnly");
-            case UNREACHABLE -> unreachable(failure.details());
+            case UNREACHABLE -> badCertificate(failure).orElseGet(() -> unreachable(failure.details()));
             case NO_QUORUM -> texts.get("problem.noQuorum");
             case OTHER_CLUSTER -> texts.get("problem.otherCluster");
             case ROLLED_BACK -> texts.get("problem.rolledBack");
@@ -49,6 +56,34 @@ public final class FailureMessages implements Function<EtcdException, String> {
                 failure instanceof DefectException
                         ? texts.get("problem.defect.unknown", failure.details())
                         : texts.get("problem.unknown");
+        };
+    }
+
+    private Optional<String> badCertificate(EtcdException failure) {
+        if (!(failure instanceof UnavailableException unavailable)) {
+            return Optional.empty();
+        }
+        return unavailable
+                .certificateFailure()
+                .map(attempt -> texts.get(
+                        "problem.tls",
+                        attempt.endpoint().authority(),
+                        describe(attempt.certificate().orElseThrow(), texts)));
+    }
+
+    /** Says what is wrong with a certificate, and what to do. */
+    public static String describe(CertificateProblem problem, Messages texts) {
+        return switch (problem) {
+            case CertificateProblem.NotValid dates ->
+                texts.get(
+                        dates.hasExpired() ? "check.expired" : "check.notYetValid",
+                        texts.get("check.certificate." + dates.role()),
+                        dates.subject(),
+                        TIME.format(dates.limit().atZone(ZoneId.systemDefault())));
+            case CertificateProblem.WrongName(String host, var names) ->
+                texts.get("check.otherName", host, String.join(", ", names));
+            case CertificateProblem.Untrusted(String issuer) -> texts.get("check.untrusted", issuer);
+            case CertificateProblem.ClientRejected() -> texts.get("check.clientCertificate");
         };
     }
 

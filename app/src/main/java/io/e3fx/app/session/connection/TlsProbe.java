@@ -1,30 +1,27 @@
 package io.e3fx.app.session.connection;
 
+import io.e3fx.client.tls.TlsContext;
 import io.e3fx.client.tls.TlsHandshake;
+import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
+import java.util.Optional;
 
-/** Performs a TLS handshake and, if it fails, inspects the server's certificate to find the cause. Thread-safe. */
+/** Performs a TLS handshake and finds the cause if it fails. Thread-safe. */
 public final class TlsProbe {
 
-    private static final int DNS_NAME = 2;
-    private static final int IP_ADDRESS = 7;
     private static final String HTTP = "HTTP/";
 
     private final TlsHandshake handshake;
+    private final Optional<TlsContext> context;
     private final InstantSource clock;
 
     /**
@@ -35,6 +32,7 @@ public final class TlsProbe {
      */
     public TlsProbe(ConnectionSettings access, Duration limit, InstantSource clock) {
         this.handshake = TlsHandshake.of(access.optionsForAnyCluster(), limit);
+        this.context = TlsContext.of(access.optionsForAnyCluster());
         this.clock = clock;
     }
 
@@ -48,13 +46,13 @@ public final class TlsProbe {
 
     /** Performs a handshake with the same settings as the client. */
     public Outcome probe(Endpoint endpoint) {
-        String host = TlsHandshake.host(endpoint);
+
         try {
             X509Certificate certificate = handshake.verified(endpoint);
             return new Outcome.Trusted(
                     issuer(certificate), certificate.getNotAfter().toInstant());
-        } catch (IOException | GeneralSecurityException failure) {
-            return new Outcome.Failed(finding(endpoint, host, failure));
+        } catch (IOException failure) {
+            return new Outcome.Failed(finding(endpoint, failure));
         }
     }
 
@@ -62,7 +60,7 @@ public final class TlsProbe {
         return handshake;
     }
 
-    private ConnectionFinding finding(Endpoint endpoint, String host, Exception failure) {
+    private ConnectionFinding finding(Endpoint endpoint, IOException failure) {
         String authority = endpoint.authority();
         if (failure instanceof SocketTimeoutException) {
             return speaksPlain(endpoint)
@@ -76,15 +74,13 @@ public final class TlsProbe {
         if (FailureText.isEmptyIssuer(failure)) {
             return new ConnectionFinding.EmptyIssuer();
         }
-        if (FailureText.isClientCertificateRejected(failure)
-                || message.contains("Received fatal alert: handshake_failure")) {
-            return new ConnectionFinding.ClientCertificate();
+        if (message.contains("Received fatal alert: handshake_failure")) {
+            return new ConnectionFinding.BadCertificate(new CertificateProblem.ClientRejected());
         }
-        try {
-            return finding(host, handshake.unverified(endpoint), message);
-        } catch (IOException _) {
-            return new ConnectionFinding.NoTls(message);
-        }
+        return context.flatMap(tls -> tls.clientProblem(failure, clock.instant()))
+                .or(() -> CertificateProblem.of(failure))
+                .<ConnectionFinding>map(ConnectionFinding.BadCertificate::new)
+                .orElse(new ConnectionFinding.NoTls(message));
     }
 
     /** Whether the server responds to plain HTTP. Some plaintext servers hang on a TLS handshake instead of failing. */
@@ -101,42 +97,7 @@ public final class TlsProbe {
         }
     }
 
-    private ConnectionFinding finding(String host, X509Certificate certificate, String message) {
-        Instant now = clock.instant();
-        Instant notBefore = certificate.getNotBefore().toInstant();
-        Instant notAfter = certificate.getNotAfter().toInstant();
-        if (now.isBefore(notBefore) || now.isAfter(notAfter)) {
-            return new ConnectionFinding.Expired(issuer(certificate), notBefore, notAfter);
-        }
-        if (message.contains("PKIX path")) {
-            return new ConnectionFinding.Untrusted(issuer(certificate));
-        }
-        boolean isName = message.contains("No subject alternative")
-                || message.contains("No name matching")
-                || message.contains("doesn't match");
-        return isName
-                ? new ConnectionFinding.HostnameMismatch(host, names(certificate))
-                : new ConnectionFinding.NoTls(message);
-    }
-
     private static String issuer(X509Certificate certificate) {
         return certificate.getIssuerX500Principal().getName();
-    }
-
-    private static List<String> names(X509Certificate certificate) {
-        List<String> names = new ArrayList<>();
-        try {
-            Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
-            if (alternatives != null) {
-                for (List<?> name : alternatives) {
-                    if (name.get(0).equals(DNS_NAME) || name.get(0).equals(IP_ADDRESS)) {
-                        names.add(String.valueOf(name.get(1)));
-                    }
-                }
-            }
-        } catch (CertificateParsingException _) {
-            // Fall back to the subject.
-        }
-        return names.isEmpty() ? List.of(certificate.getSubjectX500Principal().getName()) : List.copyOf(names);
     }
 }

@@ -15,25 +15,30 @@ import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
+import io.e3fx.client.tls.CertificateChain;
+import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.client.tls.Validity;
+import io.e3fx.client.transport.CertificateProblem.Role;
 import io.e3fx.launcher.health.Evidence;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.Finding.Check;
 import io.e3fx.launcher.health.Finding.Severity;
 import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.HealthHistory;
+import io.e3fx.launcher.health.MemberCertificates;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.health.MetricsWindow;
 import io.e3fx.launcher.health.Observations;
+import io.e3fx.launcher.health.ProcessHistory;
 import io.e3fx.launcher.health.Scrape;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +56,10 @@ class ObservationsTest {
     private List<Alarm> alarms = List.of();
     private List<String> errors = List.of();
     private long bytes = 799;
+    private long bytesInUse = 100;
     private long term = 2;
+    private final Map<String, String> metrics = new HashMap<>();
+    private final Map<String, MemberFacts> facts = new HashMap<>();
 
     @Test
     void reportsLostQuorumOnlyAfterProlongedElection() {
@@ -137,14 +145,69 @@ class ObservationsTest {
     }
 
     @Test
+    void rollingRestartIsNoFindingButASecondRestartIs() {
+        List<String> names = List.of("a", "b", "c");
+        names.forEach(name -> process(name, now.minus(Duration.ofDays(365)), 9));
+        assertThat(pollThree()).isEmpty();
+        for (String name : names) {
+            term++;
+            assertThat(pollThree()).isEmpty();
+            process(name, now, 3 - names.indexOf(name));
+            assertThat(pollThree()).isEmpty();
+        }
+        process("a", now, 1);
+        assertThat(pollThree()).containsExactly(new Finding.Restarts("a", 2));
+        now = now.plus(Duration.ofMinutes(10));
+        assertThat(pollThree()).isEmpty();
+    }
+
+    @Test
+    void reportsPastElectionsUntilTheLeaderHasBeenStable() {
+        Instant start = now.minusSeconds(300);
+        Stream.of("a", "b", "c").forEach(name -> process(name, start, 3));
+        assertThat(pollThree()).isEmpty();
+        process("a", start, 4);
+        assertThat(pollThree()).containsExactly(new Finding.PastElections("a", 3, start));
+        now = now.plus(Duration.ofMinutes(10));
+        assertThat(pollThree()).isEmpty();
+    }
+
+    @Test
+    void pastRestartsExplainPastElections() {
+        process("a", now.minusSeconds(300), 5);
+        process("b", now.minusSeconds(200), 3);
+        process("c", now.minusSeconds(100), 1);
+        assertThat(pollThree()).isEmpty();
+    }
+
+    @Test
+    void reportsDescriptorsNearTheLimit() {
+        Map.of("a", 799, "b", 800, "c", 950)
+                .forEach((name, open) -> metrics.put(name, "process_max_fds 1000\nprocess_open_fds " + open));
+        assertThat(pollThree())
+                .containsExactly(
+                        new Finding.Descriptors("c", 950, 1000, Severity.CRITICAL),
+                        new Finding.Descriptors("b", 800, 1000, Severity.WARNING));
+    }
+
+    @Test
+    void reportsFragmentationOnlyInALargeDatabase() {
+        quotaBytes = OptionalLong.of(1L << 31);
+        bytes = 201 << 20;
+        bytesInUse = 100 << 20;
+        assertThat(poll(member("a", LEADER, 9))).isEmpty();
+        bytesInUse++;
+        assertThat(poll(member("a", LEADER, 9))).containsExactly(new Finding.Fragmented(List.of("a")));
+    }
+
+    @Test
     void scalesExpiryWarningsToCertificateLifetime() {
         server = Optional.of(validity(365, 29));
         client = Optional.of(validity(365, -1));
         assertThat(poll(member("a", LEADER, 9), member("b", FOLLOWER, 9)))
                 .containsExactly(
-                        new Finding.ClientCertificate(client.get().notAfter(), Severity.CRITICAL),
-                        new Finding.ServerCertificate(
-                                List.of("a", "b"), server.get().notAfter(), Severity.WARNING));
+                        new Finding.Certificate(Role.CLIENT, List.of("CN=leaf"), client.get(), Severity.CRITICAL),
+                        new Finding.Certificate(Role.SERVER, List.of("a", "b"), server.get(), Severity.WARNING));
 
         server = Optional.of(validity(2, 1));
         client = Optional.of(validity(365, 31));
@@ -256,11 +319,26 @@ class ObservationsTest {
         now = now.plusSeconds(1);
         ObservedCluster cluster = new ObservedCluster(List.of(members), Optional.empty());
         history = history.withObservation(cluster, now);
-        var facts = Stream.of(members)
-                .collect(Collectors.toMap(
-                        ObservedMember::id,
-                        _ -> new MemberFacts(quotaBytes, server, new MetricsWindow(List.of(Scrape.parse("", now))))));
-        List<Finding> findings = new Observations(cluster, history, facts, Evidence.NONE, Map.of(), client, false, now)
+        var certificates = new MemberCertificates(
+                server.map(leaf -> new TlsHandshake.Presented(chain(leaf), Optional.empty())), Optional.empty(), now);
+        for (ObservedMember member : members) {
+            Scrape scrape = Scrape.parse(metrics.getOrDefault(member.name(), ""), now);
+            ProcessHistory process =
+                    facts.getOrDefault(member.id(), MemberFacts.NONE).process();
+            facts.put(
+                    member.id(),
+                    new MemberFacts(
+                            quotaBytes, certificates, new MetricsWindow(List.of(scrape)), process.with(scrape)));
+        }
+        List<Finding> findings = new Observations(
+                        cluster,
+                        history,
+                        facts,
+                        Evidence.NONE,
+                        Map.of(),
+                        client.map(ObservationsTest::chain),
+                        false,
+                        now)
                 .verdict()
                 .findings();
         for (Finding finding : findings) {
@@ -268,6 +346,21 @@ class ObservationsTest {
             assertThat(List.of(text.title(), text.remedy())).noneMatch(words -> words.isEmpty() || words.contains("{"));
         }
         return findings;
+    }
+
+    private List<Finding> pollThree() {
+        return poll(member("a", LEADER, 9), member("b", FOLLOWER, 9), member("c", FOLLOWER, 9));
+    }
+
+    private void process(String member, Instant start, int leaders) {
+        metrics.put(
+                member,
+                "process_start_time_seconds " + start.getEpochSecond() + "\netcd_server_leader_changes_seen_total "
+                        + leaders);
+    }
+
+    private static CertificateChain chain(Validity leaf) {
+        return new CertificateChain(new CertificateChain.Link("CN=leaf", "CN=ca", leaf), List.of());
     }
 
     private Validity validity(int lifetimeDays, int daysLeft) {
@@ -290,7 +383,7 @@ class ObservationsTest {
                 Optional.of(new Maintenance.Status(
                                 version,
                                 bytes,
-                                100,
+                                bytesInUse,
                                 OptionalLong.empty(),
                                 false,
                                 new Maintenance.Errors(alarms, errors),

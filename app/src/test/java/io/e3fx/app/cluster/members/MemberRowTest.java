@@ -6,8 +6,10 @@ import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.members.ObservedMember.ObservedState;
+import io.e3fx.launcher.health.MemberCertificates;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.health.MetricsWindow;
+import io.e3fx.launcher.health.ProcessHistory;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -43,7 +45,8 @@ class MemberRowTest {
                         false,
                         MemberAppearance.of(member, texts),
                         none,
-                        Optional.of(new MemberFacts(quota, Optional.empty(), MetricsWindow.EMPTY)),
+                        Optional.of(new MemberFacts(
+                                quota, MemberCertificates.NONE, MetricsWindow.EMPTY, ProcessHistory.EMPTY)),
                         texts)
                 .database();
     }

@@ -12,11 +12,13 @@ import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.HttpChannel;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.pem.Pem;
 import io.e3fx.testkit.FreePorts;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
@@ -138,7 +140,7 @@ class ConnectionCheckTest {
         start(secure(keyStore("ip:127.0.0.1", 0, 10), false));
         serve(Map.of());
         assertThat(check(ConnectionSettings.of(List.of(endpoint("https")))).failure())
-                .contains(new ConnectionFinding.Untrusted("CN=our test"));
+                .contains(new ConnectionFinding.BadCertificate(new CertificateProblem.Untrusted("CN=our test")));
     }
 
     @Test
@@ -157,7 +159,8 @@ class ConnectionCheckTest {
         start(secure(keys, false));
         serve(Map.of());
         assertThat(check(trusting(keys)).failure())
-                .contains(new ConnectionFinding.HostnameMismatch("127.0.0.1", List.of("etcd.example.org")));
+                .contains(new ConnectionFinding.BadCertificate(
+                        new CertificateProblem.WrongName("127.0.0.1", List.of("etcd.example.org"))));
     }
 
     @Test
@@ -166,7 +169,10 @@ class ConnectionCheckTest {
         start(secure(keys, false));
         serve(Map.of());
         assertThat(check(ConnectionSettings.of(List.of(endpoint("https")))).failure())
-                .hasValueSatisfying(finding -> assertThat(finding).isInstanceOf(ConnectionFinding.Expired.class));
+                .hasValueSatisfying(finding -> assertThat(finding)
+                        .isInstanceOfSatisfying(
+                                ConnectionFinding.BadCertificate.class,
+                                bad -> assertThat(bad.problem().text()).contains("expired on")));
     }
 
     @Test
@@ -174,11 +180,12 @@ class ConnectionCheckTest {
         KeyStore keys = keyStore("ip:127.0.0.1", 0, 10);
         start(secure(keys, true));
         serve(Map.of());
-        assertThat(check(trusting(keys)).failure()).contains(new ConnectionFinding.ClientCertificate());
+        assertThat(check(trusting(keys)).failure())
+                .contains(new ConnectionFinding.BadCertificate(new CertificateProblem.ClientRejected()));
 
         Environment slow = new Environment(Scheduler.SYSTEM, Optional.of(new SlowNetwork()));
         assertThat(check(trusting(keys).withEnvironment(slow)).failure())
-                .contains(new ConnectionFinding.ClientCertificate());
+                .contains(new ConnectionFinding.BadCertificate(new CertificateProblem.ClientRejected()));
     }
 
     @Test
@@ -217,7 +224,7 @@ class ConnectionCheckTest {
                         down,
                         new ConnectionFinding.Refused(down.authority()),
                         endpoint("https"),
-                        new ConnectionFinding.Untrusted("CN=our test"))));
+                        new ConnectionFinding.BadCertificate(new CertificateProblem.Untrusted("CN=our test")))));
     }
 
     @Test
@@ -392,13 +399,13 @@ class ConnectionCheckTest {
     }
 
     private ConnectionSettings trusting(KeyStore keys) throws Exception {
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust(keys).getTrustManagers(), null);
-        TlsFiles none = new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty());
+        Path ca = folder.resolve("ca.pem");
+        Pem.writeCertificate(ca, keys.getCertificate("it").getEncoded());
+        TlsFiles files = new TlsFiles(Optional.of(ca), Optional.empty(), Optional.empty());
         return new ConnectionSettings(
                 List.of(endpoint("https")),
                 Optional.empty(),
-                Optional.of(new ConnectionSettings.Tls(none, context, Optional.empty(), Optional.empty())),
+                Optional.of(ConnectionSettings.Tls.read(files, "")),
                 AddressMap.NONE);
     }
 

@@ -3,18 +3,23 @@ package io.e3fx.app.session.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Attempt;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.UnavailableException;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.CertificateProblem;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Error;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.v2.DirectoryWrites;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -38,6 +43,18 @@ class FailureMessagesTest {
                     .filter(line -> !line.startsWith("#"))
                     .toList();
         }
+    }
+
+    @Test
+    void namesExpiredCertificateEvenIfAnotherMemberIsDown() {
+        var problem = new CertificateProblem.NotValid(CertificateProblem.Role.SERVER, "CN=a", true, Instant.EPOCH);
+        IOException down = new IOException();
+        var attempts = List.of(
+                Attempt.of(Endpoint.parse("a:1"), new CertificateProblem.Failure(problem, down)),
+                Attempt.of(Endpoint.parse("b:1"), down));
+
+        assertThat(new FailureMessages(Texts.load()::get).apply(new UnavailableException(attempts, down)))
+                .startsWith("The TLS connection to a:1 failed. The server certificate (CN=a) expired on 19");
     }
 
     @Test

@@ -1,10 +1,13 @@
 package io.e3fx.client.http;
 
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.tls.TlsContext;
+import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.transport.TunnelException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -48,6 +51,9 @@ public final class JettyClient implements AutoCloseable {
 
     private static final int MAX_THREADS = 32;
 
+    /** The attribute of an https request that holds its {@link TlsContext}. */
+    private static final String TLS = "e3fx.tls";
+
     static {
         // Set this property so that Jetty does not start JMX to compute it. Starting JMX would add 100 ms to every ctl
         // command.
@@ -81,10 +87,12 @@ public final class JettyClient implements AutoCloseable {
         if (client.route().isPresent()) {
             client.route().get().prepare(endpoint);
         }
+        Request request = client.http().newRequest(uri).agent(options.userAgent());
         if (endpoint.isSecure()) {
             LifeCycle.start(client.http().getSslContextFactory());
+            TlsContext.of(options).ifPresent(tls -> request.attribute(TLS, tls));
         }
-        return client.http().newRequest(uri).agent(options.userAgent());
+        return request;
     }
 
     /** Opens a connection outside the pool. */
@@ -143,11 +151,23 @@ public final class JettyClient implements AutoCloseable {
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             // In TLS 1.3, a server rejects the client certificate only after the client's side of the handshake.
-            if (!hasBegun.get() || cause instanceof SSLHandshakeException) {
-                throw notSent(cause);
-            }
-            throw new IOException(FailureText.ofTransfer(cause), cause);
+            boolean isUnsent = !hasBegun.get() || cause instanceof SSLHandshakeException;
+            throw failure(request, cause, isUnsent);
         }
+    }
+
+    private static IOException failure(Request request, Throwable cause, boolean isUnsent) {
+        Optional<CertificateProblem> problem = request.getAttributes().get(TLS) instanceof TlsContext tls
+                ? tls.clientProblem(cause, Scheduler.SYSTEM.instant())
+                : Optional.empty();
+        if (problem.isEmpty()) {
+            return isUnsent ? notSent(cause) : new IOException(FailureText.ofTransfer(cause), cause);
+        }
+        var explained = new CertificateProblem.Failure(problem.get(), cause);
+        return isUnsent
+                ? notSent(new SSLHandshakeException(problem.get().text(), explained))
+                : new IOException(
+                        FailureText.CONNECTION_CLOSED + "; " + problem.get().text(), explained);
     }
 
     /** Reports a connection that could not be opened, with a cause by which {@code Attempt} can classify it. */

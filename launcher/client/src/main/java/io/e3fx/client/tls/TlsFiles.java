@@ -26,9 +26,7 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -83,7 +81,7 @@ public record TlsFiles(
     }
 
     /** Reads the files, assuming an unencrypted key. */
-    public SSLContext context() throws IOException {
+    public TlsContext context() throws IOException {
         return context("");
     }
 
@@ -94,51 +92,43 @@ public record TlsFiles(
      * @throws IOException with the path in its message, if a file is missing or invalid, the password is wrong, or only
      *     one of certificate and key is given
      */
-    public SSLContext context(String password) throws IOException {
+    public TlsContext context(String password) throws IOException {
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keyManagers(password), trustManagers(), null);
-            return context;
+            KeyStore keys = clientKeys(password);
+            return new TlsContext(keyManagers(keys), trustManager(), clientChain(keys));
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot use the certificates: " + e.getMessage(), e);
         }
     }
 
-    /** Reads the client certificate from its file; empty if none is configured. */
-    public Optional<X509Certificate> clientCertificate(String password) throws IOException {
-        try {
-            KeyStore store = clientKeys(password);
-            for (String alias : Collections.list(store.aliases())) {
-                if (store.getCertificate(alias) instanceof X509Certificate own) {
-                    return Optional.of(own);
-                }
-            }
-            return Optional.empty();
-        } catch (GeneralSecurityException e) {
-            throw new IOException("cannot use the certificates: " + e.getMessage(), e);
-        }
+    private static List<X509Certificate> clientChain(KeyStore keys) throws GeneralSecurityException {
+        return keys.size() == 0
+                ? List.of()
+                : Arrays.stream(keys.getCertificateChain(keys.aliases().nextElement()))
+                        .map(X509Certificate.class::cast)
+                        .toList();
     }
 
     /** Reads the common name from the client certificate's file; empty if there is none. */
     public Optional<String> commonName(String password) throws IOException {
-        Optional<X509Certificate> own = clientCertificate(password);
-        if (own.isEmpty()) {
-            return Optional.empty();
-        }
         try {
-            return new LdapName(own.get().getSubjectX500Principal().getName())
+            List<X509Certificate> own = clientChain(clientKeys(password));
+            if (own.isEmpty()) {
+                return Optional.empty();
+            }
+            return new LdapName(own.getFirst().getSubjectX500Principal().getName())
                     .getRdns().stream()
                             .filter(part -> part.getType().equalsIgnoreCase("CN"))
                             .map(part -> part.getValue().toString())
                             .reduce((_, last) -> last);
-        } catch (InvalidNameException e) {
+        } catch (InvalidNameException | GeneralSecurityException e) {
             throw new IOException("cannot use the certificates: " + e.getMessage(), e);
         }
     }
 
-    private KeyManager[] keyManagers(String password) throws IOException, GeneralSecurityException {
+    private static KeyManager[] keyManagers(KeyStore keys) throws GeneralSecurityException {
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(clientKeys(password), NO_PASSWORD);
+        factory.init(keys, NO_PASSWORD);
         return factory.getKeyManagers();
     }
 
@@ -240,9 +230,9 @@ public record TlsFiles(
         return isConfigured() || endpoints.stream().anyMatch(Endpoint::isSecure);
     }
 
-    private TrustManager[] trustManagers() throws IOException, GeneralSecurityException {
+    private X509ExtendedTrustManager trustManager() throws IOException, GeneralSecurityException {
         if (check == Check.OFF) {
-            return new TrustManager[] {new TrustsAll()};
+            return new TrustsAll();
         }
         List<Certificate> trusted = new ArrayList<>();
         if (trustedCa.isPresent()) {
@@ -255,7 +245,7 @@ public record TlsFiles(
         for (int i = 0; i < trusted.size(); i++) {
             store.setCertificateEntry("ca" + i, trusted.get(i));
         }
-        return factory(store).getTrustManagers();
+        return (X509ExtendedTrustManager) factory(store).getTrustManagers()[0];
     }
 
     private static List<Certificate> jdkTrustedCertificates() throws GeneralSecurityException {

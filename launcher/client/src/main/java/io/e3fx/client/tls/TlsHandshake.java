@@ -1,6 +1,7 @@
 package io.e3fx.client.tls;
 
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Dialer;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.os.Sockets;
@@ -12,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -51,28 +54,47 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Dialer> dialer
     }
 
     /** Returns the server's certificate. Fails if the client or the server rejects the other's certificate. */
-    public X509Certificate verified(Endpoint endpoint) throws IOException, GeneralSecurityException {
+    public X509Certificate verified(Endpoint endpoint) throws IOException {
         return handshake(configured(), endpoint, true);
     }
 
-    public X509Certificate unverified(Endpoint endpoint) throws IOException {
-        return handshake(trustingAll(), endpoint, false);
-    }
-
     /**
-     * Returns the validity period of the server's certificate, even if it has expired; empty if no handshake succeeds.
+     * The certificates that a server has presented.
+     *
+     * @param problem present if a certificate made the handshake fail
      */
-    public Optional<Validity> validity(Endpoint endpoint) {
-        try {
+    public record Presented(CertificateChain chain, Optional<CertificateProblem> problem) {}
 
-            try {
-                return Optional.of(Validity.of(handshake(configured(), endpoint, false)));
-            } catch (SSLException _) {
-                return Optional.of(Validity.of(unverified(endpoint)));
-            }
+    /** Reads the server's certificates, even if the handshake then fails; empty if it presents none. */
+    public Optional<Presented> inspect(Endpoint endpoint, boolean checksName) {
+        try {
+            return inspect(withCertificates(), endpoint, checksName);
         } catch (IOException | GeneralSecurityException _) {
             return Optional.empty();
         }
+    }
+
+    /** Reads the certificates of a peer port. It presents no client certificate, so etcd may log a rejected connection. */
+    public Optional<CertificateChain> inspectPeer(Endpoint endpoint) {
+        try {
+            return inspect(trustingAll(), endpoint, false).map(Presented::chain);
+        } catch (IOException | GeneralSecurityException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Presented> inspect(TlsContext used, Endpoint endpoint, boolean checksName)
+            throws IOException, GeneralSecurityException {
+        List<X509Certificate> presented = new ArrayList<>();
+        Optional<CertificateProblem> problem = Optional.empty();
+        try {
+            var _ = handshake(used.reportingTo(presented::addAll), endpoint, checksName);
+        } catch (IOException failure) {
+            problem = CertificateProblem.of(failure);
+        }
+        return presented.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Presented(withCertificates().chain(presented), problem));
     }
 
     /** Whether the server responds to HTTP/1 with a frame of HTTP/2, whose length starts with a zero byte. */
@@ -85,7 +107,7 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Dialer> dialer
                 boolean isFrame = socket.getInputStream().read() == 0;
                 finish(plain);
                 return isFrame;
-            } catch (IOException | GeneralSecurityException _) {
+            } catch (IOException _) {
                 // This proves nothing, and the caller's own request reports the failure better.
                 return false;
             }
@@ -113,8 +135,14 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Dialer> dialer
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    private SSLContext configured() throws GeneralSecurityException {
-        return context.isPresent() ? context.get() : SSLContext.getDefault();
+    private SSLContext configured() throws IOException {
+        return context.isPresent() ? context.get() : withCertificates();
+    }
+
+    private TlsContext withCertificates() throws IOException {
+        return context.orElse(null) instanceof TlsContext own
+                ? own
+                : TlsFiles.none().context();
     }
 
     private X509Certificate handshake(SSLContext used, Endpoint endpoint, boolean checksName) throws IOException {
@@ -190,7 +218,7 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Dialer> dialer
     }
 
     /** Returns a context that trusts any certificate. It is used only to inspect certificates, never to send data. */
-    private static SSLContext trustingAll() throws IOException {
+    private static TlsContext trustingAll() throws IOException {
         return new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF).context();
     }
 }

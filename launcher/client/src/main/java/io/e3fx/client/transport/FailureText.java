@@ -89,21 +89,7 @@ public final class FailureText {
     }
 
     private static String tlsProblem(Throwable failure) {
-        String text = text(failure);
-        if (text.contains("PKIX path")) {
-            return "the server certificate is not signed by a trusted CA";
-        }
-        return isClientCertificateRejected(failure) ? "the server requires a valid client certificate" : text;
-    }
-
-    /**
-     * Whether the server sent a TLS alert about the client's certificate. The alert's name is not enough to decide,
-     * because Java uses the same names for alerts that it raises itself.
-     */
-    public static boolean isClientCertificateRejected(Throwable failure) {
-        String text = text(failure);
-        return text.contains("Received fatal alert")
-                && (text.contains("certificate_required") || text.contains("bad_certificate"));
+        return CertificateProblem.of(failure).map(CertificateProblem::text).orElse(text(failure));
     }
 
     /** Whether a certificate could not be parsed because it names no issuer. */

@@ -86,7 +86,7 @@ class GrpcOnlyPortTest {
     void readsCertificateWithoutReset() throws Exception {
         Endpoint port = start("https", UNSUPPORTED, false);
         TlsHandshake handshake = TlsHandshake.of(options, Duration.ofSeconds(10));
-        assertThat(handshake.validity(port)).isPresent();
+        assertThat(handshake.inspect(port, false)).isPresent();
         assertThat(handshake.verified(port)).isNotNull();
         assertThat(resets).hasValue(0);
     }

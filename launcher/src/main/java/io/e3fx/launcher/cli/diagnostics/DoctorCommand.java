@@ -2,7 +2,6 @@ package io.e3fx.launcher.cli.diagnostics;
 
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.members.Hosts;
-import io.e3fx.client.tls.Validity;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.command.ClusterArgument;
@@ -125,12 +124,11 @@ public final class DoctorCommand implements Callable<Integer> {
             throw connection.invalid(String.valueOf(e.getMessage()));
         }
         Target target = connection.resolve(cluster.name(), ApiVersion.V3);
-        Optional<Validity> certificate =
-                connection.tlsFiles().clientCertificate("").map(Validity::of);
+
         if (context.console().isTerminal()) {
             context.console().err().println("Observing the cluster for " + window.toSeconds() + " s...");
         }
-        return new HealthReport(target.options(), metrics, certificate, isLocal(target.members()))
+        return new HealthReport(target.options(), metrics, isLocal(target.members()))
                 .examine(target.members(), window, checksConsistency);
     }
 

@@ -4,11 +4,15 @@ import static io.e3fx.launcher.cluster.MachineFinding.Verdict.FAIL;
 import static io.e3fx.launcher.cluster.MachineFinding.Verdict.OK;
 import static io.e3fx.launcher.cluster.MachineFinding.Verdict.WARN;
 
+import io.e3fx.client.Attempt;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.UnavailableException;
 import io.e3fx.client.members.ObservedMember;
-import io.e3fx.client.tls.Validity;
+import io.e3fx.client.tls.CertificateChain;
+import io.e3fx.client.tls.TlsContext;
+import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v3.V3Client;
@@ -23,6 +27,7 @@ import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.health.MetricsWindow;
 import io.e3fx.launcher.health.Observations;
 import io.e3fx.launcher.health.Signal;
+import io.e3fx.launcher.health.SilentMember;
 import io.e3fx.launcher.health.Verdict;
 import io.e3fx.launcher.health.Verdict.Level;
 import io.e3fx.launcher.health.Verdict.Result;
@@ -42,8 +47,7 @@ import java.util.stream.Stream;
  *
  * @param isLocal whether e3fx runs the members, in which case the advice names only what its user can do
  */
-record HealthReport(
-        ClientOptions options, Optional<Endpoint> metricsUrl, Optional<Validity> clientCertificate, boolean isLocal) {
+record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, boolean isLocal) {
 
     private static final ResourceBundle FINDINGS = ResourceBundle.getBundle(FindingText.BUNDLE, Locale.ROOT);
 
@@ -54,10 +58,11 @@ record HealthReport(
     List<MachineFinding> examine(List<Endpoint> members, Duration window, boolean checksConsistency)
             throws InterruptedException {
         List<MachineFinding> rows = new ArrayList<>();
+        FactsReader reader = new FactsReader(options, metricsUrl);
+        Optional<CertificateChain> clientCertificate = TlsContext.of(options).flatMap(TlsContext::clientChain);
         try (V3Client client = new V3Client(members, options)) {
-            Examination.Report report = new Examination(
-                            client, new FactsReader(options, metricsUrl), options.scheduler(), clientCertificate)
-                    .run(window);
+            Examination.Report report =
+                    new Examination(client, reader, options.scheduler(), clientCertificate).run(window);
             Observations observations = report.last();
             report.outage().ifPresent(failure -> rows.add(row("connection", failure)));
             report.earlier().forEach(finding -> rows.add(earlier(row(finding))));
@@ -76,9 +81,23 @@ record HealthReport(
             }
             rows.add(summary(verdict, rows));
         } catch (EtcdException failure) {
-            rows.add(row("connection", failure));
+            rows.addAll(notConnected(failure, reader));
         }
         return rows;
+    }
+
+    private List<MachineFinding> notConnected(EtcdException failure, FactsReader reader) throws InterruptedException {
+        Optional<SilentMember> silent =
+                failure instanceof UnavailableException unavailable && failure.is(Reason.UNREACHABLE)
+                        ? SilentMember.find(unavailable, reader)
+                        : Optional.empty();
+        if (silent.isEmpty()) {
+            return List.of(row("connection", failure));
+        }
+        SilentMember member = silent.get();
+        return List.of(
+                new MachineFinding("connection", FAIL, FailureText.of(failure), Optional.empty()),
+                MachineFinding.fail(member.cause(), member.title(this::text), member.remedy(this::text)));
     }
 
     private MachineFinding consistency(V3Client client, Observations observations) throws InterruptedException {
@@ -104,7 +123,22 @@ record HealthReport(
     private MachineFinding row(String step, EtcdException failure) {
         return step.equals("connection") && failure.is(Reason.NO_QUORUM)
                 ? MachineFinding.fail("noQuorum", text("health.noQuorum"), text("noQuorum.remedy"))
-                : MachineFinding.fail(step, FailureText.of(failure), text(step + ".remedy"));
+                : MachineFinding.fail(step, FailureText.of(failure), text(remedy(step, failure)));
+    }
+
+    private static String remedy(String step, EtcdException failure) {
+        Optional<CertificateProblem> problem = failure instanceof UnavailableException unavailable
+                ? unavailable.certificateFailure().flatMap(Attempt::certificate)
+                : Optional.empty();
+        if (problem.isEmpty()) {
+            return step + ".remedy";
+        }
+        return switch (problem.get()) {
+            case CertificateProblem.NotValid _ -> "notValid.remedy";
+            case CertificateProblem.WrongName _ -> "wrongName.remedy";
+            case CertificateProblem.Untrusted _ -> "untrusted.remedy";
+            case CertificateProblem.ClientRejected _ -> "clientRejected.remedy";
+        };
     }
 
     private MachineFinding earlier(MachineFinding row) {

@@ -60,7 +60,7 @@ class HealthReportTest {
     @ValueSource(booleans = {false, true})
     void advisesWalDirOnlyIfTheClusterIsNotLocal(boolean isLocal) throws Exception {
         kit.clock().schedule(Duration.ofSeconds(2), () -> cluster.member("m1").reportFsyncs(5, Duration.ofSeconds(2)));
-        HealthReport report = new HealthReport(options, metricsUrl, Optional.empty(), isLocal);
+        HealthReport report = new HealthReport(options, metricsUrl, isLocal);
 
         var rows = kit.clock().submit(() -> report.examine(endpoints, window, false));
         kit.clock().advance(Duration.ofMinutes(1));
@@ -113,6 +113,26 @@ class HealthReportTest {
         cluster.member("m3").kill();
 
         assertThat(examine()).containsExactly("FAIL No quorum among the members that respond");
+    }
+
+    @Test
+    void silentMemberWaitsForQuorumOnlyIfTheMetricsShowNoLeader() throws Exception {
+        cluster.member("m1").freeze();
+        String silent = "FAIL " + endpoints.getFirst().authority() + " accepts connections but does not respond.";
+        assertThat(examine()).endsWith(silent);
+        metricsUrl = Optional.of(cluster.member("m2").endpoint());
+        assertThat(examine()).endsWith(silent);
+        cluster.member("m3").kill();
+        assertThat(examine()).endsWith("FAIL A member is running and waits for a quorum.");
+    }
+
+    @Test
+    void clusterWithAuthAndALearnerIsHealthy() throws Exception {
+        endpoints = List.of(cluster.addLearner().endpoint(), endpoints.getFirst());
+        cluster.enableAuth();
+        options = options.withCredentials(TestCluster.ROOT);
+
+        assertThat(examine()).endsWith("OK No problems found");
     }
 
     @Test
@@ -263,7 +283,7 @@ class HealthReportTest {
     }
 
     private List<String> examine() throws Exception {
-        HealthReport report = new HealthReport(options, metricsUrl, Optional.empty(), false);
+        HealthReport report = new HealthReport(options, metricsUrl, false);
         Future<List<MachineFinding>> rows =
                 kit.clock().submit(() -> report.examine(endpoints, window, checksConsistency));
         kit.clock().advance(Duration.ofMinutes(1));

@@ -7,6 +7,7 @@ import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.transport.CertificateProblem;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -58,11 +59,19 @@ public final class CtlErrors {
             return "The request may have been applied anyway: check before you retry.\n";
         }
         boolean isTrustMissing = e instanceof UnavailableException unavailable
-                && unavailable.attempts().stream().anyMatch(a -> a.kind() == Attempt.Kind.NOT_TRUSTED);
+                && unavailable.attempts().stream().anyMatch(CtlErrors::mayLackTlsFiles);
         return isTrustMissing
                 ? "Specify the CA certificate with --ca-file, and a client certificate with"
                         + " --cert-file and --key-file if the members require one.\n"
                 : "";
+    }
+
+    private static boolean mayLackTlsFiles(Attempt attempt) {
+        boolean hasOtherCause = attempt.certificate()
+                .filter(problem -> problem instanceof CertificateProblem.NotValid
+                        || problem instanceof CertificateProblem.WrongName)
+                .isPresent();
+        return attempt.kind() == Attempt.Kind.NOT_TRUSTED && !hasOtherCause;
     }
 
     private static String numbered(List<Attempt> attempts, String separator) {

@@ -61,6 +61,15 @@ final class PageCursor {
                 .orElseThrow();
     }
 
+    boolean isAtStartOfRange() {
+        return next.isEmpty();
+    }
+
+    /** Returns the unread part of a range that has been started, regardless of the window. */
+    ByteRange restOfRange() {
+        return ranges.getFirst().startingAt(next);
+    }
+
     /** The first page of a range is small, so that it arrives quickly and counts the whole range. */
     long maxKeys() {
         return next.isEmpty() ? PageSize.FIRST_KEYS : Math.max(unread, PageSize.FIRST_KEYS);

@@ -21,6 +21,12 @@ public final class PageSize {
 
     public static final int MAX_KEYS = 10_000;
 
+    /** The size limit of a response. A larger page is dropped unread and requested again with fewer keys. */
+    static final long MAX_PAGE_BYTES = 32 << 20;
+
+    /** So many values fit that limit even if each has 1.5 MiB, which is etcd's default maximum. */
+    static final int ALWAYS_SAFE_KEYS = 20;
+
     /** The target size of a page. A page always holds at least one key, however large its value. */
     private static final long PAGE_BYTES = 4 << 20;
 
@@ -70,15 +76,21 @@ public final class PageSize {
 
     /** Returns the number of keys that a request may read from this key on. */
     long limit(ByteString from, boolean wantsValues) {
-        long limit = Math.clamp((wantsValues ? PAGE_BYTES : KEYS_ONLY_PAGE_BYTES) / bytesPerKey, 1, MAX_KEYS);
+        long limit = surveyedLimit(from, wantsValues);
         if (rulesOutLargeValues()) {
             return limit;
         }
-        long justified = from.startsWith(prefix) ? MAX_GROWTH * runKeys : 0;
         // If the unread keys share the unexplained bytes evenly, a page gets at most SAFE_BYTES of them.
         long share = database.map(known -> SAFE_BYTES * (known.keys() - readKeys) / unexplainedBytes(known))
-                .orElse(justified);
-        return Math.min(limit, Math.max(FIRST_KEYS, Math.min(justified, share)));
+                .orElse(limit);
+        return Math.min(limit, Math.max(FIRST_KEYS, share));
+    }
+
+    /** Like {@link #limit}, for a page that a {@link SizeSurvey} will check. */
+    long surveyedLimit(ByteString from, boolean wantsValues) {
+        long limit = Math.clamp((wantsValues ? PAGE_BYTES : KEYS_ONLY_PAGE_BYTES) / bytesPerKey, 1, MAX_KEYS);
+        long justified = from.startsWith(prefix) ? MAX_GROWTH * runKeys : 0;
+        return rulesOutLargeValues() ? limit : Math.min(limit, Math.max(FIRST_KEYS, justified));
     }
 
     /** Returns the prefix to which a request for more than {@link #FIRST_KEYS} keys must keep; empty if any will do. */
@@ -108,6 +120,12 @@ public final class PageSize {
     /** Whether the values of a keys-only page could change the next limit. */
     boolean needsSample() {
         return !isDatabaseSmall() && (readKeys == 0 || !rulesOutLargeValues() || limit(last, false) < MAX_KEYS);
+    }
+
+    /** Whether the database may hold enough unseen large values to take a page over {@link #MAX_PAGE_BYTES}. */
+    boolean mayOverflow() {
+        return database.filter(known -> unexplainedBytes(known) <= MAX_PAGE_BYTES - PAGE_BYTES)
+                .isEmpty();
     }
 
     private boolean rulesOutLargeValues() {

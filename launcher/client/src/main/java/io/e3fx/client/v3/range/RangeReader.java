@@ -17,7 +17,7 @@ import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.TxnResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Gatherers;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -33,8 +33,11 @@ public final class RangeReader {
      */
     private static final int DEFAULT_MAX_TXN_OPS = 128;
 
-    /** The size limit of a page. A larger page is dropped unread and requested again with fewer keys. */
-    private static final long MAX_PAGE_BYTES = 32 << 20;
+    /** Up to this many keys are read in small pages, which takes fewer round trips than a survey. */
+    private static final int UNSURVEYED_KEYS = 6 * PageSize.FIRST_KEYS;
+
+    /** The response to a keys-only page is always small, so only a longer scan of names pays for a survey. */
+    private static final int UNSURVEYED_NAMES = 2 * PageSize.MAX_KEYS;
 
     private static final int PAGE_DIVISOR = 16;
 
@@ -47,6 +50,7 @@ public final class RangeReader {
     private final V3Calls calls;
     private final PageSize size;
     private boolean hasMeasuredDatabase;
+    private Optional<SizeSurvey> survey = Optional.empty();
 
     /** The keys of the last page, if it was keys-only and its values have not been sampled. */
     private List<ByteString> unsampled = List.of();
@@ -87,11 +91,39 @@ public final class RangeReader {
      */
     public Page readPage(ByteRange range, long maxKeys, boolean wantsValues)
             throws EtcdException, InterruptedException {
+        long limit = limit(range, maxKeys, wantsValues);
+        boolean isRisky = wantsValues && size.mayOverflow();
+        return readUpTo(range, isRisky ? Math.min(limit, PageSize.FIRST_KEYS) : limit, wantsValues);
+    }
+
+    /** Reads the next page of a scan. Where large values may follow, a {@link SizeSurvey} looks ahead. */
+    Page readPage(PageCursor cursor, boolean wantsValues) throws EtcdException, InterruptedException {
+        ByteRange range = cursor.range();
+        if (cursor.isAtStartOfRange()) {
+            survey = Optional.empty();
+        }
+        if (survey.isEmpty() && cursor.maxKeys() <= (wantsValues ? UNSURVEYED_KEYS : UNSURVEYED_NAMES)) {
+            return readPage(range, cursor.maxKeys(), wantsValues);
+        }
+        long limit = limit(range, cursor.maxKeys(), wantsValues);
+        if (limit > PageSize.ALWAYS_SAFE_KEYS && size.mayOverflow()) {
+            if (survey.isEmpty()) {
+                survey = Optional.of(new SizeSurvey(this, cursor.restOfRange(), cursor.maxKeys()));
+            }
+            limit = survey.orElseThrow().limit(range.from(), size.surveyedLimit(range.from(), wantsValues));
+        }
+        return readUpTo(range, limit, wantsValues);
+    }
+
+    private long limit(ByteRange range, long maxKeys, boolean wantsValues) throws EtcdException, InterruptedException {
         if (maxKeys > PageSize.FIRST_KEYS) {
             measureDatabase();
             sample();
         }
-        long limit = Math.min(maxKeys, size.limit(range.from(), wantsValues));
+        return Math.min(maxKeys, size.limit(range.from(), wantsValues));
+    }
+
+    private Page readUpTo(ByteRange range, long limit, boolean wantsValues) throws EtcdException, InterruptedException {
         ByteRange covered = limit > PageSize.FIRST_KEYS
                 ? range.intersection(ByteRange.withPrefix(size.prefix())).orElseThrow()
                 : range;
@@ -118,6 +150,15 @@ public final class RangeReader {
     public boolean isDatabaseSmall() throws EtcdException, InterruptedException {
         measureDatabase();
         return size.isDatabaseSmall();
+    }
+
+    /** Whether one request may read this many values, of which nothing is known. */
+    boolean mayReadTogether(long keys) throws EtcdException, InterruptedException {
+        if (keys <= PageSize.FIRST_KEYS) {
+            return true;
+        }
+        measureDatabase();
+        return !size.mayOverflow();
     }
 
     private void sample() throws EtcdException, InterruptedException {
@@ -150,7 +191,9 @@ public final class RangeReader {
     public RangeResponse read(RangeRequest.Builder request) throws EtcdException, InterruptedException {
         while (true) {
             try {
-                RangeResponse response = (request.getLimit() > 1 ? calls.withMaxReplyBytes(MAX_PAGE_BYTES) : calls)
+                RangeResponse response = (request.getLimit() > 1
+                                ? calls.withMaxReplyBytes(PageSize.MAX_PAGE_BYTES)
+                                : calls)
                         .expecting(request.getLimit() * size.expectedBytesPerKey())
                         .call(V3Method.RANGE, request.setRevision(revision).build())
                         .value();
@@ -208,20 +251,29 @@ public final class RangeReader {
         return requests.subList(0, keys);
     }
 
-    /** Sends the requests concurrently, in as few transactions as the cluster accepts. */
+    /** Sends the counts or the samples of a survey. */
+    List<RangeResponse> probe(List<RangeRequest.Builder> requests) throws EtcdException, InterruptedException {
+        return transactions(calls.inBulk(), requests, PageSize.FIRST_KEYS);
+    }
+
     private List<RangeResponse> transactions(List<RangeRequest.Builder> requests)
+            throws EtcdException, InterruptedException {
+        return transactions(calls, requests, size.mayOverflow() ? PageSize.FIRST_KEYS : Long.MAX_VALUE);
+    }
+
+    /** Sends the requests concurrently, in as few transactions of at most {@code maxValues} as the cluster accepts. */
+    private List<RangeResponse> transactions(V3Calls through, List<RangeRequest.Builder> requests, long maxValues)
             throws EtcdException, InterruptedException {
         List<RangeResponse> responses = new ArrayList<>();
         while (responses.size() < requests.size()) {
             // The first response fixes the revision for the others.
-            List<TxnRequest> txns = requests.subList(responses.size(), requests.size()).stream()
-                    .gather(Gatherers.windowFixed(maxTxnOps))
+            List<TxnRequest> txns = pack(requests.subList(responses.size(), requests.size()), maxValues).stream()
                     .limit(revision == 0 ? 1 : Long.MAX_VALUE)
-                    .map(this::transaction)
+                    .map(TxnRequest.Builder::build)
                     .toList();
-            int ops = txns.getFirst().getSuccessCount();
+            int ops = txns.stream().mapToInt(TxnRequest::getSuccessCount).max().orElseThrow();
             V3Calls sender =
-                    (txns.size() > 1 ? calls.orPriority(Priority.TASK) : calls).expecting(ops * size.bytesPerKey());
+                    (txns.size() > 1 ? through.orPriority(Priority.TASK) : through).expecting(ops * size.bytesPerKey());
             try {
                 for (TxnResponse response : InFlight.map(
                         calls.scheduler(),
@@ -243,12 +295,19 @@ public final class RangeReader {
         return responses;
     }
 
-    private TxnRequest transaction(List<RangeRequest.Builder> requests) {
-        TxnRequest.Builder txn = TxnRequest.newBuilder();
+    private List<TxnRequest.Builder> pack(List<RangeRequest.Builder> requests, long maxValues) {
+        List<TxnRequest.Builder> txns = new ArrayList<>();
+        long values = 0;
         for (RangeRequest.Builder request : requests) {
-            txn.addSuccess(RequestOp.newBuilder().setRequestRange(request.setRevision(revision)));
+            long more = request.getCountOnly() ? 0 : Math.max(1, request.getLimit());
+            if (txns.isEmpty() || txns.getLast().getSuccessCount() == maxTxnOps || values + more > maxValues) {
+                txns.add(TxnRequest.newBuilder());
+                values = 0;
+            }
+            values += more;
+            txns.getLast().addSuccess(RequestOp.newBuilder().setRequestRange(request.setRevision(revision)));
         }
-        return txn.build();
+        return txns;
     }
 
     /**

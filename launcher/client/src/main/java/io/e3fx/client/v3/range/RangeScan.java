@@ -112,7 +112,7 @@ public final class RangeScan {
                     // The database's size decides how many first pages the budget admits at once.
                     reader.measureDatabase();
                 }
-                return reader.readPage(cursor.range(), cursor.maxKeys(), wantsValues);
+                return reader.readPage(cursor, wantsValues);
             });
             cursor.advance(page, reader.revision());
             sink.accept(page.response(), new Scan.Page(cursor.knownKeys(), !cursor.hasNext()));

@@ -45,7 +45,8 @@ final class ReadAhead {
         long keys = 0;
         for (ByteRange range : expected) {
             keys += count(range);
-            if (keys > (range.from().startsWith(size.prefix()) ? limit : Math.min(limit, PageSize.FIRST_KEYS))) {
+            long maxKeys = range.from().startsWith(size.prefix()) ? limit : Math.min(limit, PageSize.FIRST_KEYS);
+            if (keys > maxKeys || !reader.mayReadTogether(count(range))) {
                 break;
             }
             page.put(range, RangeResponse.getDefaultInstance());
@@ -79,8 +80,10 @@ final class ReadAhead {
         List<ByteRange> filled = page.keySet().stream()
                 .filter(range -> counts.getOrDefault(range, 1L) > 0)
                 .toList();
-        Iterator<RangeResponse> responses = reader.readAll(
-                        filled.stream().map(RangeReader::request).toList())
+        // Each limit is the exact count, by which the reader divides the ranges among transactions.
+        Iterator<RangeResponse> responses = reader.readAll(filled.stream()
+                        .map(range -> RangeReader.request(range).setLimit(counts.getOrDefault(range, 0L)))
+                        .toList())
                 .iterator();
         filled.forEach(range -> page.put(range, responses.next()));
         List<KeyValue> pairs = page.values().stream()

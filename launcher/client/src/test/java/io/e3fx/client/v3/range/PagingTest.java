@@ -50,6 +50,13 @@ class PagingTest {
         return new SimulatedStore().add(20_000, small, SMALL).add(1_500, large, LARGE);
     }
 
+    private static SimulatedStore helm(String releases) {
+        return new SimulatedStore()
+                .add(4_000, i -> "/registry/secrets/" + word(i / 20) + "/token-" + i % 20, SMALL)
+                .add(400, i -> "/registry/secrets/" + releases + word(i / 10) + ".v" + i % 10, LARGE)
+                .add(20_000, i -> "/registry/services/" + word(i / 500) + "/web-" + i % 500, SMALL);
+    }
+
     private static SimulatedStore kubernetes() {
         return withLargeValues(
                         i -> "/registry/pods/" + word(i / 120) + "/" + word(i),
@@ -75,6 +82,29 @@ class PagingTest {
                         "at the end of one sequence",
                         () -> withLargeValues(
                                 numbered("/k"), i -> numbered("/k").apply(20_000 + i))),
+                store("in one of many namespaces", () -> helm("platform/release-")),
+                store(
+                        "within a namespace",
+                        () -> helm(word(7) + "/zz.helm.release.").withHistory()),
+                store(
+                        "in one namespace, without the database's size",
+                        () -> helm("platform/release-").withUnknownSize()),
+                store(
+                        "in the middle of one sequence",
+                        () -> new SimulatedStore()
+                                .add(12_345, numbered("/k"), SMALL)
+                                .add(150, i -> numbered("/k").apply(12_345 + i), LARGE)
+                                .add(9_000, i -> numbered("/k").apply(12_495 + i), SMALL)),
+                store(
+                        "after the first key of each later namespace",
+                        () -> withLargeValues(
+                                        i -> "/registry/secrets/a" + word(i / 20) + "/token-" + i % 20,
+                                        i -> "/registry/secrets/b" + word(i / 10) + "/sh.helm.v" + i % 10)
+                                .add(150, i -> "/registry/secrets/b" + word(i) + "/default-token", SMALL)),
+                store(
+                        "among binary names",
+                        () -> withLargeValues(i -> "\0" + (char) i, i -> "\0\u0400\0" + (char) i)
+                                .add(1, _ -> "\0", SMALL)),
                 store("in Kubernetes", PagingTest::kubernetes),
                 store(
                         "in Kubernetes, without the database's size",
@@ -99,7 +129,18 @@ class PagingTest {
     void noListingLoadsMuchWhereValuesTurnLarge() throws Exception {
         SimulatedStore store = withLargeValues(numbered("/a/pod-"), numbered("/a/release-"));
 
-        assertThat(list(store, "/a")).hasSameSizeAs(store.names());
+        assertThat(list(store, "/a", false)).hasSameSizeAs(store.names());
+        assertThat(store.maxLoadedBytes).isLessThan(MAX_LOADED_BYTES);
+    }
+
+    @Test
+    void noListingWithValuesLoadsMuchWithinOneSequence() throws Exception {
+        SimulatedStore store = new SimulatedStore()
+                .add(500, numbered("/a/"), SMALL)
+                .add(400, i -> numbered("/a/").apply(500 + i), LARGE)
+                .withUnknownSize();
+
+        assertThat(list(store, "/a", true)).hasSameSizeAs(store.names());
         assertThat(store.maxLoadedBytes).isLessThan(MAX_LOADED_BYTES);
     }
 
@@ -131,11 +172,12 @@ class PagingTest {
 
     @ParameterizedTest
     @MethodSource("smallValues")
-    void smallValuesTakeFewRequests(Supplier<SimulatedStore> data, int maxRequests) throws Exception {
+    void smallValuesTakeFewRoundTrips(Supplier<SimulatedStore> data, int maxRoundTrips) throws Exception {
         SimulatedStore store = data.get();
 
         assertScansAllKeys(store, true);
-        assertThat(store.requests).isLessThanOrEqualTo(maxRequests);
+        assertThat(store.requests).isLessThan(store.names().size() / 100);
+        assertThat(store.roundTrips(Scan.withValues(Bytes.EMPTY))).isLessThanOrEqualTo(maxRoundTrips);
     }
 
     @Test
@@ -167,7 +209,7 @@ class PagingTest {
         assertThat(found.equals(store.names())).as("each key once, in order").isTrue();
     }
 
-    private static List<KeyNode> list(SimulatedStore store, String directory) throws Exception {
+    private static List<KeyNode> list(SimulatedStore store, String directory, boolean wantsValues) throws Exception {
         List<KeyNode> children = new ArrayList<>();
         var _ = store.keys().list(TreePath.of(directory), new Listing() {
             @Override
@@ -180,7 +222,7 @@ class PagingTest {
 
             @Override
             public boolean wantsValues() {
-                return false;
+                return wantsValues;
             }
 
             @Override

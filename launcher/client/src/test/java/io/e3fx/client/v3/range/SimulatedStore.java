@@ -3,7 +3,9 @@ package io.e3fx.client.v3.range;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.kv.Scan;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -18,6 +20,8 @@ import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.TxnResponse;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,9 +36,12 @@ final class SimulatedStore implements V3Transport {
     private static final ResponseHeader HEADER =
             ResponseHeader.newBuilder().setRevision(2).build();
 
+    private static final Duration ROUND_TRIP = Duration.ofMillis(150);
+
     private final List<KeyValue> pairs = new ArrayList<>();
     private long databaseBytes;
     private long loadedBytes;
+    private Optional<Scheduler> slowLink = Optional.empty();
 
     int requests;
     long maxLoadedBytes;
@@ -71,13 +78,38 @@ final class SimulatedStore implements V3Transport {
     }
 
     V3Tree keys() {
-        return new V3Tree(new V3Calls(List.of(Endpoint.parse("http://store.invalid")), ClientOptions.defaults(), this));
+        return keys(ClientOptions.defaults());
+    }
+
+    private V3Tree keys(ClientOptions options) {
+        return new V3Tree(new V3Calls(List.of(Endpoint.parse("http://store.invalid")), options, this));
+    }
+
+    /** Runs a scan over a slow link, and counts its sequential round trips. */
+    long roundTrips(Scan scan) throws Exception {
+        try (TestKit kit = new TestKit()) {
+            slowLink = Optional.of(kit.clock());
+            long start = kit.clock().nanoTime();
+            var _ = kit.clock().call(() -> keys(kit.options()).scan(scan, _ -> {}));
+            return kit.clock().since(start).dividedBy(ROUND_TRIP);
+        } finally {
+            slowLink = Optional.empty();
+        }
     }
 
     @Override
+    public <A extends Message> A call(
+            Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token, Runnable onHeaders)
+            throws InterruptedException {
+        if (slowLink.isPresent()) {
+            slowLink.get().sleep(ROUND_TRIP);
+        }
+        onHeaders.run();
+        return serve(rpc, request);
+    }
+
     @SuppressWarnings("unchecked") // The request type determines the response type.
-    public synchronized <A extends Message> A call(
-            Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token, Runnable onHeaders) {
+    private synchronized <A extends Message> A serve(V3Method<A> rpc, Message request) {
         requests++;
         loadedBytes = 0;
         Message response = switch (request) {

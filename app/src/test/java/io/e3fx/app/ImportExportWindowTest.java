@@ -15,6 +15,8 @@ import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.IntStream;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -150,6 +152,41 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect(
                 "the key has no leading slash, like the other keys",
                 () -> get("large").length() == 99_000);
+    }
+
+    @Test
+    void importStopsWhenAnotherClientTakesTheSpaceAndCanBeContinued() throws Exception {
+        cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2().withQuotaBytes(4_000_000));
+        put("plain", "1");
+        Path file = Files.write(
+                home.resolve("many.env"),
+                IntStream.range(0, 600)
+                        .mapToObj(i -> "k" + i + "=" + "x".repeat(3_500))
+                        .toList());
+        connect();
+        driver.expect("the key", () -> driver.isInTree("plain"));
+        run(AppCommand.IMPORT);
+        driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
+        driver.type(file.toString());
+        driver.press(KeyCode.ENTER);
+        driver.expect("the size", () -> driver.showsPartly("in total"));
+        cluster.traffic()
+                .beforeNext(
+                        request -> request.isWrite()
+                                && request.message().orElseThrow().getSerializedSize() > 100_000,
+                        () -> cluster.put("other", "x".repeat(2_500_000)));
+
+        driver.click("#dialog-action");
+        kit.clock().advance(Duration.ofSeconds(1));
+        driver.expect("the reason", () -> driver.showsPartly("so they were not sent"));
+        assertThat(cluster.state().v3().spaceQuota().alarms()).isEmpty();
+        assertThat(cluster.entries()).hasSizeBetween(100, 500);
+
+        cluster.delete("other");
+        cluster.compact(cluster.revision());
+        driver.click("Continue");
+        kit.clock().advance(Duration.ofSeconds(1));
+        driver.expect("all keys", () -> cluster.entries().size() == 601);
     }
 
     @Test

@@ -51,7 +51,7 @@ class ArchitectureTest {
             recovery: cluster..
             reset: reset.v2
             reset.v2:
-            transfer:
+            transfer: usage
             usage:
             """);
 

@@ -9,6 +9,7 @@ import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.PlanSize;
+import io.e3fx.keyspace.task.QuotaGuard;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.health.MemberFacts;
 import java.time.Duration;
@@ -168,6 +169,7 @@ public final class Availability {
                                 .facts(member)
                                 .map(MemberFacts::quotaBytes)
                                 .orElse(OptionalLong.empty()))))
+                .map(status -> new QuotaGuard.Database(status.bytes(), status.bytesInUse(), status.quotaBytes()))
                 .toList());
     }
 

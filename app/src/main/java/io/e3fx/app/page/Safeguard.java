@@ -156,8 +156,8 @@ public final class Safeguard {
         }
     }
 
-    /** Runs a change of this size. If it will not fit the quota, the user must first insist. */
-    public void beforeWriting(PlanSize size, Runnable change) {
+    /** Runs a change of this size. If it will not fit the quota, runs {@code anyway} instead if the user insists. */
+    public void beforeWriting(PlanSize size, Runnable change, Runnable anyway) {
         availability
                 .overflow(size)
                 .ifPresentOrElse(
@@ -165,7 +165,7 @@ public final class Safeguard {
                                 .destructive()
                                 .paragraph(overflow.describe(context.texts()))
                                 .paragraph(text("overflow.advice"))
-                                .confirm(change),
+                                .confirm(anyway),
                         change);
     }
 

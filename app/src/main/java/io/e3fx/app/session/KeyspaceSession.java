@@ -20,6 +20,7 @@ import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.keyspace.task.QuotaGuard;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.health.Evidence;
 import io.e3fx.launcher.health.MemberFacts;
@@ -103,6 +104,11 @@ public interface KeyspaceSession extends AutoCloseable {
     }
 
     default Optional<ClusterMaintenance> maintenance() {
+        return Optional.empty();
+    }
+
+    /** Returns a guard for the writes of one task; empty if the keyspace has no quota. */
+    default Optional<QuotaGuard> newQuotaGuard() {
         return Optional.empty();
     }
 

@@ -11,6 +11,7 @@ import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.QuotaGuard;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.TreePlanner;
@@ -35,6 +36,7 @@ public final class FileImport implements AutoCloseable {
     /** A fixed clock, so that each key gets its full TTL from the file, however long the import takes. */
     private final InstantSource clock = InstantSource.fixed(Instant.EPOCH);
 
+    private Optional<DatabaseGauge> gauge;
     private LongConsumer progress = _ -> {};
     private Optional<Plan> planned = Optional.empty();
 
@@ -51,6 +53,12 @@ public final class FileImport implements AutoCloseable {
         // Fail at once if the cluster is unavailable. Later requests are retried for a minute.
         var _ = client.confirm();
         keys = client.keys().withRetries(isCancelled);
+        gauge = Optional.of(new DatabaseGauge(client, DatabaseGauge.MetricsSource.NONE));
+    }
+
+    /** Replaces the default gauge, which reads no metrics. Without a gauge, the import does not stop near the quota. */
+    public void setGauge(Optional<DatabaseGauge> other) {
+        gauge = other;
     }
 
     /** Sets the listener that receives how many of the file's keys have been checked or applied. */
@@ -100,6 +108,11 @@ public final class FileImport implements AutoCloseable {
                     @Override
                     public void progress(int writtenCount, int totalCount) {
                         progress.accept(unchangedCount + writtenCount);
+                    }
+
+                    @Override
+                    public Optional<QuotaGuard> newQuotaGuard() {
+                        return gauge.map(DatabaseGauge::newGuard);
                     }
                 });
     }

@@ -21,6 +21,9 @@ public final class TransferTexts {
 
     /** Explains why a key was not imported. */
     public static String describe(TaskFailure failure) {
+        if (failure instanceof TaskFailure.NearQuota full) {
+            return full.describe(ENGLISH);
+        }
         return failure.key().bytes() + ": "
                 + switch (failure) {
                     case TaskFailure.Unsuccessful(var _, WriteOutcome.Rejected(var cause), var _) ->

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.usage;
 
+import io.e3fx.keyspace.task.QuotaGuard;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -13,10 +14,7 @@ import java.util.regex.Pattern;
  */
 public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaBytes) {
     /** The default of etcd's {@code --quota-backend-bytes}. */
-    public static final long DEFAULT_QUOTA_BYTES = 2L << 30;
-
-    private static final Pattern QUOTA = Pattern.compile(
-            "^etcd_server_quota_backend_bytes (-?[0-9]+(?:\\.[0-9]+)?(?:[eE]\\+?[0-9]+)?)$", Pattern.MULTILINE);
+    public static final long DEFAULT_QUOTA_BYTES = QuotaGuard.DEFAULT_QUOTA_BYTES;
 
     public enum Kind {
         /** The space used by the current keys and values, as far as they were scanned. */
@@ -85,8 +83,14 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
      * etcd reports as a negative number.
      */
     public static OptionalLong parseQuota(String metrics) {
-        Matcher line = QUOTA.matcher(metrics);
-        long bytes = line.find() ? (long) Double.parseDouble(line.group(1)) : 0;
+        long bytes = parseMetric(metrics, "etcd_server_quota_backend_bytes");
         return bytes == 0 ? OptionalLong.empty() : OptionalLong.of(bytes < 0 ? Long.MAX_VALUE : bytes);
+    }
+
+    /** Returns the value of a metric without labels, or 0 if it is missing. */
+    public static long parseMetric(String metrics, String name) {
+        Matcher line = Pattern.compile("^" + name + " (-?[0-9]+(?:\\.[0-9]+)?(?:[eE]\\+?[0-9]+)?)$", Pattern.MULTILINE)
+                .matcher(metrics);
+        return line.find() ? (long) Double.parseDouble(line.group(1)) : 0;
     }
 }

@@ -89,6 +89,16 @@ class ImportSafetyIT {
     }
 
     @Test
+    void estimateAllowsForSmallValuesBetweenLargeOnes() throws IOException {
+        String services = IntStream.range(0, 1_000)
+                .mapToObj(i -> "s%1$d/host=h\ns%1$d/port=80\ns%1$d/spec=%2$s".formatted(i, "x".repeat(4_000)))
+                .collect(Collectors.joining("\n"));
+
+        assertThat(run("import", file("mixed.properties", services)).err())
+                .contains("nothing was imported", "quota is 8.0 MiB");
+    }
+
+    @Test
     void quotaCanBeIgnored() throws IOException {
         String file = file("large.env", keys(200, 100_000));
         assertThat(run("import", file, "--dry-run").status()).isEqualTo(1);

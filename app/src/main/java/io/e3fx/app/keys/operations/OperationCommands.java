@@ -269,12 +269,20 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     /** Applies a plan as a task, and closes it. Asks first if it will not fit the quota, or the cluster is production. */
     public void run(TaskLabel label, Plan plan, Runnable whenAllDone) {
-        Function<KeyAccess, Job> work = keys -> monitor -> {
+        page.safeguard()
+                .beforeWriting(
+                        plan.size(),
+                        () -> run(label, plan.tally(), applying(plan, /* ignoresQuota= */ false), whenAllDone),
+                        () -> run(label, plan.tally(), applying(plan, /* ignoresQuota= */ true), whenAllDone));
+    }
+
+    private Function<KeyAccess, Job> applying(Plan plan, boolean ignoresQuota) {
+        return keys -> monitor -> {
             try (plan) {
-                return new PlanRun(TreePlanner.destination(keys), plan, LIMITS, context.clock()).run(monitor);
+                return new PlanRun(TreePlanner.destination(keys), plan, LIMITS, context.clock())
+                        .run(monitor, ignoresQuota);
             }
         };
-        page.safeguard().beforeWriting(plan.size(), () -> run(label, plan.tally(), work, whenAllDone));
     }
 
     /** Runs a job as a task and records all its changes as one journal entry. */

@@ -98,7 +98,7 @@ public final class ChangeTexts {
     public String withReason(String summary, TaskReport report) {
         return report.failures().stream()
                 .max(Comparator.comparing(TaskFailure::isUnknown).thenComparing(TaskFailure::isFatal))
-                .map(failure -> failure instanceof TaskFailure.LogFailed
+                .map(failure -> failure instanceof TaskFailure.LogFailed || failure instanceof TaskFailure.NearQuota
                         ? describeFailure(failure)
                         : texts.get("changes.notApplied", key(failure.key()), describeFailure(failure)))
                 .map(reason -> summary + "\n" + reason)
@@ -112,6 +112,7 @@ public final class ChangeTexts {
             case TaskFailure.Added _ -> texts.get("taskFailure.added");
             case TaskFailure.LogFailed failed -> texts.get("taskFailure.log." + failed.cause(), failed.details());
             case TaskFailure.OtherHistory _ -> texts.get("taskFailure.otherHistory");
+            case TaskFailure.NearQuota full -> full.describe(texts);
             case TaskFailure.Exists _ -> texts.get("taskFailure.exists");
             case TaskFailure.Blocked blocked -> blocked(blocked, separator, texts);
             case TaskFailure.HiddenKeysRemain _ -> texts.get("taskFailure.hidden");

@@ -121,7 +121,12 @@ final class InterruptedRuns {
         Nodes.show(undo, run.pass() != Pass.UNDO && entry.hasAny(JournalEntry.State.DONE));
         String message = page.context()
                 .texts()
-                .join(texts.counts(run.report()), page.text("interrupted.left", run.remainingCount()));
+                .join(
+                        texts.counts(run.report()),
+                        page.text("interrupted.left", run.remainingCount()),
+                        tasks.quotaStop(entry.passLabel())
+                                .map(texts::describeFailure)
+                                .orElse(""));
         banner.display(Banner.Tone.WARNING, title, message, resume, undo, dismiss);
     }
 

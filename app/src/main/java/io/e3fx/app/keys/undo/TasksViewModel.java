@@ -3,12 +3,16 @@ package io.e3fx.app.keys.undo;
 import io.e3fx.app.keys.undo.Task.State;
 import io.e3fx.app.ui.Background;
 import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.QuotaGuard;
+import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.collections.FXCollections;
@@ -27,13 +31,15 @@ public final class TasksViewModel implements AutoCloseable {
     static final int MAX_FINISHED = 50;
 
     private final Background background;
+    private final Supplier<Optional<QuotaGuard>> quotaGuards;
     private final ObservableList<Task> tasks = FXCollections.observableArrayList();
     private final ObservableList<Task> readOnlyTasks = FXCollections.unmodifiableObservableList(tasks);
     private final ReadOnlyIntegerWrapper runningCount = new ReadOnlyIntegerWrapper();
     private final Map<Long, Watcher> watchers = new HashMap<>();
     private long lastNumber;
 
-    public TasksViewModel(Background background) {
+    public TasksViewModel(Background background, Supplier<Optional<QuotaGuard>> quotaGuards) {
+        this.quotaGuards = quotaGuards;
         this.background = background;
     }
 
@@ -91,6 +97,18 @@ public final class TasksViewModel implements AutoCloseable {
                 return;
             }
         }
+    }
+
+    /** Returns why the newest task with this label stopped, if that was for lack of space. */
+    Optional<TaskFailure> quotaStop(TaskLabel label) {
+        for (Task task : tasks) {
+            if (task.label().equals(label) && task.state() instanceof State.Finished(var report)) {
+                return report.failures().stream()
+                        .filter(TaskFailure.NearQuota.class::isInstance)
+                        .findFirst();
+            }
+        }
+        return Optional.empty();
     }
 
     public void clearFinished() {
@@ -152,6 +170,11 @@ public final class TasksViewModel implements AutoCloseable {
         @Override
         public void logged(int keyCount) {
             progress(keyCount, 0);
+        }
+
+        @Override
+        public Optional<QuotaGuard> newQuotaGuard() {
+            return quotaGuards.get();
         }
 
         void show() {

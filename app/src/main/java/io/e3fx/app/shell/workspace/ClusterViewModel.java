@@ -105,7 +105,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                         health.reassess(members.clusterProperty().get(), members.knownCauses(), status.get())));
         leaseClock = session.isSnapshot() ? InstantSource.fixed(context.clock().instant()) : context.clock();
 
-        tasks = new TasksViewModel(context.background());
+        tasks = new TasksViewModel(context.background(), () -> session().newQuotaGuard());
         LogStore logs = context.journals()
                 .of(
                         () -> session.clusterId().orElse(""),

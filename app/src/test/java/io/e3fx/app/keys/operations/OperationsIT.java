@@ -242,8 +242,8 @@ abstract class OperationsIT {
         set("/a/l", "2", new Ttl.Seconds(300));
         Undone undone = new Undone();
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
-        UndoViewModel changes =
-                new UndoViewModel(keys, LogFile::temporary, new TasksViewModel(background), background, clock, _ -> {});
+        UndoViewModel changes = new UndoViewModel(
+                keys, LogFile::temporary, new TasksViewModel(background, Optional::empty), background, clock, _ -> {});
         KeyAccess together = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
         assertThat(new PlanRun(
                                 TreePlanner.destination(together),
@@ -291,8 +291,8 @@ abstract class OperationsIT {
                         LIMITS,
                         clock));
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
-        UndoViewModel changes =
-                new UndoViewModel(keys, LogFile::temporary, new TasksViewModel(background), background, clock, _ -> {});
+        UndoViewModel changes = new UndoViewModel(
+                keys, LogFile::temporary, new TasksViewModel(background, Optional::empty), background, clock, _ -> {});
         Map<String, String> before = values("/a", "/b");
         Undone undone = new Undone();
         for (Function<KeyAccess, Job> operation : operations) {

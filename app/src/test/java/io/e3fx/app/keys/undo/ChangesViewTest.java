@@ -23,6 +23,7 @@ import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import javafx.scene.Scene;
 import javafx.scene.control.TableView;
@@ -44,7 +45,7 @@ class ChangesViewTest implements ChangesView.Actions {
     private final UndoViewModel model = new UndoViewModel(
             new KitKeys(kit, ApiVersion.V3),
             LogFile::temporary,
-            new TasksViewModel(background),
+            new TasksViewModel(background, Optional::empty),
             background,
             kit.clock(),
             _ -> {});

@@ -13,6 +13,7 @@ import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Scene;
 import javafx.scene.control.ListView;
 import javafx.stage.Stage;
@@ -25,8 +26,8 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class TasksViewTest {
 
-    private final TasksViewModel model =
-            new TasksViewModel(new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)));
+    private final TasksViewModel model = new TasksViewModel(
+            new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), Optional::empty);
     private TasksView view;
 
     @Start

@@ -52,7 +52,15 @@ public final class PlanRun implements Job {
 
     @Override
     public TaskReport run(Monitor monitor) {
+        return run(monitor, /* ignoresQuota= */ false);
+    }
+
+    /** Runs the plan. Only a user who has accepted the risk of NOSPACE may ignore the quota. */
+    public TaskReport run(Monitor monitor, boolean ignoresQuota) {
         MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
+        if (ignoresQuota) {
+            task.ignoreQuota();
+        }
         if (plan.isStopped()) {
             task.stop();
         }

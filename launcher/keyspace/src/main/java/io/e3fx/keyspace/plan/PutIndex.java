@@ -6,6 +6,7 @@ import io.e3fx.client.kv.LostBytes;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanSource;
+import io.e3fx.keyspace.task.StoredSize;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.EnumMap;
@@ -44,7 +45,6 @@ final class PutIndex {
     private int[] valueBytes = new int[16];
     private int count;
     private long totalValueBytes;
-    private PlanSize totalSize = PlanSize.NONE;
 
     PutIndex(PlanOrigin origin, List<PlanSource> trees, boolean hasTransactions) {
         this.origin = origin;
@@ -62,7 +62,6 @@ final class PutIndex {
         keyBytes[row] = item.target().bytes().size();
         valueBytes[row] = source.value().orElse(Bytes.EMPTY).size();
         totalValueBytes += valueBytes[row];
-        totalSize = totalSize.plus(size(row));
         states.computeIfAbsent(item.targetState(), _ -> new BitSet()).set(row);
         boolean isSame = item.targetState() == TargetState.SAME;
         boolean hasOtherLease = item.existing()
@@ -114,17 +113,23 @@ final class PutIndex {
         return others;
     }
 
-    /** Adds up the rows or the other rows, whichever are fewer. Usually those are next to none. */
     PlanSize size(BitSet rows) {
-        return rows.cardinality() > count / 2
-                ? totalSize.minus(size(rowsExcept(rows)))
-                : rows.stream().mapToObj(this::size).reduce(PlanSize.NONE, PlanSize::plus);
+        StoredSize stored = new StoredSize();
+        long bytes = 0;
+        int oversizedCount = 0;
+        for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
+            long putBytes = (long) keyBytes[row] + valueBytes[row];
+            bytes += putBytes;
+            oversizedCount += putBytes > PlanSize.MAX_REQUEST_BYTES ? 1 : 0;
+            stored.add(putBytes);
+            if (origin.kind() == Plan.Kind.MOVE) {
+                stored.add(keyBytes[row]);
+            }
+        }
+        return new PlanSize(bytes, stored.bytes(), oversizedCount);
     }
 
-    private PlanSize size(int row) {
-        return PlanSize.ofPut((long) keyBytes[row] + valueBytes[row]);
-    }
-
+    /** Adds up the rows or the other rows, whichever are fewer. Usually those are next to none. */
     long valueBytes(BitSet rows) {
         return rows.cardinality() > count / 2
                 ? totalValueBytes - valueBytes(rowsExcept(rows))

@@ -117,6 +117,9 @@ final class Batches implements Mutation.Listener {
     @Override
     public boolean beforeRound(List<Mutation.Attempt> attempts, long sinceRevision) {
         round.clear();
+        if (!task.admit(attempts, position -> batch.get(position).storedWrites())) {
+            return false;
+        }
         List<Transaction> sent = new ArrayList<>();
         for (Mutation.Attempt attempt : attempts) {
             List<Unit> units = attempt.groups().stream().map(batch::get).toList();

@@ -1,6 +1,8 @@
 package io.e3fx.keyspace.run;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import java.util.ArrayList;
@@ -69,5 +71,17 @@ record Unit(int index, Step step, List<Step.Edit> edits, int keyCount, Map<Key, 
                 new Ttl.OnLease(lease),
                 edit.write().guard());
         return new Unit(index, step, List.of(new Step.Edit(put, edit.before())), keyCount, guards);
+    }
+
+    /** Returns the writes as etcd stores them: a TTL change sends no value, but stores another copy of it. */
+    List<Write> storedWrites() {
+        return edits.stream()
+                .map(edit -> edit.write() instanceof Write.SetTtl change
+                        ? Write.put(
+                                change.key(),
+                                edit.before().flatMap(KeyEntry::value).orElse(Bytes.EMPTY),
+                                change.ttl())
+                        : edit.write())
+                .toList();
     }
 }

@@ -1,5 +1,7 @@
 package io.e3fx.keyspace.task;
 
+import java.util.Optional;
+
 /** A cancellable operation on many keys that reports its progress. */
 @FunctionalInterface
 public interface Job {
@@ -14,6 +16,11 @@ public interface Job {
 
         /** Reports how many keys have been logged, which precedes the first write. */
         default void logged(int keyCount) {}
+
+        /** Returns a new guard for the job's v3 writes; empty if they may exceed the quota. */
+        default Optional<QuotaGuard> newQuotaGuard() {
+            return Optional.empty();
+        }
     }
 
     /** Runs the job and blocks until it has finished. */

@@ -7,6 +7,7 @@ import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
 import io.e3fx.client.kv.Stored;
+import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -35,11 +37,13 @@ public final class MutationTask {
     private final int maxInFlight;
     private final List<TaskFailure> failures = new ArrayList<>();
     private final Map<Key, Integer> keyCounts = new ConcurrentHashMap<>();
+    private Optional<QuotaGuard> quotaGuard;
     private KeyTally tally = KeyTally.NONE;
     private int doneCount;
     private int totalCount;
     private int failedCount;
     private int unknownCount;
+    private int writtenBeforeRound;
     private long listedBytes;
     private volatile boolean isStopped;
 
@@ -47,6 +51,44 @@ public final class MutationTask {
         this.keys = keys;
         this.monitor = monitor;
         this.maxInFlight = maxInFlight;
+        this.quotaGuard = monitor.newQuotaGuard();
+    }
+
+    /** Lets the task write past the quota. Call it before the first write. */
+    public void ignoreQuota() {
+        quotaGuard = Optional.empty();
+    }
+
+    /**
+     * Returns whether the cluster has space for a round of transactions, and otherwise stops the task. Only the thread
+     * that applies the mutation may call it.
+     */
+    public boolean admit(List<Mutation.Attempt> attempts, IntFunction<List<Write>> writesOfGroup) {
+        if (quotaGuard.isEmpty()) {
+            return true;
+        }
+        if (!mayHaveWrittenInLastRound()) {
+            quotaGuard.get().discardLastRound();
+        }
+        List<List<Write>> transactions = attempts.stream()
+                .map(attempt -> attempt.groups().stream()
+                        .flatMap(group -> writesOfGroup.apply(group).stream())
+                        .toList())
+                .toList();
+        try {
+            Optional<TaskFailure.NearQuota> full = quotaGuard.get().check(transactions);
+            full.ifPresent(failure -> fail(failure, 0));
+            return full.isEmpty();
+        } catch (InterruptedException _) {
+            interrupted();
+            return false;
+        }
+    }
+
+    private synchronized boolean mayHaveWrittenInLastRound() {
+        int before = writtenBeforeRound;
+        writtenBeforeRound = doneCount + unknownCount;
+        return writtenBeforeRound != before;
     }
 
     /** Whether the store is v3, where a group of writes is atomic and directories are only prefixes. */
@@ -92,23 +134,31 @@ public final class MutationTask {
                         : groups.stream()
                                 .mapToInt(group -> group.writes().size())
                                 .sum());
-        keys.apply(new Mutation(groups), maxInFlight, this::shouldStop, results -> {
-            List<Mutation.Step> done = new ArrayList<>();
-            results.forEach(write -> {
-                if (write.outcome() instanceof WriteOutcome.Applied) {
-                    done.add(write);
-                } else {
-                    onNotApplied.accept(write);
-                }
-            });
-            applied.accept(done);
-            written.addAll(done);
-            updateProgress(
-                    (int) done.stream()
-                            .map(Mutation.Step::groupIndex)
-                            .distinct()
-                            .count(),
-                    0);
+        keys.apply(new Mutation(groups), maxInFlight, this::shouldStop, new Mutation.Listener() {
+            @Override
+            public boolean beforeRound(List<Mutation.Attempt> attempts, long sinceRevision) {
+                return admit(attempts, group -> groups.get(group).writes());
+            }
+
+            @Override
+            public void completed(List<Mutation.Step> results) {
+                List<Mutation.Step> done = new ArrayList<>();
+                results.forEach(write -> {
+                    if (write.outcome() instanceof WriteOutcome.Applied) {
+                        done.add(write);
+                    } else {
+                        onNotApplied.accept(write);
+                    }
+                });
+                applied.accept(done);
+                written.addAll(done);
+                updateProgress(
+                        (int) done.stream()
+                                .map(Mutation.Step::groupIndex)
+                                .distinct()
+                                .count(),
+                        0);
+            }
         });
         written.stream()
                 .collect(Collectors.groupingBy(

@@ -5,7 +5,9 @@ import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.text.Sizes;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The reason why a task did not change a key, or cannot confirm that it did. Immutable. */
 public sealed interface TaskFailure {
@@ -46,6 +48,20 @@ public sealed interface TaskFailure {
 
     /** The cluster does not have the history in which the interrupted task ran. */
     record OtherHistory(Key key) implements TaskFailure {}
+
+    /**
+     * The task stopped before this key, because further writes could raise NOSPACE.
+     *
+     * @param quotaBytes absent if the member does not reveal its quota, so that etcd's default was assumed
+     */
+    record NearQuota(Key key, long databaseBytes, OptionalLong quotaBytes) implements TaskFailure {
+        public String describe(Messages texts) {
+            return texts.get(
+                    quotaBytes.isPresent() ? "size.nearQuota" : "size.nearDefaultQuota",
+                    Sizes.text(databaseBytes),
+                    Sizes.text(quotaBytes.orElse(QuotaGuard.DEFAULT_QUOTA_BYTES)));
+        }
+    }
 
     /** A key or directory with that name already exists. */
     record Exists(Key key) implements TaskFailure {}
@@ -124,7 +140,7 @@ public sealed interface TaskFailure {
      * Whether the remaining keys would fail too, for example because the cluster is unreachable or its ID has changed.
      */
     default boolean isFatal() {
-        if (this instanceof LogFailed || this instanceof OtherHistory) {
+        if (this instanceof LogFailed || this instanceof OtherHistory || this instanceof NearQuota) {
             return true;
         }
         return this instanceof Unsuccessful(var _, WriteOutcome.Rejected(var failure), var _)

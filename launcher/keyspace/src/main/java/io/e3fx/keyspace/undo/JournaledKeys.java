@@ -322,6 +322,11 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         }
 
         @Override
+        public boolean beforeRound(List<Mutation.Attempt> attempts, long sinceRevision) {
+            return next.beforeRound(attempts, sinceRevision);
+        }
+
+        @Override
         public void completed(List<Mutation.Step> steps) {
             List<Item> items = new ArrayList<>();
             steps.forEach(step -> {

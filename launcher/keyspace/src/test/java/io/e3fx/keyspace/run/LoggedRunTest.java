@@ -13,6 +13,7 @@ import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
+import io.e3fx.keyspace.task.QuotaGuard;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
@@ -43,6 +44,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
@@ -65,6 +67,7 @@ class LoggedRunTest {
     private final List<String> unreadable = new ArrayList<>();
     private IntConsumer onProgress = _ -> {};
     private boolean isDiskFull;
+    private long quotaBytes = Long.MAX_VALUE;
     private JournalHolder journal;
 
     @TempDir
@@ -96,6 +99,36 @@ class LoggedRunTest {
         }
         journal.close();
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void deleteWorksNearTheQuotaAndItsUndoWaitsForSpace() {
+        keys.putMany(200, i -> "/a/" + i, "x".repeat(1000));
+        quotaBytes = 1;
+        assertThat(run(delete()).isAllDone()).isTrue();
+
+        quotaBytes = 200_000;
+        assertThat(undo().failures()).singleElement().isInstanceOf(TaskFailure.NearQuota.class);
+
+        quotaBytes = Long.MAX_VALUE;
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(keys.cluster().entries()).hasSize(200);
+    }
+
+    @Test
+    void ttlChangeCountsTheValuesThatItDoesNotSend() {
+        keys.cluster().put("/large", "x".repeat(100_000));
+        quotaBytes = 50_000;
+
+        TaskReport report = run(new TtlRun(
+                keys,
+                List.of(TreePath.of("/large")),
+                new TtlRun.Change.To(Duration.ofMinutes(1)),
+                TtlRun.Notice.QUIET,
+                LIMITS,
+                kit.clock()));
+
+        assertThat(report.failures()).singleElement().isInstanceOf(TaskFailure.NearQuota.class);
     }
 
     @Test
@@ -308,6 +341,13 @@ class LoggedRunTest {
                     @Override
                     public void progress(int doneCount, int totalCount) {
                         onProgress.accept(doneCount);
+                    }
+
+                    @Override
+                    public Optional<QuotaGuard> newQuotaGuard() {
+                        return Optional.of(new QuotaGuard(
+                                () -> List.of(new QuotaGuard.Database(0, 0, OptionalLong.of(quotaBytes))),
+                                kit.clock()));
                     }
                 }));
     }

@@ -5,7 +5,6 @@ import static io.e3fx.launcher.transfer.TransferTexts.ENGLISH;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
@@ -18,6 +17,8 @@ import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanSize;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.QuotaGuard;
+import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
@@ -30,9 +31,9 @@ import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cli.terminal.ProgressLine;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.health.FactsReader;
+import io.e3fx.launcher.transfer.DatabaseGauge;
 import io.e3fx.launcher.transfer.FileImport;
 import io.e3fx.launcher.transfer.TransferTexts;
-import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.text.Sizes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -129,7 +130,7 @@ public final class ImportCommand implements Callable<Integer> {
     private KeyTally planned = KeyTally.NONE;
     private KeyTally applied = KeyTally.NONE;
     private PlanSize size = PlanSize.NONE;
-    private List<Maintenance.Status> members = List.of();
+    private List<QuotaGuard.Database> members = List.of();
     private int unchangedCount;
     private int ignoredTtlCount;
     private int detachedCount;
@@ -205,6 +206,8 @@ public final class ImportCommand implements Callable<Integer> {
             throws EtcdException, InterruptedException, CommandFailure {
         KubernetesGuard guard = new KubernetesGuard(
                 allowsKubernetes ? Optional.empty() : Optional.of(bounds -> new ValueSample(client, bounds)), () -> {});
+        DatabaseGauge gauge = new DatabaseGauge(client, new FactsReader(target.options(), Optional.empty())::metrics);
+        run.setGauge(ignoresQuota ? Optional.empty() : Optional.of(gauge));
         WritableKeys writable = client.accounts().writableKeys();
         Consumer<Plan> check = plan -> {
             planned = plan.tally();
@@ -224,7 +227,7 @@ public final class ImportCommand implements Callable<Integer> {
             switch (step) {
                 case PLAN -> run.preview(check);
                 case GUARD -> guard.prepare();
-                case QUOTA -> members = statuses(client, target);
+                case QUOTA -> members = gauge.read();
             }
             return step;
         });
@@ -252,20 +255,6 @@ public final class ImportCommand implements Callable<Integer> {
             throw rejected(
                     "Kubernetes uses this cluster, and direct writes can break it: pass --allow-kubernetes to write anyway");
         }
-    }
-
-    /** Reads the database size and quota of each endpoint that reveals them. */
-    private static List<Maintenance.Status> statuses(V3Client client, Target target) throws InterruptedException {
-        ClusterScan scan = new ClusterScan(client, new FactsReader(target.options(), Optional.empty())::quota);
-        List<Optional<Maintenance.Status>> found = client.keys().inBulk().map(client.endpoints(), member -> {
-            try {
-                return scan.status(member);
-            } catch (EtcdException _) {
-                // A member that is down does not stop the import.
-                return Optional.empty();
-            }
-        });
-        return found.stream().flatMap(Optional::stream).toList();
     }
 
     private void checkSize() throws CommandFailure {
@@ -310,7 +299,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     private boolean write(FileImport run) {
         try {
-            return run.apply(tally -> applied = tally, failure -> fail(TransferTexts.describe(failure)));
+            return run.apply(tally -> applied = tally, this::report);
         } catch (EtcdException | UncheckedIOException e) {
             progress.clear();
             context.warn(FailureText.of(e));
@@ -318,6 +307,15 @@ public final class ImportCommand implements Callable<Integer> {
             Thread.currentThread().interrupt();
         }
         return false;
+    }
+
+    private void report(TaskFailure failure) {
+        if (failure instanceof TaskFailure.NearQuota) {
+            progress.clear();
+            context.warn(TransferTexts.describe(failure) + " The same command writes the remaining keys.");
+        } else {
+            fail(TransferTexts.describe(failure));
+        }
     }
 
     private void fail(String message) {

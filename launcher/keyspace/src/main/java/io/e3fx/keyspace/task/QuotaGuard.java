@@ -1,0 +1,167 @@
+package io.e3fx.keyspace.task;
+
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.transport.Scheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Watches the databases grow during one task, and rejects the round of transactions that could raise NOSPACE. It
+ * measures more often as the space runs out. Deletes always pass, because they are how space is freed. Confined to one
+ * thread.
+ */
+public final class QuotaGuard {
+    /** The default of etcd's {@code --quota-backend-bytes}. */
+    public static final long DEFAULT_QUOTA_BYTES = 2L << 30;
+
+    /** A task that writes no more than this is like a single save, and costs no measurement. */
+    private static final long UNWATCHED_BYTES = 16 << 10;
+
+    private static final long MAX_RESERVE_BYTES = 16 << 20;
+
+    /** What etcd adds to the size of each put when it checks a transaction against the quota. */
+    private static final int PUT_OVERHEAD_BYTES = 256;
+
+    /** The guard expects a database to grow by at most this many times the estimate. */
+    private static final int MAX_GROWTH_FACTOR = 8;
+
+    /** A size omits the writes since the last backend commit, which by default happens every 100 ms. */
+    private static final Duration COMMIT_DELAY = Duration.ofMillis(300);
+
+    /** Other clients write too, so even a measurement that showed much space expires. */
+    private static final Duration MAX_AGE = Duration.ofSeconds(2);
+
+    /**
+     * The database of one member.
+     *
+     * @param bytes the allocated size, which etcd compares with the quota
+     * @param quotaBytes absent if unknown; {@link Long#MAX_VALUE} if disabled
+     */
+    public record Database(long bytes, long bytesInUse, OptionalLong quotaBytes) {}
+
+    /** Measures the members that respond and reveal their size. */
+    @FunctionalInterface
+    public interface Gauge {
+        List<Database> read() throws InterruptedException;
+    }
+
+    private record Round(long estimatedBytes, long endedNanos, long bytesInUseBefore) {}
+
+    private final Gauge gauge;
+    private final Scheduler scheduler;
+
+    /** The finished rounds that the last measurement may not include. */
+    private final List<Round> unmeasured = new ArrayList<>();
+
+    private List<Database> databases = List.of();
+    private OptionalLong measuredNanos = OptionalLong.empty();
+    private long lastRoundBytes;
+    private long estimatedBytes;
+    private long initialBytesInUse;
+    private double growthFactor = 1;
+    private boolean assumesDefaultQuota;
+
+    public QuotaGuard(Gauge gauge, Scheduler scheduler) {
+        this.gauge = gauge;
+        this.scheduler = scheduler;
+    }
+
+    /** Returns the part of a quota that a task may fill. The rest is left to other clients. */
+    public static long usableBytes(long quotaBytes) {
+        return quotaBytes - Math.min(quotaBytes / 100, MAX_RESERVE_BYTES);
+    }
+
+    /** Returns why the transactions must not be sent, or else counts them as sent. Earlier rounds must have ended. */
+    Optional<TaskFailure.NearQuota> check(List<List<Write>> transactions) throws InterruptedException {
+        if (lastRoundBytes > 0) {
+            unmeasured.add(new Round(lastRoundBytes, scheduler.nanoTime(), bytesInUse()));
+            lastRoundBytes = 0;
+        }
+        List<Write> writes = transactions.stream().flatMap(List::stream).toList();
+        if (writes.stream().allMatch(Write::isDelete)) {
+            return Optional.empty();
+        }
+        StoredSize size = new StoredSize();
+        writes.forEach(write ->
+                size.add((long) write.key().bytes().size() + write.value().size()));
+        long maxOps = transactions.stream().mapToLong(List::size).max().orElseThrow();
+        Optional<Database> full = estimatedBytes + size.bytes() <= UNWATCHED_BYTES
+                ? Optional.empty()
+                : findFull(size.bytes() + PUT_OVERHEAD_BYTES * maxOps);
+        lastRoundBytes = full.isEmpty() ? size.bytes() : 0;
+        estimatedBytes += lastRoundBytes;
+        return full.map(
+                member -> new TaskFailure.NearQuota(writes.getFirst().key(), bytes(member), member.quotaBytes()));
+    }
+
+    /** Reports that the last round wrote nothing, for example because etcd rejected it as too large. */
+    void discardLastRound() {
+        estimatedBytes -= lastRoundBytes;
+        lastRoundBytes = 0;
+    }
+
+    private Optional<Database> findFull(long roundBytes) throws InterruptedException {
+        boolean isRecent = measuredNanos.isPresent()
+                && scheduler.since(measuredNanos.getAsLong()).compareTo(MAX_AGE) < 0;
+        if (isRecent && overflowing(roundBytes, MAX_GROWTH_FACTOR).isEmpty()) {
+            return Optional.empty();
+        }
+        measure();
+        if (!unmeasured.isEmpty() && overflowing(roundBytes, 2 * growthFactor).isPresent()) {
+            // Too little space is left to rely on an estimate of the recent rounds.
+            scheduler.sleep(COMMIT_DELAY);
+            measure();
+        }
+        return overflowing(roundBytes, growthFactor);
+    }
+
+    private Optional<Database> overflowing(long roundBytes, double factor) {
+        double growth = factor
+                * (roundBytes
+                        + unmeasured.stream().mapToLong(Round::estimatedBytes).sum());
+        long unknownQuota = assumesDefaultQuota ? DEFAULT_QUOTA_BYTES : Long.MAX_VALUE;
+        return databases.stream()
+                .filter(member -> bytes(member) + growth
+                        >= usableBytes(member.quotaBytes().orElse(unknownQuota)))
+                .findFirst();
+    }
+
+    private void measure() throws InterruptedException {
+        long committedNanos = scheduler.nanoTime() - COMMIT_DELAY.toNanos();
+        List<Database> found = gauge.read();
+        measuredNanos = OptionalLong.of(scheduler.nanoTime());
+        if (found.isEmpty()) {
+            return;
+        }
+        boolean isFirst = databases.isEmpty();
+        databases = found;
+        // An unchanged size proves nothing, because a member may commit its backend less often.
+        unmeasured.removeIf(
+                round -> round.endedNanos() - committedNanos <= 0 && round.bytesInUseBefore() != bytesInUse());
+        if (isFirst) {
+            initialBytesInUse = bytesInUse();
+            // The real quota may be larger, so a task that starts near the default, or is continued there, may pass it.
+            assumesDefaultQuota = found.stream().allMatch(member -> member.bytes() < DEFAULT_QUOTA_BYTES * 9 / 10);
+        }
+        growthFactor = Math.clamp(
+                (double) (bytesInUse() - initialBytesInUse) / Math.max(UNWATCHED_BYTES, estimatedBytes),
+                1,
+                MAX_GROWTH_FACTOR);
+    }
+
+    /** A member that lags will soon hold as much as the others. */
+    private long bytes(Database member) {
+        return Math.max(member.bytes(), bytesInUse());
+    }
+
+    /** Before 3.4, etcd reports only the allocated size. */
+    private long bytesInUse() {
+        return databases.stream()
+                .mapToLong(member -> member.bytesInUse() > 0 ? member.bytesInUse() : member.bytes())
+                .max()
+                .orElse(0);
+    }
+}

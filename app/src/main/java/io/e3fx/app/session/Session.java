@@ -49,11 +49,13 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.ValueSample;
+import io.e3fx.keyspace.task.QuotaGuard;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.health.Evidence;
 import io.e3fx.launcher.health.FactsReader;
 import io.e3fx.launcher.health.HealthProbe;
 import io.e3fx.launcher.health.MemberFacts;
+import io.e3fx.launcher.transfer.DatabaseGauge;
 import io.e3fx.launcher.usage.ClusterScan;
 import java.time.Duration;
 import java.util.List;
@@ -373,6 +375,13 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public void setHidden(boolean isHidden) {
         watch.setHidden(isHidden);
+    }
+
+    @Override
+    public Optional<QuotaGuard> newQuotaGuard() {
+        return pollClient instanceof V3Client v3
+                ? Optional.of(new DatabaseGauge(v3, facts::metrics).newGuard())
+                : Optional.empty();
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.GrpcResponse;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.rpc.V3Stream;
 import io.e3fx.launcher.cli.etcdctl.v3.EmbeddedCommand;
 import io.e3fx.launcher.cli.etcdctl.v3.V3Connection;
 import java.io.OutputStream;
@@ -120,10 +119,9 @@ final class TabConnection implements V3Connection {
     }
 
     @Override
-    public <A extends Message> V3Stream<A> open(V3Method<A> method, Message request)
-            throws EtcdException, InterruptedException {
+    public V3Calls callsFor(V3Method<?> method, Message request) {
         requireApproved(method, request);
-        return calls.stream(method, request);
+        return calls;
     }
 
     static String tooMany(Texts texts, TooLargeException large) {

@@ -56,4 +56,9 @@ public interface EtcdError {
             return message;
         }
     }
+
+    /** Whether an error message means that the token has expired, or predates a change of users or roles. */
+    static boolean isOutdatedToken(String message) {
+        return message.contains("invalid auth token") || message.contains("revision of auth store is old");
+    }
 }

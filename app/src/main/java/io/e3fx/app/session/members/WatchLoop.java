@@ -5,6 +5,7 @@ import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.client.Reconnector;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.RolledBackException;
@@ -37,9 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchLoop implements Runnable, AutoCloseable {
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
-
     private final ClusterClient client;
     private final TreePath directory;
     private final ClusterIdentity cluster;
@@ -59,6 +57,8 @@ public final class WatchLoop implements Runnable, AutoCloseable {
 
     private volatile long nextIndex;
     private boolean wasOpen;
+    private final Reconnector reconnector = new Reconnector(this::recover);
+    private Optional<Reason> reported = Optional.empty();
     private final WatchBudget budget = new WatchBudget();
     private final Interests interests = new Interests();
 
@@ -126,51 +126,57 @@ public final class WatchLoop implements Runnable, AutoCloseable {
 
     @Override
     public void run() {
-        Duration pause = FIRST_PAUSE;
-        Optional<Reason> reported = Optional.empty();
         try {
-            while (!closed) {
-                wasOpen = false;
-                EtcdException failure = watchOnce();
-                restarts.drainPermits();
-                interests.interrupted();
-                if (narrow != null) {
-                    narrow.interrupted();
-                }
+            var _ = reconnector.run(() -> {
                 if (closed) {
-                    return;
+                    return true;
                 }
-                wasDown |= !wasOpen && failure.is(Reason.UNREACHABLE);
-                isSuspended = failure.mayNeedLogin();
-                pause = wasOpen ? FIRST_PAUSE : nextBackoff(pause);
-                Optional<Reason> kind = Optional.of(failure.reason());
-                if (wasOpen || isSuspended || !reported.equals(kind)) {
-                    sink.accept(new WatchUpdate.Stale(failure, clock.instant()));
-                    reported = kind.filter(_ -> !isSuspended);
-                    if (wasOpen) {
-                        pace.wake();
-                    }
-                }
-                if (failure.is(Reason.ROLLED_BACK)) {
-                    return;
-                }
-                if (isSuspended) {
-                    restarts.acquire();
-                    isSuspended = false;
-                } else {
-                    awaitRetry(pause);
-                }
-            }
+                wasOpen = false;
+                throw watchOnce();
+            });
+        } catch (EtcdException _) {
+            // The loop was closed, or has reported a rollback.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
+    private boolean recover(EtcdException failure, Duration pause) throws InterruptedException {
+        restarts.drainPermits();
+        interests.interrupted();
+        if (narrow != null) {
+            narrow.interrupted();
+        }
+        if (closed) {
+            return false;
+        }
+        wasDown |= !wasOpen && failure.is(Reason.UNREACHABLE);
+        isSuspended = failure.mayNeedLogin();
+        Optional<Reason> kind = Optional.of(failure.reason());
+        if (wasOpen || isSuspended || !reported.equals(kind)) {
+            sink.accept(new WatchUpdate.Stale(failure, clock.instant()));
+            reported = kind.filter(_ -> !isSuspended);
+            if (wasOpen) {
+                pace.wake();
+            }
+        }
+        if (failure.is(Reason.ROLLED_BACK)) {
+            return false;
+        }
+        if (isSuspended) {
+            restarts.acquire();
+            isSuspended = false;
+        } else {
+            awaitRetry(pause);
+        }
+        return true;
+    }
+
     private void awaitRetry(Duration pause) throws InterruptedException {
         // Set before the pace is read, so that a tab that is being shown cannot miss the long pause.
-        isLongPause = pause.equals(MAX_PAUSE);
+        isLongPause = pause.equals(Reconnector.MAX_PAUSE);
         var _ = clock.await(
-                pause.equals(MAX_PAUSE) && pace.isHidden() ? PollPace.HIDDEN : pause,
+                isLongPause && pace.isHidden() ? PollPace.HIDDEN : pause,
                 nanos -> retries.tryAcquire(nanos, TimeUnit.NANOSECONDS) ? Optional.of(true) : Optional.empty());
         isLongPause = false;
     }
@@ -368,6 +374,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         reasonToLeave = Optional.empty();
         current = stream;
         wasOpen = true;
+        reconnector.connected();
     }
 
     /** Delivers the changes of a watch on all keys, until it ends or exceeds its budget. */
@@ -429,10 +436,5 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private boolean isRepeated(Event event) {
         return event.node() instanceof KeyRow row
                 && event.revision() <= delivered.getOrDefault(row.path().key(), 0L);
-    }
-
-    private static Duration nextBackoff(Duration pause) {
-        Duration doubled = pause.multipliedBy(2);
-        return doubled.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : doubled;
     }
 }

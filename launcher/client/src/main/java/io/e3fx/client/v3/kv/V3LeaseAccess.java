@@ -21,6 +21,7 @@ import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.LeaseKeepAliveRequest;
+import io.e3fx.messages.LeaseKeepAliveResponse;
 import io.e3fx.messages.LeaseLeasesRequest;
 import io.e3fx.messages.LeaseRevokeRequest;
 import io.e3fx.messages.LeaseStatus;
@@ -148,11 +149,25 @@ public final class V3LeaseAccess implements LeaseAccess {
 
     @Override
     public Duration renew(long id) throws EtcdException, InterruptedException {
-        return Duration.ofSeconds(calls.call(
-                        V3Method.KEEP_ALIVE,
-                        LeaseKeepAliveRequest.newBuilder().setID(id).build())
-                .value()
-                .getTTL());
+        return Duration.ofSeconds(renew(calls, V3Method.KEEP_ALIVE, id).getTTL());
+    }
+
+    /** Renews a lease with a call that ends normally, because etcd counts a cancelled keep-alive stream as failed. */
+    static LeaseKeepAliveResponse renew(V3Calls calls, V3Method<LeaseKeepAliveResponse> method, long id)
+            throws EtcdException, InterruptedException {
+        LeaseKeepAliveRequest request =
+                LeaseKeepAliveRequest.newBuilder().setID(id).build();
+        try {
+            return calls.call(method, request).value();
+        } catch (RejectedException rejected) {
+            if (!rejected.details().contains("context canceled")) {
+                throw rejected;
+            }
+            // etcd grpc-proxy responds only while the request stream is open.
+            V3Calls.Opened<LeaseKeepAliveResponse> opened = calls.open(method, List.of(request));
+            opened.response().close();
+            return opened.first().value();
+        }
     }
 
     @Override

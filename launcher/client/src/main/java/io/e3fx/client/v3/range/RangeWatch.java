@@ -36,7 +36,7 @@ public final class RangeWatch implements AutoCloseable {
      */
     private static final int BATCH_REVISIONS = 1000;
 
-    private static final long PROGRESS_WATCH_ID = -1;
+    static final long PROGRESS_WATCH_ID = -1;
 
     private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})\\.(\\d{1,9})");
 
@@ -102,6 +102,14 @@ public final class RangeWatch implements AutoCloseable {
                                 .setPrevKv(wantsPrevious))
                         .build())
                 .toList();
+        RangeWatch stream = create(calls, requests, subject, since);
+        stream.check(stream.first());
+        return stream;
+    }
+
+    /** Sends the create requests. The {@link #first} response may cancel the watch. */
+    static RangeWatch create(V3Calls calls, List<WatchRequest> requests, String subject, long since)
+            throws EtcdException, InterruptedException {
         V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, requests);
         Reply<WatchResponse> first = opened.first();
         Reply<String> start = new Reply<>(
@@ -111,9 +119,11 @@ public final class RangeWatch implements AutoCloseable {
                 first.raftTerm(),
                 first.clusterId(),
                 first.endpoint());
-        RangeWatch stream = new RangeWatch(opened, start);
-        stream.check(first.value());
-        return stream;
+        return new RangeWatch(opened, start);
+    }
+
+    WatchResponse first() {
+        return opened.first().value();
     }
 
     /** Returns the reply that opened the watch. The watch delivers the events after its {@code etcdIndex}. */

@@ -7,13 +7,19 @@ import io.e3fx.client.transport.Scheduler;
 import io.e3fx.messages.AuthenticateRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** Obtains and caches the user's auth token. Thread-safe. */
 final class Login {
     /** Limits how often timeouts trigger a new login, because the cluster must hash the password for each login. */
     private static final Duration MIN_RENEWAL_INTERVAL = Duration.ofSeconds(30);
+
+    /** How long a request waits for a login at another member, which may hang, before it logs in at its own. */
+    private static final Duration MAX_SHARED_WAIT = Duration.ofSeconds(2);
 
     private final Optional<Credentials> user;
     private final V3Transport transport;
@@ -25,9 +31,12 @@ final class Login {
      */
     private final ReentrantLock lock = new ReentrantLock();
 
+    /** Allows one login at a time at each member. Taken before {@link #lock}. */
+    private final Map<Endpoint, ReentrantLock> memberLocks = new ConcurrentHashMap<>();
+
     private Optional<String> token = Optional.empty();
     private boolean isNeeded = true;
-    private Optional<GrpcException> rejection = Optional.empty();
+    private volatile Optional<GrpcException> rejection = Optional.empty();
     private long nextRenewalNanos;
 
     Login(Optional<Credentials> user, V3Transport transport, Scheduler clock) {
@@ -42,53 +51,69 @@ final class Login {
      * disabled. A rejected password is never sent again.
      */
     Optional<String> token(Endpoint endpoint) throws IOException, GrpcException, InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            if (rejection.isPresent()) {
-                throw rejection.get();
+        synchronized (this) {
+            if (!needsLogin()) {
+                return token;
             }
-            if (token.isEmpty() && user.isPresent() && isNeeded) {
-                authenticate(endpoint, user.get());
-            }
-            return token;
-        } finally {
-            lock.unlock();
         }
+        ReentrantLock memberLock = memberLocks.computeIfAbsent(endpoint, _ -> new ReentrantLock());
+        memberLock.lockInterruptibly();
+        try {
+            var _ = clock.await(
+                    MAX_SHARED_WAIT,
+                    nanos -> lock.tryLock(nanos, TimeUnit.NANOSECONDS) ? Optional.of(true) : Optional.empty());
+            synchronized (this) {
+                if (!needsLogin()) {
+                    return token;
+                }
+            }
+            return authenticate(endpoint, user.orElseThrow());
+        } finally {
+            if (lock.isHeldByCurrentThread()) {
+                lock.unlock();
+            }
+            memberLock.unlock();
+        }
+    }
+
+    private boolean needsLogin() throws GrpcException {
+        if (rejection.isPresent()) {
+            throw rejection.get();
+        }
+        return token.isEmpty() && user.isPresent() && isNeeded;
     }
 
     /**
      * Logs in again after a request timed out, because a stale token can cause timeouts. A token contains a Raft index.
      * A cluster that was restored from an older snapshot waits to reach that index instead of rejecting the token.
      *
-     * <p>If the login fails, for example without a quorum, the old token is kept.
+     * <p>If the login fails, for example without a quorum, the old token is kept. Other requests use it
+     * meanwhile, because this member may hang.
      */
     void renewAfterTimeout(Endpoint endpoint) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            if (token.isPresent()
-                    && user.isPresent()
-                    && rejection.isEmpty()
-                    && clock.nanoTime() - nextRenewalNanos >= 0) {
-                nextRenewalNanos = clock.nanoTime() + MIN_RENEWAL_INTERVAL.toNanos();
-                authenticate(endpoint, user.get());
+        synchronized (this) {
+            if (token.isEmpty() || rejection.isPresent() || clock.nanoTime() - nextRenewalNanos < 0) {
+                return;
             }
+            nextRenewalNanos = clock.nanoTime() + MIN_RENEWAL_INTERVAL.toNanos();
+        }
+        try {
+            var _ = authenticate(endpoint, user.orElseThrow());
         } catch (IOException | GrpcException _) {
             // Ignore the failed login: the caller reports the timeout of its original request.
-        } finally {
-            lock.unlock();
         }
     }
 
-    private void authenticate(Endpoint endpoint, Credentials credentials)
+    private Optional<String> authenticate(Endpoint endpoint, Credentials credentials)
             throws IOException, GrpcException, InterruptedException {
         AuthenticateRequest request = AuthenticateRequest.newBuilder()
                 .setName(credentials.user())
                 .setPassword(credentials.password())
                 .build();
         try {
-            token = Optional.of(transport
+            return store(Optional.of(transport
                     .call(endpoint, V3Method.AUTHENTICATE, request, Optional.empty(), () -> {})
-                    .getToken());
+                    .getToken()));
         } catch (GrpcException e) {
             if (e.text().contains(EtcdError.AUTHENTICATION_FAILED)) {
                 rejection = Optional.of(e);
@@ -96,9 +121,14 @@ final class Login {
             if (!e.text().contains("authentication is not enabled")) {
                 throw e;
             }
-            token = Optional.empty();
-            isNeeded = false;
+            return store(Optional.empty());
         }
+    }
+
+    private synchronized Optional<String> store(Optional<String> issued) {
+        token = issued;
+        isNeeded = issued.isPresent();
+        return issued;
     }
 
     /**
@@ -108,20 +138,15 @@ final class Login {
     boolean isOutdated(GrpcException error) {
         return user.isPresent()
                 && (error.status() == GrpcException.UNAUTHENTICATED
-                        || error.text().contains("revision of auth store is old")
+                        || EtcdError.isOutdatedToken(error.text())
                         || error.text().contains("user name is empty"));
     }
 
     /** Forgets an outdated token. If many concurrent requests report the same one, the user logs in only once. */
-    void forget(Optional<String> outdated) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            if (token.equals(outdated)) {
-                token = Optional.empty();
-                isNeeded = true;
-            }
-        } finally {
-            lock.unlock();
+    synchronized void forget(Optional<String> outdated) {
+        if (token.equals(outdated)) {
+            token = Optional.empty();
+            isNeeded = true;
         }
     }
 }

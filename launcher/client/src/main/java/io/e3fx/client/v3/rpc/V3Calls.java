@@ -23,6 +23,7 @@ import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.messages.WatchResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -236,15 +237,25 @@ public final class V3Calls {
                 rpc.isRead(),
                 endpoint -> asUser(endpoint, rpc, token -> {
                     V3Transport.Responses<A> response = transport.open(endpoint, rpc, requests, token);
-                    A first = response.next().orElseThrow(() -> new IOException("the response is empty"));
-                    return new Opened<>(response, reply(endpoint, rpc, first));
+                    try {
+                        A first = response.next().orElseThrow(() -> new IOException("the response is empty"));
+                        checkToken(first);
+                        return new Opened<>(response, reply(endpoint, rpc, first));
+                    } catch (IOException | GrpcException e) {
+                        response.close();
+                        throw e;
+                    }
                 }));
     }
 
-    /** Opens a streaming call with one request and waits for the first response; the caller closes it. */
-    public <A extends Message> V3Stream<A> stream(V3Method<A> rpc, Message request)
-            throws EtcdException, InterruptedException {
-        return new V3Stream<>(rpc, open(rpc, List.of(request)));
+    /** etcd rejects a watch's token by cancelling the watch, not by failing the call. */
+    private void checkToken(Message first) throws GrpcException {
+        if (first instanceof WatchResponse watch && watch.getCanceled()) {
+            GrpcException rejection = new GrpcException(GrpcException.INVALID_ARGUMENT, watch.getCancelReason());
+            if (login.isOutdated(rejection)) {
+                throw rejection;
+            }
+        }
     }
 
     /** Logs in now instead of on the first call. Does nothing without credentials. */

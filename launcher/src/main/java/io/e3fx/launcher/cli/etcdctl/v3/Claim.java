@@ -1,13 +1,14 @@
 package io.e3fx.launcher.cli.etcdctl.v3;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Reconnector;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.v3.kv.LeaseKeeper;
+import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.rpc.V3Stream;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.LeaseGrantRequest;
 import io.e3fx.messages.LeaseGrantResponse;
-import io.e3fx.messages.LeaseKeepAliveRequest;
-import io.e3fx.messages.LeaseKeepAliveResponse;
 import io.e3fx.messages.LeaseRevokeRequest;
 import io.e3fx.messages.RangeResponse;
 import java.io.IOException;
@@ -25,46 +26,37 @@ import java.util.concurrent.TimeUnit;
  * cluster can give the lock to another client. Confined to one thread, which it assists with threads of its own.
  */
 final class Claim implements AutoCloseable {
+    /** How long the first renewal and the release wait for an unavailable cluster. */
+    private static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(10);
+
     private final V3Session session;
     private final String lossMessage;
     private final long lease;
     private final ExecutorService workers = Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().name("claim").daemon().factory());
     private final CompletableFuture<Boolean> lost = new CompletableFuture<>();
-    private volatile long deadlineNanos;
+    private final LeaseKeeper keeper;
 
     /** Grants the lease and starts to renew it. */
     Claim(V3Session session, long ttlSeconds, String lossMessage)
             throws EtcdException, V3CommandException, InterruptedException {
         this.session = session;
         this.lossMessage = lossMessage;
-        long sentNanos = System.nanoTime();
         // A repeated grant only leaves an unused lease to expire, so the request may fail over.
         LeaseGrantResponse granted = session.send(
                 V3Method.GRANT.asRead(), LeaseGrantRequest.newBuilder().setTTL(ttlSeconds));
         lease = granted.getID();
-        Duration ttl = Duration.ofSeconds(granted.getTTL());
-        deadlineNanos = sentNanos + ttl.toNanos();
-        var _ = workers.submit(() -> renew(ttl, sentNanos));
+        keeper = session.keeper(lease);
+        var _ = Reconnector.within(OUTAGE_TIMEOUT, Scheduler.SYSTEM).run(keeper::next);
+        var _ = workers.submit(this::renew);
     }
 
-    private boolean renew(Duration ttl, long grantedNanos) throws V3CommandException, InterruptedException {
-        long dueNanos = grantedNanos + ttl.toNanos() / 3;
-        while (true) {
-            TimeUnit.NANOSECONDS.sleep(dueNanos - System.nanoTime());
-            long sentNanos = System.nanoTime();
-            try (V3Stream<LeaseKeepAliveResponse> stream = session.open(
-                    V3Method.KEEP_ALIVE.asRead(),
-                    LeaseKeepAliveRequest.newBuilder().setID(lease))) {
-                if (stream.first().getTTL() <= 0) {
-                    return lost.complete(true);
-                }
-                deadlineNanos = sentNanos + ttl.toNanos();
-                dueNanos = sentNanos + ttl.toNanos() / 3;
-            } catch (EtcdException _) {
-                dueNanos = System.nanoTime() + WaitingLine.RETRY_PAUSE.toNanos();
-            }
+    /** A failure needs no report: {@link #holdUntil} notices that the lease has no time left. */
+    private boolean renew() throws EtcdException, InterruptedException {
+        while (keeper.remaining().isPositive()) {
+            var _ = keeper.next();
         }
+        return lost.complete(true);
     }
 
     /** Joins the line, waits until this claim is the owner, and returns its key. */
@@ -106,11 +98,11 @@ final class Claim implements AutoCloseable {
     void holdUntil(CompletableFuture<?> event) throws V3CommandException, InterruptedException {
         CountDownLatch changed = new CountDownLatch(1);
         var _ = CompletableFuture.anyOf(event, lost).thenRun(changed::countDown);
-        while (!lost.isDone() && deadlineNanos - System.nanoTime() > 0) {
+        while (!lost.isDone() && keeper.remaining().isPositive()) {
             if (event.isDone()) {
                 return;
             }
-            var _ = changed.await(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            var _ = changed.await(keeper.remaining().toNanos(), TimeUnit.NANOSECONDS);
         }
         throw loss();
     }
@@ -129,8 +121,11 @@ final class Claim implements AutoCloseable {
         }
         var _ = Thread.interrupted();
         try {
-            session.send(
-                    V3Method.REVOKE.asRead(), LeaseRevokeRequest.newBuilder().setID(lease));
+            V3Calls calls = session.client().calls();
+            LeaseRevokeRequest revoke =
+                    LeaseRevokeRequest.newBuilder().setID(lease).build();
+            var _ = Reconnector.within(OUTAGE_TIMEOUT, calls.scheduler())
+                    .run(() -> calls.call(V3Method.REVOKE.asRead(), revoke));
         } catch (EtcdException e) {
             if (!e.is(EtcdException.Reason.LEASE_NOT_FOUND)) {
                 throw notReleased(V3Session.problem(e));

@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.Message;
+import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.rpc.V3Stream;
 import io.e3fx.launcher.cli.terminal.Console;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -83,7 +83,7 @@ public record EmbeddedCommand(List<String> words, Map<String, String> environmen
         }
 
         @Override
-        public <A extends Message> V3Stream<A> open(V3Method<A> method, Message request) throws InterruptedException {
+        public V3Calls callsFor(V3Method<?> method, Message request) throws InterruptedException {
             throw stop(method, request);
         }
 

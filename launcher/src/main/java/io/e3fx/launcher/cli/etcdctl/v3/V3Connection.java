@@ -3,8 +3,8 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.rpc.V3Stream;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +34,6 @@ public interface V3Connection {
     <A extends Message> A send(Optional<Target> endpoint, V3Method<A> method, Message request)
             throws EtcdException, InterruptedException;
 
-    <A extends Message> V3Stream<A> open(V3Method<A> method, Message request)
-            throws EtcdException, InterruptedException;
+    /** Returns the calls on which a long-running command may send this request, and repeat it. */
+    V3Calls callsFor(V3Method<?> method, Message request) throws InterruptedException;
 }

@@ -3,12 +3,11 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.v3.kv.LeaseKeeper;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.rpc.V3Stream;
 import io.e3fx.json.JsonObject;
 import io.e3fx.messages.LeaseGrantRequest;
 import io.e3fx.messages.LeaseGrantResponse;
-import io.e3fx.messages.LeaseKeepAliveRequest;
 import io.e3fx.messages.LeaseKeepAliveResponse;
 import io.e3fx.messages.LeaseLeasesRequest;
 import io.e3fx.messages.LeaseLeasesResponse;
@@ -18,7 +17,6 @@ import io.e3fx.messages.LeaseStatus;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
 import io.e3fx.messages.LeaseTimeToLiveResponse;
 import io.e3fx.messages.ResponseHeader;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -155,9 +153,19 @@ final class V3LeaseCommands {
      */
     static void keepAlive(V3Session session) throws V3CommandException, InterruptedException {
         long id = id(session, "lease keep-alive command needs lease ID as argument");
+        try {
+            printRenewals(session, id);
+        } catch (EtcdException e) {
+            throw new V3CommandException(V3CommandException.NO_CONNECTION, V3Session.problem(e));
+        }
+    }
+
+    private static void printRenewals(V3Session session, long id)
+            throws EtcdException, V3CommandException, InterruptedException {
+        LeaseKeeper keeper = session.keeper(id);
         boolean isOnce = session.arguments().isEnabled(V3Flag.ONCE);
         while (true) {
-            LeaseKeepAliveResponse response = keepAliveOnce(session, id);
+            LeaseKeepAliveResponse response = keeper.next();
             long ttl = response.getTTL();
             if (ttl <= 0) {
                 if (isOnce) {
@@ -176,17 +184,6 @@ final class V3LeaseCommands {
             if (isOnce || session.console().isOutputClosed()) {
                 return;
             }
-            Thread.sleep(Duration.ofSeconds(ttl).dividedBy(3));
-        }
-    }
-
-    private static LeaseKeepAliveResponse keepAliveOnce(V3Session session, long id)
-            throws V3CommandException, InterruptedException {
-        try (V3Stream<LeaseKeepAliveResponse> stream = session.open(
-                V3Method.KEEP_ALIVE.asRead(), LeaseKeepAliveRequest.newBuilder().setID(id))) {
-            return stream.first();
-        } catch (EtcdException e) {
-            throw new V3CommandException(V3CommandException.NO_CONNECTION, V3Session.problem(e));
         }
     }
 

@@ -14,11 +14,15 @@ import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.kv.LeaseKeeper;
+import io.e3fx.client.v3.range.ResumingWatch;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.rpc.V3Stream;
 import io.e3fx.launcher.cli.etcdctl.ConnectionSettings;
 import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.messages.LeaseKeepAliveRequest;
+import io.e3fx.messages.WatchCreateRequest;
+import io.e3fx.messages.WatchRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -119,11 +123,23 @@ final class V3Session implements AutoCloseable {
                         .value();
     }
 
-    <A extends Message> V3Stream<A> open(V3Method<A> method, Message.Builder request)
+    ResumingWatch watch(WatchCreateRequest.Builder create)
             throws EtcdException, V3CommandException, InterruptedException {
-        return embeddedConnection.isPresent()
-                ? embeddedConnection.get().open(method, request.build())
-                : calls().stream(method, request.build());
+        return new ResumingWatch(
+                callsFor(V3Method.WATCH, WatchRequest.newBuilder().setCreateRequest(create)), create.build());
+    }
+
+    LeaseKeeper keeper(long lease) throws EtcdException, V3CommandException, InterruptedException {
+        return new LeaseKeeper(
+                callsFor(
+                        V3Method.KEEP_ALIVE.asRead(),
+                        LeaseKeepAliveRequest.newBuilder().setID(lease)),
+                lease);
+    }
+
+    private V3Calls callsFor(V3Method<?> method, Message.Builder request)
+            throws EtcdException, V3CommandException, InterruptedException {
+        return embeddedConnection.isPresent() ? embeddedConnection.get().callsFor(method, request.build()) : calls();
     }
 
     /** Returns the endpoints exactly as the user entered them. */

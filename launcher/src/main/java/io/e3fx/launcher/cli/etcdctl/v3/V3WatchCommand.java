@@ -1,24 +1,18 @@
 package io.e3fx.launcher.cli.etcdctl.v3;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.UnavailableException;
-import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.rpc.V3Stream;
+import io.e3fx.client.v3.range.ResumingWatch;
 import io.e3fx.messages.WatchCreateRequest;
-import io.e3fx.messages.WatchProgressRequest;
-import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import io.e3fx.os.NativeText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.PicocliException;
 
 /** {@code watch}: prints changes until Ctrl+C, failing over to another member if necessary. */
@@ -29,18 +23,13 @@ final class V3WatchCommand {
     private final KeyOutput output;
     private final V3Session session;
 
-    /**
-     * The request that creates the watch. Its start revision advances as events are printed, so sending it again
-     * resumes the watch.
-     */
-    private final WatchCreateRequest.Builder request;
+    private final ResumingWatch watch;
 
-    private volatile @Nullable V3Stream<WatchResponse> current;
-
-    private V3WatchCommand(V3Session session, WatchCreateRequest.Builder request) {
+    private V3WatchCommand(V3Session session, WatchCreateRequest.Builder request)
+            throws EtcdException, V3CommandException, InterruptedException {
         this.session = session;
         this.output = KeyOutput.of(session);
-        this.request = request;
+        this.watch = session.watch(request);
     }
 
     /**
@@ -54,8 +43,7 @@ final class V3WatchCommand {
             session.requireTerminal("watch -i");
             runInteractively(session, parser);
         } else {
-            V3WatchCommand watch = of(session, session.arguments());
-            watch.follow(watch.open());
+            of(session, session.arguments()).follow();
         }
     }
 
@@ -74,7 +62,7 @@ final class V3WatchCommand {
                 if (words.isEmpty()) {
                     session.console().err().println("Invalid command: " + line + " (watch and progress supported)");
                 } else if (words.getFirst().equals("progress")) {
-                    watches.forEach(V3WatchCommand::requestProgress);
+                    watches.forEach(command -> command.watch.requestProgress());
                 } else if (!words.getFirst().equals("watch")) {
                     session.console().err().println(invalid + " (only support watch)");
                 } else if (words.size() < 2) {
@@ -99,11 +87,10 @@ final class V3WatchCommand {
         }
     }
 
-    private void start(Executor threads) throws EtcdException, V3CommandException, InterruptedException {
-        V3Stream<WatchResponse> first = open();
+    private void start(Executor threads) {
         threads.execute(() -> {
             try {
-                follow(first);
+                follow();
             } catch (EtcdException e) {
                 session.console().err().println("watch was canceled (" + V3Session.problem(e) + ")");
             } catch (V3CommandException | InterruptedException _) {
@@ -112,16 +99,8 @@ final class V3WatchCommand {
         });
     }
 
-    private void requestProgress() {
-        V3Stream<WatchResponse> stream = current;
-        if (stream != null) {
-            stream.send(WatchRequest.newBuilder()
-                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                    .build());
-        }
-    }
-
-    private static V3WatchCommand of(V3Session session, V3Arguments arguments) throws V3CommandException {
+    private static V3WatchCommand of(V3Session session, V3Arguments arguments)
+            throws EtcdException, V3CommandException, InterruptedException {
         if (arguments.parsed().originalArgs().contains("--")) {
             throw V3CommandException.badArguments("running a command for each event is not supported by e3fx");
         }
@@ -142,50 +121,14 @@ final class V3WatchCommand {
         return new V3WatchCommand(session, request);
     }
 
-    private V3Stream<WatchResponse> open() throws EtcdException, V3CommandException, InterruptedException {
-        V3Stream<WatchResponse> stream =
-                session.open(V3Method.WATCH, WatchRequest.newBuilder().setCreateRequest(request));
-        current = stream;
-        return stream;
-    }
-
-    /** Prints events, and resumes on the next member if the stream is lost. Fails if no member accepts the watch. */
-    private void follow(V3Stream<WatchResponse> first) throws EtcdException, V3CommandException, InterruptedException {
-        for (V3Stream<WatchResponse> opened = first; ; opened = open()) {
-            try (V3Stream<WatchResponse> stream = opened) {
-                Optional<WatchResponse> response = Optional.of(stream.first());
-                while (response.isPresent()) {
-                    synchronized (session) { // Keeps the lines of concurrent watches apart.
-                        show(response.get());
-                    }
-                    if (session.console().isOutputClosed()) {
-                        return;
-                    }
-                    response = next(stream);
-                }
-            } finally {
-                current = null;
-            }
-        }
-    }
-
-    /**
-     * Returns the next response, joining its fragments if it has any. Returns empty if the stream has ended or the
-     * connection is lost.
-     */
-    private static Optional<WatchResponse> next(V3Stream<WatchResponse> stream)
-            throws EtcdException, InterruptedException {
-        WatchResponse.Builder whole = WatchResponse.newBuilder();
-        try {
-            for (Optional<WatchResponse> part = stream.next(); part.isPresent(); part = stream.next()) {
-                whole.mergeFrom(part.get());
-                if (!part.get().getFragment()) {
-                    return Optional.of(whole.build());
+    private void follow() throws EtcdException, V3CommandException, InterruptedException {
+        try (watch) {
+            while (!session.console().isOutputClosed()) {
+                WatchResponse response = watch.next();
+                synchronized (session) { // Keeps the lines of concurrent watches apart.
+                    show(response);
                 }
             }
-            return Optional.empty();
-        } catch (UnavailableException _) {
-            return Optional.empty();
         }
     }
 
@@ -196,16 +139,9 @@ final class V3WatchCommand {
             output.events(response);
             throw new V3CommandException(V3CommandException.CANCELLED_BY_SERVER, "watch is canceled by the server");
         }
-        if (response.getEventsCount() > 0) {
-            output.events(response);
-            // If the watch must be resumed, start after the last event. Starting from the header's revision could skip
-            // events, because a watch that is catching up has not reached that revision yet.
-            request.setStartRevision(response.getEventsList().getLast().getKv().getModRevision() + 1);
-        } else if (!response.getCreated()) {
+        if (response.getEventsCount() == 0) {
             session.output().line("progress notify: " + response.getHeader().getRevision());
-            output.events(response);
-        } else if (request.getStartRevision() == 0) {
-            request.setStartRevision(response.getHeader().getRevision() + 1);
         }
+        output.events(response);
     }
 }

@@ -2,9 +2,10 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.UnavailableException;
+import io.e3fx.client.Reconnector;
+import io.e3fx.client.v3.range.ResumingWatch;
+import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.v3.rpc.V3Stream;
 import io.e3fx.messages.Compare;
 import io.e3fx.messages.Event;
 import io.e3fx.messages.KeyValue;
@@ -15,23 +16,17 @@ import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.WatchCreateRequest;
-import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The keys of a lock or an election, as etcd's {@code concurrency} package stores them: each participant has the key
  * {@code NAME/LEASE}, and the oldest key is the owner's. Thread-safe once the session has connected.
  */
 record WaitingLine(V3Session session, String name) {
-    static final Duration RETRY_PAUSE = Duration.ofMillis(500);
-
-    /** A watch on a partitioned member stays silent, so each watch ends after this time and the key is read again. */
-    private static final Duration MAX_WATCH_TIME = Duration.ofSeconds(10);
+    /** Limits the rate of reads if the cluster cancels every watch. */
+    private static final Duration REREAD_PAUSE = Duration.ofMillis(500);
 
     /** Adds a participant and returns its key. A repeated request keeps the place that the first one has taken. */
     KeyValue join(long lease, String value) throws EtcdException, V3CommandException, InterruptedException {
@@ -112,39 +107,28 @@ record WaitingLine(V3Session session, String name) {
         }
     }
 
-    /** Waits for the first events after a read. Returns none if the watch has ended before any arrived. */
-    private List<Event> events(WatchCreateRequest.Builder watch, ResponseHeader read)
+    /** Waits for the first events after a read. Returns none if they are unavailable, so that the caller reads again. */
+    private List<Event> events(WatchCreateRequest.Builder request, ResponseHeader read)
             throws V3CommandException, InterruptedException {
-        long retryNanos = System.nanoTime() + RETRY_PAUSE.toNanos();
-        watch.setStartRevision(read.getRevision() + 1);
-        try (V3Stream<WatchResponse> stream =
-                session.open(V3Method.WATCH, WatchRequest.newBuilder().setCreateRequest(watch))) {
-            CompletableFuture.delayedExecutor(MAX_WATCH_TIME.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(stream::close);
-            Optional<WatchResponse> next = Optional.of(stream.first());
-            while (next.isPresent() && !next.get().getCanceled()) {
-                if (next.get().getEventsCount() > 0) {
-                    return next.get().getEventsList();
-                }
-                next = stream.next();
+        try (ResumingWatch watch = session.watch(request.setStartRevision(read.getRevision() + 1))) {
+            WatchResponse response = watch.next();
+            if (response.getEventsCount() > 0) {
+                return response.getEventsList();
             }
         } catch (EtcdException _) {
-            // The read that follows reports an error that persists.
+            // The read that follows waits for the cluster, or reports an error that persists.
         }
-        TimeUnit.NANOSECONDS.sleep(retryNanos - System.nanoTime());
+        Thread.sleep(REREAD_PAUSE);
         return List.of();
     }
 
     /** Reads, and waits for as long as the cluster is unavailable. */
     private RangeResponse read(RangeRequest.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        while (true) {
-            try {
-                return session.send(V3Method.RANGE, request);
-            } catch (UnavailableException _) {
-                Thread.sleep(RETRY_PAUSE);
-            }
-        }
+        V3Calls calls = session.client().calls();
+        return Reconnector.unlimited(calls.scheduler())
+                .run(() -> calls.call(V3Method.RANGE, request.build()))
+                .value();
     }
 
     private RangeRequest.Builder byAge(RangeRequest.SortOrder order) {

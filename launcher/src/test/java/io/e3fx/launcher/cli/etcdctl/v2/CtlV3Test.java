@@ -276,6 +276,7 @@ class CtlV3Test {
     void resumesWatchFromLastEventRatherThanHeaderRevision() throws IOException {
         member.respond(STOPPED, created(), events(1, "b"));
         member.respond(STOPPED);
+        second.respond(Status.OK, RangeResponse.newBuilder().setHeader(HEADER).build());
         second.respond(Status.OK, created(), canceled());
 
         CtlRun runResult = ctl("watch", "a", "--rev=2", bothEndpoints());
@@ -283,6 +284,25 @@ class CtlV3Test {
         assertThat(runResult.out()).isEqualTo("PUT\na\nb\n");
         assertThat(runResult.status()).isEqualTo(5);
         assertThat(lastRequest(second)).isEqualTo("{'create_request':{'key':'YQ==','start_revision':'4'}}");
+    }
+
+    @Test
+    void printsARevisionOnceIfTheStreamEndsInsideIt() throws IOException {
+        member.respond(
+                STOPPED, created(), events(1, "b").toBuilder().setFragment(true).build());
+        member.respond(Status.OK, RangeResponse.newBuilder().setHeader(HEADER).build());
+        member.respond(Status.OK, created(), events(2, "b"), canceled());
+
+        assertThat(ctl("watch", "a", "--rev=3").out()).isEqualTo("PUT\na\nb\n".repeat(2));
+        assertThat(lastRequest(member)).contains("'start_revision':'3'");
+    }
+
+    @Test
+    void keepAliveLeavesItsStreamOpenForTheGrpcProxy() {
+        member.respond(Status.CANCELLED.withDescription("context canceled"));
+        member.respond(Status.OK, LeaseKeepAliveResponse.newBuilder().setTTL(60).build());
+
+        assertThat(ctl("lease", "keep-alive", "ff", "--once").out()).contains("TTL(60)");
     }
 
     @Test

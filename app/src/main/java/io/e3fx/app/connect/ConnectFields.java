@@ -14,6 +14,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.text.GoFormat;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -243,7 +244,8 @@ final class ConnectFields extends VBox {
         }
         inputs.forEach((option, input) -> input.setText(options.getOrDefault(option, input.getText())));
         Optional.ofNullable(options.get(ConnectionOption.SKIP_VERIFY))
-                .ifPresent(value -> skipTlsVerify.setSelected(value.matches("(?i)1|t|true")));
+                .ifPresent(value ->
+                        skipTlsVerify.setSelected(GoFormat.parseBoolean(value).orElse(false)));
         Optional.ofNullable(options.get(ConnectionOption.API))
                 .ifPresent(value -> api.setValue(Optional.of(value.equals("2") ? ApiVersion.V2 : ApiVersion.V3)));
         setExpanded(true);

@@ -18,6 +18,7 @@ import io.e3fx.launcher.cli.diagnostics.BenchCommand;
 import io.e3fx.launcher.cli.diagnostics.DoctorCommand;
 import io.e3fx.launcher.cli.diagnostics.DuCommand;
 import io.e3fx.launcher.cli.diagnostics.ExperimentCommand;
+import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.etcdctl.V3Fallback;
 import io.e3fx.launcher.cli.etcdctl.v2.Ctl;
 import io.e3fx.launcher.cli.etcdctl.v3.CtlV3;
@@ -226,6 +227,7 @@ public final class Main {
         // Do not treat a value such as @home as an argument file. If an option is repeated, the last value wins.
         line.setExpandAtFiles(false);
         line.setOverwrittenOptionsAllowed(true);
+        GoTypes.registerBooleans(line);
         line.registerConverter(Path.class, Main::path);
         line.setParameterExceptionHandler((problem, args) -> reportUsageError(problem, console));
         line.setExecutionExceptionHandler((failure, _, _) -> {

@@ -14,12 +14,13 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** String literals and timestamps in Go's formats, which etcd and etcdctl use. */
+/** String literals, booleans and timestamps in Go's formats, which etcd and etcdctl use. */
 public final class GoFormat {
 
     /** A regular expression that matches a string literal and captures the text between the quotes. */
@@ -123,5 +124,14 @@ public final class GoFormat {
     /** Formats a time as RFC 3339 in UTC, without trailing zeros in the fraction. */
     public static String time(Instant time) {
         return TIME.format(time);
+    }
+
+    /** Parses a boolean as {@code strconv.ParseBool} does. Returns empty for any other text. */
+    public static Optional<Boolean> parseBoolean(String text) {
+        return switch (text) {
+            case "1", "t", "T", "true", "TRUE", "True" -> Optional.of(true);
+            case "0", "f", "F", "false", "FALSE", "False" -> Optional.of(false);
+            default -> Optional.empty();
+        };
     }
 }

@@ -4,6 +4,7 @@ import io.e3fx.node.config.FlagType.Form;
 import io.e3fx.node.config.NodeConfig.LogLevel;
 import io.e3fx.os.NativeText;
 import io.e3fx.text.Durations;
+import io.e3fx.text.GoFormat;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,11 +42,9 @@ final class FlagTypes {
             text -> Durations.parse(text).map(_ -> text).orElseThrow(() -> new InvalidValueException("parse error")));
 
     /** A boolean in any spelling that etcd accepts; the flag without a value means true. */
-    static final FlagType<Boolean> SWITCH = withForm(Form.SWITCH, text -> switch (text) {
-        case "1", "t", "T", "true", "TRUE", "True" -> true;
-        case "0", "f", "F", "false", "FALSE", "False" -> false;
-        default -> throw new InvalidValueException("parse error");
-    });
+    static final FlagType<Boolean> SWITCH = withForm(
+            Form.SWITCH,
+            text -> GoFormat.parseBoolean(text).orElseThrow(() -> new InvalidValueException("parse error")));
 
     /** Comma-separated URLs, sorted and deduplicated; empty means that none was given. */
     static final FlagType<List<NodeUrl>> URLS = withForm(Form.LIST, text -> {

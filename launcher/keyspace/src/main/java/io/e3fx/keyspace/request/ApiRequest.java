@@ -3,10 +3,10 @@ package io.e3fx.keyspace.request;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.v3.rpc.GatewayCall;
+import io.e3fx.text.GoFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -92,7 +92,9 @@ public sealed interface ApiRequest {
     private static boolean isRecursive(RawRequest raw) {
         Map<String, String> form =
                 raw.body().orElse(null) instanceof RawRequest.Body.Form(var parameters) ? parameters : Map.of();
-        Set<String> off = Set.of("", "0", "f", "F", "false", "False", "FALSE");
-        return Stream.of(raw.query(), form).anyMatch(given -> !off.contains(given.getOrDefault("recursive", "")));
+        return Stream.of(raw.query(), form)
+                .map(given -> given.getOrDefault("recursive", ""))
+                .anyMatch(value ->
+                        !value.isEmpty() && GoFormat.parseBoolean(value).orElse(true));
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.etcdctl;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.text.GoFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,11 +66,10 @@ public record ConnectionSettings(Function<String, Optional<String>> flags) {
     }
 
     private Optional<Boolean> isEnabled(String flag) {
-        return text(flag).map(value -> switch (value) {
-            case "1", "t", "T", "true", "TRUE", "True" -> true;
-            case "0", "f", "F", "false", "FALSE", "False" -> false;
-            default -> throw new IllegalArgumentException(flag + " must be true or false, not '" + value + "'");
-        });
+        return text(flag)
+                .map(value -> GoFormat.parseBoolean(value)
+                        .orElseThrow(() ->
+                                new IllegalArgumentException(flag + " must be true or false, not '" + value + "'")));
     }
 
     private Optional<String> text(String flag) {

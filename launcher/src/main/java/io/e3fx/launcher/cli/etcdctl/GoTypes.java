@@ -1,16 +1,31 @@
 package io.e3fx.launcher.cli.etcdctl;
 
 import io.e3fx.text.Durations;
+import io.e3fx.text.GoFormat;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Converters for integers and durations in the syntax of Go's flags. */
+/** Converters for booleans, integers and durations in the syntax of Go's flags. */
 public final class GoTypes {
 
     private GoTypes() {}
+
+    /** Lets the boolean options of a command and its subcommands take Go's spellings, as in {@code --hex=1}. */
+    public static void registerBooleans(CommandLine command) {
+        command.registerConverter(Boolean.class, GoTypes::toBoolean);
+        command.registerConverter(Boolean.TYPE, GoTypes::toBoolean);
+    }
+
+    /** Parses a boolean. Unlike in Go, {@code true} and {@code false} may be in any case, and no text means false. */
+    private static boolean toBoolean(String text) {
+        return !text.isEmpty()
+                && GoFormat.parseBoolean(text.toLowerCase(Locale.ROOT))
+                        .orElseThrow(() -> new TypeConversionException("'" + text + "' is not a boolean"));
+    }
 
     /** Parses an integer. A prefix of {@code 0x}, {@code 0b}, {@code 0o} or {@code 0} selects a base other than 10. */
     public static final class Int implements ITypeConverter<Long> {

@@ -4,6 +4,7 @@ import io.e3fx.node.api.http.RequestParameters;
 import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.V2Condition;
 import io.e3fx.node.v2.V2ErrorCode;
+import io.e3fx.text.GoFormat;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -165,11 +166,7 @@ final class KeyParameters {
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        return switch (text.get().toString()) {
-            case "1", "t", "T", "TRUE", "true", "True" -> Optional.of(true);
-            case "0", "f", "F", "FALSE", "false", "False" -> Optional.of(false);
-            default -> throw invalidField(problem);
-        };
+        return Optional.of(GoFormat.parseBoolean(text.get().toString()).orElseThrow(() -> invalidField(problem)));
     }
 
     private static OptionalLong unsigned(Bytes text) {

@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
+import io.e3fx.text.GoFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -18,9 +18,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * treated as a positional argument.
  */
 final class GoArguments {
-
-    private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
-    private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False");
 
     private final CommandLine command;
     private final List<String> canonical;
@@ -141,13 +138,10 @@ final class GoArguments {
     }
 
     private boolean parseBoolean(String name, @Nullable String value) {
-        if (value == null || TRUE.contains(value)) {
-            return true;
-        }
-        if (FALSE.contains(value)) {
-            return false;
-        }
-        throw new ParameterException(command, "invalid boolean value \"" + value + "\" for -" + name + ": parse error");
+        return value == null
+                || GoFormat.parseBoolean(value)
+                        .orElseThrow(() -> new ParameterException(
+                                command, "invalid boolean value \"" + value + "\" for -" + name + ": parse error"));
     }
 
     private ParameterException unknown(String name) {

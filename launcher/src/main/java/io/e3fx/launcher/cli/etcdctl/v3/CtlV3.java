@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.os.NativeText;
 import java.io.IOException;
@@ -302,6 +303,7 @@ public final class CtlV3 {
     private void configure(CommandLine ctl) {
         ctl.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8));
         ctl.setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8));
+        GoTypes.registerBooleans(ctl);
         ctl.setExpandAtFiles(false);
         ctl.setOverwrittenOptionsAllowed(true);
         ctl.setExecutionStrategy(this::execute);

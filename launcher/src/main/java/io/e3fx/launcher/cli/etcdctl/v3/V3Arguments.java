@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.os.NativeText;
+import io.e3fx.text.GoFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,12 +60,13 @@ record V3Arguments(ParseResult parsed, ParseResult globalOptions, Map<String, St
     }
 
     boolean isEnabled(V3Flag flag) {
-        return Boolean.parseBoolean(text(flag));
+        // As in etcdctl, an invalid variable counts as false.
+        return GoFormat.parseBoolean(text(flag)).orElse(false);
     }
 
     /** Returns the value of a boolean flag, or the given default if the flag is not on the command line. */
     boolean isEnabledOrDefault(V3Flag flag, boolean fallback) {
-        return commandLineValue(flag).map(Boolean::parseBoolean).orElse(fallback);
+        return commandLineValue(flag).flatMap(GoFormat::parseBoolean).orElse(fallback);
     }
 
     long number(V3Flag flag) {

@@ -331,6 +331,21 @@ class CtlV3Test {
         assertThat(statusWithClosedOutput("ctl", "lease", "keep-alive", "ff")).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1,0", "t,f", "T,F", "true,false", "TRUE,FALSE", "True,False"})
+    void booleansTakeEverySpellingOfGo(String on, String off) {
+        member.respond(Status.OK, created(), events(1, "b"), canceled());
+        Map<String, String> variables = new HashMap<>(environment());
+        Map.of(on, "PUT\n\\x61\n\\x62\n", off, "PUT\na\nb\n").forEach((spelling, printed) -> {
+            variables.put("ETCDCTL_HEX", spelling);
+            assertThat(CtlRun.of("", variables, "ctl", "watch", "a").out()).isEqualTo(printed);
+            assertThat(ctl("watch", "a", "--hex=" + spelling).out()).isEqualTo(printed);
+            assertThat(CtlRun.of("", Map.of(), "du", "--json=" + spelling, "--insecure-transport=" + spelling, "--help")
+                            .status())
+                    .isZero();
+        });
+    }
+
     @Test
     void printsAuthStatus() {
         member.respond(

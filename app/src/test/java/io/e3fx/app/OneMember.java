@@ -8,6 +8,7 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.testkit.ExternalProgram;
+import io.e3fx.testkit.FailedCalls;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ public final class OneMember implements AutoCloseable {
     private final String advertisedPeer;
     private final Optional<Certificates> certificates;
     private Process process;
+    private int starts;
 
     private OneMember(List<String> program, Path folder, int proxyPort) throws IOException {
         this(program, folder, proxyPort, FreePorts.next());
@@ -169,7 +171,7 @@ public final class OneMember implements AutoCloseable {
 
     /** Kills the member and restarts it with the same data. */
     public void restart() throws IOException {
-        close();
+        kill();
         process = start();
     }
 
@@ -182,7 +184,7 @@ public final class OneMember implements AutoCloseable {
 
     /** Kills the real etcd and starts it again with the same cluster ID and the data of a snapshot. */
     void restore(Path snapshot) throws IOException, InterruptedException {
-        close();
+        kill();
         Files.move(folder.resolve("data"), folder.resolve("data-before-restore"));
         String peer = "http://127.0.0.1:" + peerPort;
         var _ = Etcdctl.run(List.of(
@@ -196,9 +198,20 @@ public final class OneMember implements AutoCloseable {
         process = start();
     }
 
-    /** Kills the member. */
+    /** Kills the member. Fails if real etcd, never restarted, has counted {@link FailedCalls}. */
     @Override
     public void close() {
+        boolean isEtcd = Path.of(program.getFirst()).getFileName().toString().startsWith("etcd");
+        try {
+            if (isEtcd && starts == 1 && certificates.isEmpty() && process.isAlive()) {
+                FailedCalls.assertNone(Endpoint.parseList(url()));
+            }
+        } finally {
+            kill();
+        }
+    }
+
+    private void kill() {
         process.destroyForcibly();
         try {
             process.waitFor(10, TimeUnit.SECONDS);
@@ -229,6 +242,7 @@ public final class OneMember implements AutoCloseable {
     }
 
     private Process start() throws IOException {
+        starts++;
         Files.createDirectories(folder);
         String peer = "http://127.0.0.1:" + peerPort;
         List<String> command = new ArrayList<>(program);

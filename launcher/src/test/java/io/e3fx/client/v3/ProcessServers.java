@@ -7,6 +7,7 @@ import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.messages.MemberAddRequest;
 import io.e3fx.testkit.ExternalProgram;
+import io.e3fx.testkit.FailedCalls;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,6 +102,14 @@ final class ProcessServers extends Servers {
 
     private static String freeUrl() {
         return "http://127.0.0.1:" + FreePorts.next();
+    }
+
+    @Override
+    void reset() throws Exception {
+        if (isRealEtcd() && processes.values().stream().allMatch(Process::isAlive)) {
+            FailedCalls.assertNone(endpoints());
+        }
+        super.reset();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.testkit.ExternalProgram;
+import io.e3fx.testkit.FailedCalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,9 @@ public final class RealEtcdCluster implements AutoCloseable {
     private final List<Endpoint> endpoints;
     private final List<List<String>> commands = new ArrayList<>();
     private final Map<Integer, Process> processes = new HashMap<>();
+
+    /** Whether the cluster started healthy, and no member was killed or exposed to signals since. */
+    private boolean isUndisturbed;
 
     /** Prepares the members on free ports, without starting them. */
     public RealEtcdCluster(Path folder, int members) throws IOException {
@@ -68,6 +72,7 @@ public final class RealEtcdCluster implements AutoCloseable {
                 cluster.startMember(i);
             }
             ClusterFixture.await("etcd is healthy", ClusterFixture.TIMEOUT, cluster::isHealthy);
+            cluster.isUndisturbed = true;
             return cluster;
         } catch (Exception | AssertionError e) {
             cluster.close();
@@ -81,13 +86,21 @@ public final class RealEtcdCluster implements AutoCloseable {
 
     /** Returns the PID of the member at the given index of {@link #endpoints}. */
     public long pid(int member) {
+        isUndisturbed = false;
         return processes.get(member).pid();
     }
 
     @Override
     public void close() {
-        processes.values().forEach(Process::destroyForcibly);
-        processes.values().forEach(process -> process.onExit().join());
+        try {
+            if (isUndisturbed) {
+                isUndisturbed = false;
+                FailedCalls.assertNone(endpoints);
+            }
+        } finally {
+            processes.values().forEach(Process::destroyForcibly);
+            processes.values().forEach(process -> process.onExit().join());
+        }
     }
 
     /** The member's command line, which may be changed before it starts. A later flag overrides an earlier one. */
@@ -123,6 +136,7 @@ public final class RealEtcdCluster implements AutoCloseable {
     }
 
     public void kill(int member) {
+        isUndisturbed = false;
         processes.get(member).destroyForcibly().onExit().join();
     }
 

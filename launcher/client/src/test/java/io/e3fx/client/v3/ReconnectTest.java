@@ -2,7 +2,25 @@ package io.e3fx.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.RolledBackException;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.v3.kv.LeaseKeeper;
+import io.e3fx.client.v3.range.ResumingWatch;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.messages.WatchCreateRequest;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.TestMember;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Watches and lease renewals during outages. */
 class ReconnectTest {

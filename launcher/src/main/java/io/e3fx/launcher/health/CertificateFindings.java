@@ -59,7 +59,10 @@ final class CertificateFindings {
     }
 
     private void addServer(ObservedMember member, TlsHandshake.Presented server) {
-        addChain(Role.SERVER, member.name(), server.chain());
+        // A handshake does not say which member has responded at a shared address.
+        boolean isShared =
+                member.route().kind().isShared() && member.clientUrl().isPresent();
+        addChain(Role.SERVER, isShared ? member.address().authority() : member.name(), server.chain());
         if (!member.observedState().isUp()) {
             server.problem()
                     .filter(problem -> !(problem instanceof CertificateProblem.NotValid))

@@ -163,10 +163,16 @@ public final class HealthProbe {
 
     /** Omits the learners that the poll has identified, because they reject every request of a survey. */
     private List<Endpoint> addresses(ObservedCluster cluster) {
-        Stream<Endpoint> voters = cluster.voters().stream()
+        List<Endpoint> voters = cluster.voters().stream()
                 .filter(member -> member.observedState().isUp())
-                .map(ObservedMember::address);
-        return Stream.concat(entered.stream(), voters)
+                .map(ObservedMember::address)
+                .toList();
+        // Behind a load balancer, each voter is surveyed. The address alone could lead to any member, even a learner.
+        List<Endpoint> balancers = voters.stream()
+                .filter(voter -> voter.memberId().isPresent())
+                .map(Endpoint::toAnyMember)
+                .toList();
+        return Stream.concat(entered.stream().filter(address -> !balancers.contains(address)), voters.stream())
                 .filter(address -> !cluster.isLearnerAt(address))
                 .distinct()
                 .toList();

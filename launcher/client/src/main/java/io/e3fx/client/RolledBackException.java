@@ -9,7 +9,8 @@ public final class RolledBackException extends ClientException {
     public RolledBackException(ClusterIdentity.Rollback rollback) {
         super(
                 Reason.ROLLED_BACK,
-                "the index was rolled back from " + rollback.fromIndex() + " to " + rollback.toIndex());
+                "the cluster was rolled back from revision " + rollback.fromIndex() + " to " + rollback.toIndex()
+                        + ", as by a restore");
         this.rollback = rollback;
     }
 

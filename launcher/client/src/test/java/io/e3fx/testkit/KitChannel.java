@@ -71,6 +71,11 @@ final class KitChannel implements HttpChannel, GrpcChannel {
     }
 
     @Override
+    public synchronized void reconnect(Endpoint endpoint) {
+        pool.remove(endpoint);
+    }
+
+    @Override
     public KitConnection connect(Endpoint endpoint, Duration timeout) throws NotSentException {
         return new KitConnection(endpoint, kit.listeningAt(endpoint).orElseThrow(Roundtrip::refused));
     }

@@ -35,6 +35,7 @@ public final class FactsReader {
     private static final long MAX_METRICS_BYTES = 4 << 20;
     private static final String METRICS = "/metrics";
     private static final int MAX_SHARED_SCRAPES = 10;
+    private static final int MAX_SHARED_FAILURES = 3;
     private static final Duration MAX_UNCLAIMED_AGE = Duration.ofSeconds(1);
     private static final Pattern ALARM = Pattern.compile("\"reason\":\"ALARM (\\w+)\"");
     private static final Pattern HEALTHY = Pattern.compile("\"health\":\"true\"");
@@ -141,7 +142,8 @@ public final class FactsReader {
         candidates.add(client);
         Optional<Scrape> proxied = Optional.empty();
         for (Endpoint source : candidates) {
-            Optional<Scrape> scrape = member.route().kind().isShared() ? scrapeShared(source, member) : scrape(source);
+            Optional<Scrape> scrape =
+                    member.route().kind().isShared() ? scrapeShared(source, member) : scrape(source, TIMEOUT);
             if (scrape.isPresent() && isFrom(member, scrape.get())) {
                 sources.put(client, source);
                 return scrape;
@@ -151,8 +153,8 @@ public final class FactsReader {
         return proxied;
     }
 
-    private Optional<Scrape> scrape(Endpoint source) throws InterruptedException {
-        return get(source, METRICS, TIMEOUT)
+    private Optional<Scrape> scrape(Endpoint source, Duration timeout) throws InterruptedException {
+        return get(source, METRICS, timeout)
                 .map(text -> Scrape.parse(text, options.scheduler().instant()));
     }
 
@@ -160,13 +162,15 @@ public final class FactsReader {
     private Optional<Scrape> scrapeShared(Endpoint source, ObservedMember member) throws InterruptedException {
         Instant oldest = options.scheduler().instant().minus(MAX_UNCLAIMED_AGE);
         unclaimed.values().removeIf(scrape -> scrape.at().isBefore(oldest));
-        for (int i = 0; i < MAX_SHARED_SCRAPES && !unclaimed.containsKey(member.id()); i++) {
-            Optional<Scrape> scrape = scrape(source);
+        // The load balancer may select a member that hangs, so a timeout is short, and does not end the search.
+        int failures = 0;
+        for (int i = 0;
+                i < MAX_SHARED_SCRAPES && failures < MAX_SHARED_FAILURES && !unclaimed.containsKey(member.id());
+                i++) {
+            Optional<Scrape> scrape = scrape(source, SHORT_TIMEOUT);
             Optional<String> id = scrape.flatMap(Scrape::memberId);
-            if (id.isEmpty()) {
-                return scrape;
-            }
-            unclaimed.put(id.get(), scrape.orElseThrow());
+            id.ifPresent(found -> unclaimed.put(found, scrape.orElseThrow()));
+            failures += id.isEmpty() ? 1 : 0;
         }
         return Optional.ofNullable(unclaimed.remove(member.id()));
     }

@@ -246,6 +246,8 @@ public sealed interface Finding {
         PROXIED,
         /** Hashes were not requested, for the same reason. */
         PROXIED_HASHES,
+        /** The members could not be checked, because a gRPC proxy lists only itself. */
+        GRPC_PROXY,
         /** Database sizes could not be checked. */
         STATUS,
         QUOTA,

@@ -158,6 +158,9 @@ public record Observations(
                                 .<Finding>map(known -> new Finding.Impaired(known.getKey(), known.getValue())),
                         findingIfAny(unexplained(isReplaced), Finding.Replaced::new),
                         findingIfAny(
+                                names(_ -> cluster.isGrpcProxy()),
+                                proxies -> new Finding.Unchecked(Finding.Check.GRPC_PROXY, proxies)),
+                        findingIfAny(
                                 unexplained(isReplaced
                                         .negate()
                                         .and(member -> member.observedState() == ObservedState.DOWN)),

@@ -73,7 +73,7 @@ record Proofs(ObservedCluster cluster, HealthHistory history, Evidence evidence,
     /** A busy cluster's members are never seen at one index, so there the survey compares them by ordered reads. */
     private boolean revisionsAgree() {
         if (cluster.upCount() < 2) {
-            return cluster.members().size() == 1;
+            return cluster.members().size() == 1 && !cluster.isGrpcProxy();
         }
         Set<Optional<HealthHistory.Position>> positions =
                 up().map(HealthHistory.Position::of).collect(Collectors.toSet());

@@ -149,7 +149,8 @@ public final class MemberStrip extends HBox implements AutoCloseable {
                             ? "members.login"
                             : "members.asking");
         }
-        if (cluster.upCount() == 0 && cluster.hasUnreachable()) {
+        boolean isHiddenByProxy = cluster.isGrpcProxy() && cluster.hasQuorum();
+        if (isHiddenByProxy || (cluster.upCount() == 0 && cluster.hasUnreachable())) {
             return texts.get("members.leaderUnknown");
         }
         boolean isRoleUnknown = cluster.members().stream()

@@ -1,7 +1,6 @@
 package io.e3fx.app.session.members;
 
 import io.e3fx.client.cluster.MemberChange;
-import io.e3fx.client.members.MemberLocator;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
@@ -143,8 +142,7 @@ public record MembershipPlan(MemberChange change, ObservedCluster cluster, Set<S
     private boolean applies(Obstacle obstacle) {
         boolean isPromotion = change instanceof MemberChange.Promote;
         return switch (obstacle) {
-            case PROXY ->
-                cluster.members().stream().anyMatch(member -> member.id().equals(MemberLocator.PROXY_ID));
+            case PROXY -> cluster.isGrpcProxy();
             // A leader steps down without a quorum. If it has not, a voter that is down may really be a learner, and
             // removing it repairs the member list.
             case NO_QUORUM ->

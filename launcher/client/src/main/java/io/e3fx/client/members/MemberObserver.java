@@ -74,6 +74,32 @@ public final class MemberObserver {
             FanOut.Poll<Response, Response> withIndexes,
             Consumer<? super Map<Endpoint, ObservedState>> stateListener)
             throws InterruptedException {
+        Optional<EtcdException> listFailure = list();
+        foreign.clear();
+        Round round = locator.locate(knownMembers);
+        boolean lacksList = knownMembers.isEmpty()
+                && listFailure
+                        .filter(failure -> failure.isTransient() && !failure.isFromLearner())
+                        .isPresent();
+        if (lacksList && round.responses().values().stream().anyMatch(Optional::isPresent)) {
+            // A load balancer has led the first connection to a member that hangs.
+            listFailure = list();
+            round = locator.locate(knownMembers);
+        }
+        List<Location> silent = round.locations().stream()
+                .filter(location -> location.response().isEmpty())
+                .toList();
+        List<ObservedMember> members = new ArrayList<>(FanOut.poll(
+                executor,
+                round.locations().stream().filter(not(silent::contains)).toList(),
+                location -> responding(location, withIndexes)));
+        members.addAll(silentMembers.describe(silent, new ObservedCluster(members, listFailure), round, foreign));
+        ObservedCluster view = new ObservedCluster(members, listFailure);
+        stateListener.accept(observedStates(view, round));
+        return view;
+    }
+
+    private Optional<EtcdException> list() throws InterruptedException {
         Optional<EtcdException> listFailure = Optional.empty();
         try {
             Reply<List<Member>> list = client.members();
@@ -86,19 +112,7 @@ public final class MemberObserver {
                 knownMembers = List.of();
             }
         }
-        foreign.clear();
-        Round round = locator.locate(knownMembers);
-        List<Location> silent = round.locations().stream()
-                .filter(location -> location.response().isEmpty())
-                .toList();
-        List<ObservedMember> members = new ArrayList<>(FanOut.poll(
-                executor,
-                round.locations().stream().filter(not(silent::contains)).toList(),
-                location -> responding(location, withIndexes)));
-        members.addAll(silentMembers.describe(silent, new ObservedCluster(members, listFailure), round, foreign));
-        ObservedCluster view = new ObservedCluster(members, listFailure);
-        stateListener.accept(observedStates(view, round));
-        return view;
+        return listFailure;
     }
 
     private Optional<Response> probe(MemberPoller poller, Endpoint address) throws InterruptedException {
@@ -133,6 +147,11 @@ public final class MemberObserver {
                         round.at(address)
                                 .map(response -> observedState(address, response, view))
                                 .orElse(ObservedState.DOWN)));
+        // One request through a proxy says nothing about the next.
+        view.voters().stream()
+                .filter(member ->
+                        member.observedState().isConnected() && member.route().kind() == MemberRoute.Kind.PROXIED)
+                .forEach(member -> observedStates.replace(member.address(), member.observedState()));
         // A load balancer may select a member that is stale, hangs or is a learner. Avoid it if there is another way.
         boolean hasUnfitMember = view.members().stream()
                 .anyMatch(

@@ -41,6 +41,11 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
                 .findFirst());
     }
 
+    /** Whether the list is that of a gRPC proxy, which names itself instead of the members. */
+    public boolean isGrpcProxy() {
+        return members.stream().anyMatch(member -> member.id().equals(MemberLocator.PROXY_ID));
+    }
+
     /** Whether any member is unreachable from this computer but may still be running. */
     public boolean hasUnreachable() {
         return members.stream().anyMatch(member -> member.observedState() == ObservedState.UNREACHABLE);

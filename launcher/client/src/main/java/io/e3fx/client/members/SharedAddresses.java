@@ -104,8 +104,9 @@ final class SharedAddresses {
                     .map(member -> address.toMember(member.id()))
                     .filter(this::isDue)
                     .toList();
-            due.forEach(this::postpone);
+            Instant start = scheduler.instant();
             Map<Endpoint, Response> found = isProxy ? sample(address, due, clusterSize) : poll(due);
+            due.forEach(member -> postpone(member, start));
             // The address itself has been polled too. Its response counts even during a pause.
             responses
                     .getOrDefault(address, Optional.empty())
@@ -153,9 +154,10 @@ final class SharedAddresses {
         return absence == null || !scheduler.instant().isBefore(absence.nextSearch());
     }
 
-    private void postpone(Endpoint member) {
+    private void postpone(Endpoint member, Instant searchStart) {
         Instant now = scheduler.instant();
-        Instant since = absences.getOrDefault(member, new Absence(now, now)).since();
+        Instant since =
+                absences.getOrDefault(member, new Absence(searchStart, now)).since();
         Duration pause = Collections.min(List.of(Duration.between(since, now), MAX_SEARCH_PAUSE));
         absences.put(member, new Absence(since, now.plus(pause)));
     }

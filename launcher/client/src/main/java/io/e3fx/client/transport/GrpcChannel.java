@@ -46,6 +46,9 @@ public interface GrpcChannel extends AutoCloseable {
      */
     Call open(Start start, Duration timeout) throws IOException, InterruptedException;
 
+    /** Makes later calls to the endpoint use another connection. Open calls continue. */
+    void reconnect(Endpoint endpoint);
+
     /** Opens a connection that no other call uses. The caller closes it. */
     Connection connect(Endpoint endpoint, Duration timeout) throws NotSentException, InterruptedException;
 

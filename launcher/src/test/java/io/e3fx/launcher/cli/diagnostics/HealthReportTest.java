@@ -6,7 +6,6 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Routing;
 import io.e3fx.launcher.cli.CommandRun;
-import io.e3fx.launcher.cluster.MachineFinding;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -239,6 +237,18 @@ class HealthReportTest {
                 .containsExactlyInAnyOrderElementsOf(cluster.members());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"m1", "m2", "m3"})
+    void checksTheOthersWhileOneMemberBehindLoadBalancerHangs(String name) throws Exception {
+        endpoints = List.of(kit.balance(cluster, Routing.PER_CONNECTION).endpoint());
+        checksConsistency = false;
+        cluster.member(name).freeze();
+
+        assertThat(examine())
+                .contains("OK Proposals commit: passed")
+                .containsAnyOf("WARN Down: " + name, "WARN Not checked: " + name);
+    }
+
     @Test
     void saysThatProxyPreventsChecksOfSingleMembers() throws Exception {
         endpoints = List.of(kit.balance(cluster, Routing.PER_REQUEST).endpoint());
@@ -284,10 +294,7 @@ class HealthReportTest {
 
     private List<String> examine() throws Exception {
         HealthReport report = new HealthReport(options, metricsUrl, false);
-        Future<List<MachineFinding>> rows =
-                kit.clock().submit(() -> report.examine(endpoints, window, checksConsistency));
-        kit.clock().advance(Duration.ofMinutes(1));
-        return rows.get().stream()
+        return kit.clock().call(() -> report.examine(endpoints, window, checksConsistency)).stream()
                 .map(row -> row.verdict() + " " + row.message())
                 .toList();
     }

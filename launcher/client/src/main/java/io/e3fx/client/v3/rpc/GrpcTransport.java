@@ -1,6 +1,7 @@
 package io.e3fx.client.v3.rpc;
 
 import com.google.protobuf.Message;
+import io.e3fx.client.Attempt;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
@@ -101,11 +102,20 @@ final class GrpcTransport implements V3Transport {
         Map<String, String> metadata = metadata(token);
         try {
             return call(endpoint, rpc, payload, metadata, onHeaders);
-        } catch (NoResponseException noResponse) {
-            if (waitsForQuorum(rpc, payload)) {
+        } catch (IOException failure) {
+            if (failure instanceof NoResponseException && waitsForQuorum(rpc, payload)) {
                 requireLeader(endpoint);
             }
-            throw noResponse;
+            reconnectIfSilent(endpoint, failure);
+            throw failure;
+        }
+    }
+
+    /** A connection stays with its member, but a load balancer may lead the next one to a member that responds. */
+    private void reconnectIfSilent(Endpoint endpoint, IOException failure) {
+        if (members.existing(endpoint).isEmpty()
+                && Attempt.of(endpoint, failure).kind() == Attempt.Kind.TIMED_OUT) {
+            channel.reconnect(endpoint.toAnyMember());
         }
     }
 
@@ -226,7 +236,12 @@ final class GrpcTransport implements V3Transport {
     public <A extends Message> GrpcResponse<A> open(
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {
-        return open(route(endpoint, metadata(token)), rpc, requests, metadata(token), streamIdleTimeout);
+        try {
+            return open(route(endpoint, metadata(token)), rpc, requests, metadata(token), streamIdleTimeout);
+        } catch (IOException failure) {
+            reconnectIfSilent(endpoint, failure);
+            throw failure;
+        }
     }
 
     private <A extends Message> GrpcResponse<A> open(

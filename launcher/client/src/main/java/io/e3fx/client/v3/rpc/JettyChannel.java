@@ -11,7 +11,9 @@ import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.client.AsyncRequestContent;
 import org.eclipse.jetty.client.HttpClient;
@@ -29,7 +31,12 @@ final class JettyChannel implements GrpcChannel {
     private static final String CONTENT_TYPE = "application/grpc";
     private static final String STATUS = "grpc-status";
     private static final int OK = 200;
+    private static final int TOO_LARGE = 413;
 
+    /** Jetty keeps a pool for each request tag, so the number of tags is bounded. */
+    private static final int POOLS = 7;
+
+    private final Map<Endpoint, Integer> pools = new ConcurrentHashMap<>();
     private final ClientOptions options;
     private final JettyClient client;
 
@@ -45,6 +52,11 @@ final class JettyChannel implements GrpcChannel {
     @Override
     public Call open(Start start, Duration timeout) throws IOException, InterruptedException {
         return open(start, timeout, Request::send);
+    }
+
+    @Override
+    public void reconnect(Endpoint endpoint) {
+        pools.merge(endpoint, 1, (last, step) -> (last + step) % POOLS);
     }
 
     @Override
@@ -82,6 +94,7 @@ final class JettyChannel implements GrpcChannel {
             content.write(isLast, start.messages().get(i), Callback.NOOP);
         }
         Request request = client.newRequest(start.endpoint(), start.path())
+                .tag(pools.getOrDefault(start.endpoint(), 0))
                 .method(HttpMethod.POST)
                 .idleTimeout(start.idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .headers(fields -> {
@@ -101,6 +114,9 @@ final class JettyChannel implements GrpcChannel {
         Response response = JettyClient.send(request, () -> sender.send(request, listener), timeout);
         String type =
                 Optional.ofNullable(response.getHeaders().get("content-type")).orElse("");
+        if (response.getStatus() == TOO_LARGE) {
+            return new JettyCall(request, content, response, InputStream.nullInputStream());
+        }
         if (response.getStatus() != OK || !type.startsWith(CONTENT_TYPE)) {
             var _ = request.abort(new IOException("not a gRPC response"));
             throw new IOException("HTTP " + response.getStatus() + ", not gRPC");
@@ -119,6 +135,10 @@ final class JettyChannel implements GrpcChannel {
         /** The status is in the trailers, or in the headers of a response without messages. */
         @Override
         public Optional<Status> status() {
+            if (response.getStatus() == TOO_LARGE) {
+                return Optional.of(new Status(
+                        GrpcException.INVALID_ARGUMENT, "the request is too large for the proxy (HTTP 413)"));
+            }
             HttpFields trailers = response.getTrailers();
             HttpFields fields = trailers != null && trailers.contains(STATUS) ? trailers : response.getHeaders();
             String message = Optional.ofNullable(fields.get("grpc-message")).orElse("");

@@ -91,21 +91,36 @@ final class MemberConnections {
 
     private Connection search(Endpoint member, Identifier identifier)
             throws IOException, GrpcException, InterruptedException {
-        if (existing(member).isEmpty() && connect(member, SAMPLES, identifier).size() > 1) {
+        if (existing(member).isEmpty() && connectToAny(member, identifier).size() > 1) {
             throw new IOException(FailureText.PER_REQUEST_PROXY);
         }
         for (int i = 0; i < MAX_BATCHES && existing(member).isEmpty(); i++) {
-            var _ = connectBatch(member, identifier);
+            if (connectBatch(member, identifier).size() < BATCH) {
+                // The member that has not responded is probably this one, and another batch would wait for it again.
+                break;
+            }
         }
-        return existing(member).orElseThrow(() -> new IOException(FailureText.OTHER_MEMBER));
+        return existing(member)
+                .orElseThrow(() -> new IOException(
+                        FailureText.OTHER_MEMBER + ", not " + member.memberId().orElseThrow()));
     }
 
     Routing routing(Endpoint address, Identifier identifier) throws IOException, GrpcException, InterruptedException {
-        Set<String> ids = connect(address, SAMPLES, identifier);
+        Set<String> ids = connectToAny(address, identifier);
         if (ids.size() > 1) {
             return Routing.PER_REQUEST;
         }
         return ids.containsAll(connectBatch(address, identifier)) ? Routing.ONE_MEMBER : Routing.PER_CONNECTION;
+    }
+
+    /** Tries twice, because a load balancer may select a member that hangs or has just stopped. */
+    private Set<String> connectToAny(Endpoint address, Identifier identifier)
+            throws IOException, GrpcException, InterruptedException {
+        try {
+            return connect(address, SAMPLES, identifier);
+        } catch (IOException _) {
+            return connect(address, SAMPLES, identifier);
+        }
     }
 
     /** Whether the response may be from the endpoint's member. Some responses, such as Defragment's, have no header. */

@@ -64,7 +64,9 @@ public final class ReadableKeys {
 
     private static List<ByteRange> read(V3Calls calls) throws EtcdException, InterruptedException {
         Optional<String> user = calls.userName();
-        return user.isEmpty() || mayReadAll(calls) ? ALL : ofUser(user.get(), Permission.Type.READ, calls.viaVoter());
+        // The user root always has the root role. Skip the check, which etcd counts as a call with an error.
+        boolean isUnrestricted = user.isEmpty() || user.get().equals("root");
+        return isUnrestricted || mayReadAll(calls) ? ALL : ofUser(user.get(), Permission.Type.READ, calls.viaVoter());
     }
 
     /** Asks the cluster which key ranges the user may write. The result is not cached. */

@@ -71,7 +71,15 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running member. Wires all components and defines their startup and shutdown order. */
+/**
+ * A running member. Wires all components and defines their startup and shutdown order.
+ *
+ * <p>Ratis' apply thread and Jetty's selectors never block; the selectors parse, propose and read single keys. Jetty's
+ * pool scans ranges and encodes large responses. Dedicated threads do the rest: {@code group-commit}, {@code
+ * snapshot-writer}, {@code members}, {@code peer-*}, {@code password-*}, {@code ticker} and {@code corruption-check}. A
+ * member is ready once it has applied its own client URLs; until then it serves only version, health, metrics and admin
+ * requests.
+ */
 final class Node implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 

@@ -10,7 +10,11 @@ import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
-/** The keyboard rules that all text in a window shares. Confined to the FX thread. */
+/**
+ * The keyboard rules that all text in a window shares. Confined to the FX thread.
+ *
+ * <p>Undoing a key change has no menu accelerator: only the lists of keys and changes bind Ctrl+Z to it.
+ */
 public final class TextInput {
 
     /** The control in which an input method has uncommitted text. */

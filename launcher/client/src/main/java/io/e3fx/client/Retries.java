@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * attempt may still arrive later, so no failure is reported. Instead, a guarded write is resent, and its guards ensure
  * that at most one attempt succeeds. If the resent write is rejected, another read checks whether the first attempt has
  * been applied after all.
+ *
+ * <p>One gap remains: etcd cannot compare with a deleted key, so a create that is delayed until its key was created and
+ * deleted again is applied.
  */
 public final class Retries {
 

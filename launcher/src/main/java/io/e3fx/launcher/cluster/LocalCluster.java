@@ -51,6 +51,10 @@ import java.util.concurrent.atomic.AtomicReference;
  *
  * <p>Peer ports are fixed when the cluster is created. A member whose client port is in use gets another port. The
  * original port is tried again when the cluster is next opened.
+ *
+ * <p>The file {@code stay} lets members outlive their owner; the next owner finds them by process ID and start time. A
+ * membership change is recorded in {@code cluster.json} first, so that the next start can finish it. Ports are chosen
+ * under a lock on the parent directory, so two clusters never share one.
  */
 public final class LocalCluster implements AutoCloseable {
 

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
  * Replays a whole WAL over a history with gaps. Where the database has a revision, its rows count; elsewhere the request
  * is applied. An {@linkplain WalIndex#anchors anchor} confirms the requests before it if they have made the right number
  * of revisions. Used once, by one thread.
+ *
+ * <p>The WAL has no revisions, so it is aligned with the rows by values that were put only once.
  */
 final class GuidedReplay {
     /** The TTL of a lease of which only the ID is left. */

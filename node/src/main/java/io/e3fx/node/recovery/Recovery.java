@@ -31,7 +31,13 @@ import java.util.Set;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
 
-/** Carries out one {@link RecoveryRequest}. It only reads the member's files. Blocks; confined to one thread. */
+/**
+ * Carries out one {@link RecoveryRequest}. It only reads the member's files. Blocks; confined to one thread.
+ *
+ * <p>{@link StartingPoints} ranks the databases, the empty store and the base. The WAL's entries are then applied to a
+ * member's own {@link Stores}. A database is sound only if its pages, the {@link WalIndex} and the {@link Audit} show
+ * nothing lost. Otherwise, or before its compaction, {@link Salvage} takes over.
+ */
 public final class Recovery {
     private static final int BUFFER_BYTES = 1 << 20;
 

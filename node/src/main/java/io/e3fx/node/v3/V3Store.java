@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 /**
  * The immutable v3 store. Each request returns a new store or an error. The revision increases by one for each request
  * that changes any keys.
+ *
+ * <p>Compaction hides history at once; later batches free it in steps.
  */
 public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota) {
     /** A new store, at revision 1. */

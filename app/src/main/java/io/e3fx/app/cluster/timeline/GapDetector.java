@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds write outages (gaps): the periods in which no write probe was acknowledged. Nothing is reported before the
  * first acknowledgement, because until then the probe itself may not work.
+ *
+ * <p>An outage has a lower bound, from the last full round of unacknowledged probes, and an upper bound, the time
+ * between two acknowledgements.
  */
 final class GapDetector {
 

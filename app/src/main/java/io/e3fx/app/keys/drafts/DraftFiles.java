@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /**
  * Stores the drafts of one cluster, one file per key. Files are replaced atomically and are readable only by their
  * owner. Must not be called on the FX thread. Confined to one thread at a time.
+ *
+ * <p>A draft is fsynced shortly after typing, with the revision that was read. A corrupt file is renamed to {@code
+ * .damaged}.
  */
 public final class DraftFiles {
 

@@ -18,6 +18,8 @@ import org.pcollections.TreePVector;
  * The loaded directories, kept up to date by events. An unloaded directory is known only as an entry of its parent.
  * Hidden v2 entries (names beginning with an underscore) appear in no listing, so once discovered they are retained
  * until they are reported missing. Immutable: every change returns a new tree.
+ *
+ * <p>A listing is shown as it arrives, but {@code directory} returns only complete ones.
  */
 public final class KeyTree {
 

@@ -25,6 +25,10 @@ import java.util.function.Consumer;
  * Watches only the keys that a tab cannot do without, for one period in which the {@link WatchBudget} does not allow a
  * watch on all keys. Each stream resumes where the previous one ended, so no change to these keys is missed. Confined to
  * the thread of the {@link WatchLoop}; a stream has its own reader thread.
+ *
+ * <p>A stream resumes at the last progress notification. Before etcd 3.5.13 and through {@code grpc-proxy}, it resumes
+ * at the member's revision of a second earlier. The return to the full watch reloads the tree, and so does narrowing
+ * for a user with several readable ranges.
  */
 final class NarrowWatch {
 

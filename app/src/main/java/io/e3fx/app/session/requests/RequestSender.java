@@ -18,6 +18,9 @@ import java.util.Optional;
  * Sends the requests that the user wrote by hand: the Kubernetes guard checks them, {@link CommandCalls} limits them,
  * and the journal records what they change in the tab's keyspace. Sending blocks the caller. Thread-safe.
  *
+ * <p>A v3 request is sent as it was decoded. Its changes are read from the previous revision, because that read can be
+ * paged and {@code prev_kv} cannot.
+ *
  * @param calls present if the tab shows v3 keys
  */
 public record RequestSender(RawRequests http, Optional<CommandCalls> calls, KubernetesGuard guard, JournaledKeys keys) {

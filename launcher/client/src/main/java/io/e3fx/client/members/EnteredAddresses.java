@@ -7,6 +7,9 @@ import java.util.Map;
 /**
  * The addresses that the user gave for a cluster.
  *
+ * <p>Discovered members receive the credentials, as with etcdctl. {@link #allows} keeps a member list from causing a
+ * password to be sent unencrypted.
+ *
  * @param mapped the reachable endpoint for each advertised endpoint
  */
 public record EnteredAddresses(List<Endpoint> endpoints, Map<Endpoint, Endpoint> mapped) {

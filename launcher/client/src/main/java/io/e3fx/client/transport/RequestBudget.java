@@ -14,6 +14,10 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>The budget backs off on the server's time, so a distant cluster is not mistaken for a busy one. That is the wait
  * for a response's headers, minus the shortest such wait that the endpoint has shown, which stands for the link.
+ *
+ * <p>A user's single action and a poll never wait. Counts and storage scans run one at a time, and rest for three times
+ * the server's time. Features keep no throttle of their own, except that v2 limits its concurrent writes, because each
+ * needs a connection.
  */
 public final class RequestBudget {
     /** The classes of requests, in the order in which they are admitted. */

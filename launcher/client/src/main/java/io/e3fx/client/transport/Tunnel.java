@@ -4,7 +4,11 @@ import java.io.IOException;
 import java.net.Proxy;
 import java.time.Duration;
 
-/** Connects to members through an intermediate host. Thread-safe. */
+/**
+ * Connects to members through an intermediate host. Thread-safe.
+ *
+ * <p>With a tunnel, a client opens no connection of its own, and TLS stays end to end.
+ */
 public interface Tunnel extends Dialer {
 
     /**

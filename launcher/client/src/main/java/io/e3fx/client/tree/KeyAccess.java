@@ -11,7 +11,12 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
-/** Adds the key tree to the flat model: the listings, walks and watches that take paths and return nodes. */
+/**
+ * Adds the key tree to the flat model: the listings, walks and watches that take paths and return nodes.
+ *
+ * <p>{@code TreePath.key} and {@code range} lead to the flat model, and {@code findPath} leads back. Quoting depends on
+ * the separator, so a message prints a path or {@code Key.toString(separator)}.
+ */
 public interface KeyAccess extends KeyValues {
     /** The result of looking up a path: the tree node, if any, and the revision at which the member read it. */
     record Lookup(Optional<KeyNode> node, long revision) {}

@@ -18,7 +18,13 @@ import java.util.List;
 import java.util.PrimitiveIterator;
 import java.util.stream.IntStream;
 
-/** One pass over a {@link RunLog}: it applies, continues, undoes or redoes the run, batch by batch. Single use. */
+/**
+ * One pass over a {@link RunLog}: it applies, continues, undoes or redoes the run, batch by batch. Single use.
+ *
+ * <p>A transaction without a response stays open until {@link Settlement} has found its outcome. One that was not
+ * applied is checked again around each later pass, because it can still arrive. Undo takes a key for unchanged if this
+ * tab's undo or redo wrote it last, with the expected value and lease.
+ */
 public final class PassRun {
     /**
      * A batch is full once it is too large to be tried as one transaction. So a change is never split if the cluster can

@@ -51,6 +51,9 @@ import java.util.function.Predicate;
  * Translates selections in the key tree into keys and ranges for the {@link Planner}. Never writes. All methods block.
  * They throw {@link TooLargeException} if a plan from or to v2 exceeds the limits. The caller closes what they return.
  * Immutable.
+ *
+ * <p>A v3 plan keeps its keys and values on disk, and about 30 bytes per key in memory. A plan from or to v2 is in
+ * memory. TTLs are read only for a copy that gets new leases.
  */
 public final class TreePlanner {
     /** Whether a comparison includes keys that exist only at the destination. */

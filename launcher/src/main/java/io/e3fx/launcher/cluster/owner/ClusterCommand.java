@@ -6,7 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A command to the owner of a local cluster. Immutable. */
+/**
+ * A command to the owner of a local cluster. Immutable.
+ *
+ * <p>It comes from the app, the command line or the control API. {@code CommandCodec} validates the last two, and
+ * {@code MemberRoles} resolves {@code leader} and {@code follower}. {@code CommandHandler} executes it, or {@code
+ * AdminCommands} if it needs no owner.
+ */
 public sealed interface ClusterCommand {
 
     /** Executes commands. Thread-safe. */

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * Implements {@link MembershipChanges} on the member that receives the request. It runs etcd's safety checks and then
  * proposes the change. A removal completes only after a leader has removed the member from the voters. Thread-safe and
  * non-blocking.
+ *
+ * <p>An added member receives the snapshot and the log before it votes. A learner is a Ratis listener. A leader that is
+ * being removed transfers leadership first.
  */
 final class MembershipRequests implements MembershipChanges {
     private final MemberId self;

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes calls to the other members, over one connection each. Replication uses a separate connection, so that large
  * values do not delay these calls. Thread-safe.
+ *
+ * <p>A connection is replaced after two missed handshakes, because TCP may retransmit only every two minutes.
  */
 public final class PeerLinks implements AutoCloseable {
     /**

@@ -24,7 +24,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Scans a v3 store, one request at a time. A retry repeats only the failed request. Used once, by one thread. */
+/**
+ * Scans a v3 store, one request at a time. A retry repeats only the failed request. Used once, by one thread.
+ *
+ * <p>It reports its revision and the ranges that it could not read. Since etcd 3.7, keys-only ranges omit leases, so a
+ * feature that needs them reads values.
+ */
 public final class RangeScan {
     /** Receives each page, which may be empty. */
     public interface PageSink {

@@ -74,6 +74,22 @@ class ImportExportWindowTest extends KitWindow {
     }
 
     @Test
+    void importsSelectedDocumentsAndListsSkippedEntries() throws Exception {
+        Path file = Files.writeString(home.resolve("app.yaml"), "port: 1\na:\nb:\nc:\nfourth:\n---\nport: 2\n");
+        openPage(ApiVersion.V3);
+        run(AppCommand.IMPORT);
+        driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
+        driver.type(file.toString());
+        driver.click("#import-documents");
+        driver.type("1,2");
+        driver.press(KeyCode.ENTER);
+        driver.expect("the preview", () -> driver.shows("Create 1 key") && driver.shows("fourth"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#dialog-action");
+        driver.expect("the later value", () -> get("/port").equals("2"));
+    }
+
+    @Test
     void exportRoundTripsIntoAnotherKeyspace() throws Exception {
         put("/app/formula", "=1+1");
         put("/app/in/text", "two\nlines");

@@ -1,21 +1,20 @@
 package io.e3fx.app.local;
 
 import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.LossesView;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
+import io.e3fx.app.ui.ReadOptionsField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException;
-import io.e3fx.keyspace.formats.ListMode;
+import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.SpooledFile;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
@@ -27,8 +26,9 @@ import javafx.stage.Window;
 final class SeedField extends VBox {
 
     private final PathField file;
-    private final ComboBox<ListMode> lists;
+    private final ReadOptionsField options;
     private final Label note = Nodes.paragraph("", "dialog-sentence");
+    private final LossesView losses;
     private final Latest reading;
     private final Texts texts;
     private Optional<SpooledFile> keys = Optional.empty();
@@ -36,15 +36,16 @@ final class SeedField extends VBox {
     SeedField(Window owner, Background background, Texts texts) {
         this.texts = texts;
         reading = new Latest(background);
+        losses = new LossesView(texts);
         file = new PathField("new-cluster-seed", texts);
         file.addChooser("snapshot.open.file", () -> file.openFile(owner));
         file.textField().textProperty().subscribe(_ -> discard());
-        lists = new Controls(texts, "import").choice("lists", List.of(ListMode.values()));
-        lists.valueProperty().subscribe(this::discard);
-        file.textField().textProperty().subscribe(text -> Nodes.show(lists, !text.isBlank()));
+        options = new ReadOptionsField(file, texts);
+        options.onChange(this::discard);
+        file.textField().textProperty().subscribe(text -> Nodes.show(options, !text.isBlank()));
         note.setId("new-cluster-seed-note");
         VBox field = RequestDialog.field(texts.get("newCluster.seed"), file);
-        field.getChildren().addAll(lists, note);
+        field.getChildren().addAll(options, losses, note);
         getChildren().add(field);
     }
 
@@ -63,11 +64,11 @@ final class SeedField extends VBox {
             return;
         }
         show(texts.get("newCluster.seed.reading"));
-        ListMode mode = lists.getValue();
+        ReadOptionsField.Input input = options.input();
         reading.<Runnable>request(
                 () -> {
                     try {
-                        SpooledFile read = new SpooledFile(path.get(), "", TreePath.SLASH, mode);
+                        SpooledFile read = new SpooledFile(path.get(), "", TreePath.SLASH, input.parse());
                         return () -> accept(read, proceed);
                     } catch (InvalidFileException e) {
                         return () -> {
@@ -85,9 +86,10 @@ final class SeedField extends VBox {
 
     private void accept(SpooledFile read, Runnable proceed) {
         keys = Optional.of(read);
-        String losses = String.join("\n", read.losses().describe(texts));
-        show(losses.isEmpty() ? "" : losses + "\n" + texts.get("newCluster.seed.anyway"));
-        if (losses.isEmpty()) {
+        losses.show(read.losses());
+        boolean isComplete = read.losses().equals(Losses.NONE);
+        show(isComplete ? "" : texts.get("newCluster.seed.anyway"));
+        if (isComplete) {
             proceed.run();
         }
     }
@@ -101,6 +103,7 @@ final class SeedField extends VBox {
 
     void discard() {
         reading.cancel();
+        losses.show(Losses.NONE);
         take().ifPresent(SpooledFile::close);
         show("");
     }

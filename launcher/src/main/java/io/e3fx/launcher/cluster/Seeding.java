@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Digests;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -133,6 +134,8 @@ public final class Seeding {
                     Files.readAllLines(files.seedingMarker()).getLast() + "\n");
             Files.deleteIfExists(files.seedingMarker());
             AtomicFile.sync(layout.folder());
+        } catch (InvalidFileException e) {
+            throw new ClusterException("the seed was not imported: " + e.describe(TransferTexts.ENGLISH), e);
         } catch (EtcdException | IOException | UncheckedIOException e) {
             throw new ClusterException("the seed is incomplete: " + StoredPassword.explain(layout.access(), e));
         }

@@ -4,7 +4,9 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.SpooledFile;
+import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
@@ -17,6 +19,7 @@ import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.TreePlanner;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -71,6 +74,17 @@ public final class FileImport implements AutoCloseable {
         check.accept(plan());
     }
 
+    /** Rejects a dump without values if it would empty an existing key. */
+    public void requireValues() throws EtcdException, InterruptedException, InvalidFileException {
+        BitSet rows = Differences.blankedRows(plan(), file.losses());
+        if (!rows.isEmpty()) {
+            throw new InvalidFileException(
+                    InvalidFileException.Fault.BLANKS_VALUES,
+                    rows.cardinality(),
+                    plan().puts().get(rows.nextSetBit(0)).target().bytes());
+        }
+    }
+
     private Plan plan() throws EtcdException, InterruptedException {
         if (planned.isEmpty()) {
             planned = Optional.of(new TreePlanner(keys, OperationLimits.defaults(), clock)
@@ -88,7 +102,8 @@ public final class FileImport implements AutoCloseable {
      * @return whether every planned key was written
      */
     public boolean apply(Consumer<KeyTally> applied, Consumer<TaskFailure> failed)
-            throws EtcdException, InterruptedException {
+            throws EtcdException, InterruptedException, InvalidFileException {
+        requireValues();
         TaskReport report = run(plan());
         applied.accept(report.applied());
         report.failures().forEach(failed);

@@ -2,6 +2,7 @@ package io.e3fx.launcher.transfer;
 
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.FailureText;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.task.Messages;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.text.MessageFormat;
@@ -18,6 +19,12 @@ public final class TransferTexts {
             .format(arguments);
 
     private TransferTexts() {}
+
+    /** Explains why a file was rejected. {@code documentsOption} is the command's option that selects documents. */
+    public static String describe(InvalidFileException failure, String documentsOption) {
+        boolean needsSelection = failure.fault() == InvalidFileException.Fault.DOCUMENTS;
+        return failure.describe(ENGLISH) + (needsSelection ? " For example, pass " + documentsOption + " 1,2." : "");
+    }
 
     /** Explains why a key was not imported. */
     public static String describe(TaskFailure failure) {

@@ -60,6 +60,16 @@ class ImportSafetyIT {
         assertThat(succeed("etcdctl", "lease", "timetolive", lease, "--keys")).doesNotContain("/app/leader");
     }
 
+    @Test
+    void dumpWithoutValuesCreatesKeysButNeverBlanksOne() throws IOException {
+        succeed("etcdctl", "put", "/app/a", "kept");
+        String dump = file("dump.json", succeed("etcdctl", "get", "/app/a", "--keys-only", "-w", "json"));
+        assertThat(run("import", dump, "--yes").err()).contains("nothing was imported", "would empty", "/app/a");
+        assertThat(succeed("etcdctl", "get", "/app/a")).contains("kept");
+        assertThat(succeed("import", dump, "--prefix=/new")).contains("Created 1 key", "--keys-only");
+        assertThat(succeed("import", dump, "--prefix=/new")).contains("1 unchanged");
+    }
+
     /** Values of just over half a page waste the most space. */
     @ParameterizedTest
     @Tag("long")

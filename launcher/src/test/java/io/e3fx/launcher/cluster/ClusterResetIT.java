@@ -12,7 +12,6 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
-import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
@@ -48,7 +47,7 @@ class ClusterResetIT {
             ClusterLayout layout = cluster.start(
                     ClusterSpec.ANY
                             .withSecurity(new Security(false, true))
-                            .withSeed(Optional.of(new SpooledFile(file, "", TreePath.SLASH, ListMode.KEYS))),
+                            .withSeed(Optional.of(new SpooledFile(file, "", TreePath.SLASH))),
                     NodeRuntime.find());
             OwnerLink owner = OwnerLink.find(new ClusterFiles(layout.folder())).orElseThrow();
             try (V3Client client =

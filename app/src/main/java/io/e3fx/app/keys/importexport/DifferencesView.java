@@ -10,6 +10,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.LossesView;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PagedList;
 import io.e3fx.app.ui.Subscriptions;

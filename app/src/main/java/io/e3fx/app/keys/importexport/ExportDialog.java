@@ -6,6 +6,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
+import io.e3fx.app.ui.LossesView;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
@@ -36,6 +38,7 @@ final class ExportDialog extends RequestDialog {
     private final PageHost host;
     private final String name;
     private final ComboBox<FileFormat> format;
+    private final CheckBox lists;
     private final PathField destination;
     private final Label summary = Nodes.label("", "dialog-sentence");
     private final LossesView losses;
@@ -53,6 +56,9 @@ final class ExportDialog extends RequestDialog {
         Controls ui = new Controls(texts, "export");
         format = ui.choice("format", List.of(FileFormat.values()));
         format.valueProperty().bindBidirectional(model.formatProperty());
+        lists = ui.checkBox("lists", true);
+        lists.selectedProperty().bindBidirectional(model.writesListsProperty());
+        format.valueProperty().subscribe(selected -> Nodes.show(lists, selected.supportsLists()));
         destination = new PathField("export-place", texts);
         prompt = new SavePrompt(() -> destination.getScene().getWindow(), texts, context.background());
         destination.addChooser("connect.choose", () -> prompt.choose(destination));
@@ -67,6 +73,7 @@ final class ExportDialog extends RequestDialog {
                         paths.size() == 1 ? paths.getFirst().toString() : texts.get("export.several", paths.size()),
                         "dialog-path"),
                 field(texts.get("export.format"), format),
+                lists,
                 ui.id("summary", summary),
                 losses,
                 ui.field("beginning", preview, "code-input"),
@@ -133,6 +140,7 @@ final class ExportDialog extends RequestDialog {
     private void show(State state) {
         action().setDisable(true);
         format.setDisable(state instanceof State.Writing);
+        lists.setDisable(state instanceof State.Writing);
         switch (state) {
             case State.Reading(int count, long total) -> {
                 losses.show(Losses.NONE);

@@ -8,6 +8,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.files.SaveTarget;
 import io.e3fx.keyspace.formats.Export;
 import io.e3fx.keyspace.formats.ExportAdapter;
+import io.e3fx.keyspace.formats.ExportLists;
 import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.Losses;
@@ -21,9 +22,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
 /**
@@ -71,6 +74,7 @@ public final class ExportViewModel implements AutoCloseable {
     private final Latest work;
     private final Background background;
     private final ObjectProperty<FileFormat> format = new SimpleObjectProperty<>(FileFormat.NESTED_JSON);
+    private final BooleanProperty writesLists = new SimpleBooleanProperty(true);
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Reading(0, 0));
     private Optional<ExportSource> source = Optional.empty();
     private Optional<Export> export = Optional.empty();
@@ -84,6 +88,7 @@ public final class ExportViewModel implements AutoCloseable {
         this.separator = separator;
         this.background = background;
         this.work = new Latest(background);
+        writesLists.subscribe((_, _) -> prepareExport());
         format.subscribe((_, now) -> {
             if (!export.map(Export::format).equals(Optional.of(now))) {
                 isFormatSelected = true;
@@ -95,6 +100,11 @@ public final class ExportViewModel implements AutoCloseable {
     /** The output format. Defaults to a format that can represent every key that was read. */
     public ObjectProperty<FileFormat> formatProperty() {
         return format;
+    }
+
+    /** Whether numbered keys become lists, in the formats that have them. */
+    public BooleanProperty writesListsProperty() {
+        return writesLists;
     }
 
     public ReadOnlyObjectProperty<State> stateProperty() {
@@ -131,9 +141,11 @@ public final class ExportViewModel implements AutoCloseable {
         Optional<FileFormat> wanted = isFormatSelected ? Optional.of(format.get()) : Optional.empty();
         dropExport();
         state.set(new State.Preparing());
+        boolean withLists = writesLists.get();
         run(() -> {
-            Export prepared = wanted.map(one -> ExportAdapter.adapt(all, one, separator))
+            Export adapted = wanted.map(one -> ExportAdapter.adapt(all, one, separator))
                     .orElseGet(() -> ExportAdapter.adaptKeepingAllKeys(all, separator));
+            Export prepared = withLists ? ExportLists.apply(adapted) : adapted;
             String preview = prepared.preview();
             return () -> {
                 export = Optional.of(prepared);

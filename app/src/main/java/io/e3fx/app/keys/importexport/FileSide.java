@@ -6,11 +6,11 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
+import io.e3fx.app.ui.ReadOptionsField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.KeyNaming;
-import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.tree.TreePlanner;
@@ -21,7 +21,6 @@ import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
@@ -31,7 +30,7 @@ final class FileSide implements ComparisonSide {
 
     private final PathField pathField;
     private final CheckBox setsTtls;
-    private final ComboBox<ListMode> lists;
+    private final ReadOptionsField options;
     private final KeyNaming naming;
     private final Texts texts;
 
@@ -39,8 +38,8 @@ final class FileSide implements ComparisonSide {
         this.naming = naming;
         this.texts = texts;
         setsTtls = new Controls(texts, "import").checkBox("ttls", false);
-        lists = new Controls(texts, "import").choice("lists", List.of(ListMode.values()));
         pathField = new PathField("import-file", texts);
+        options = new ReadOptionsField(pathField, texts);
         pathField.addChooser("connect.choose", () -> pathField.openFile(owner));
         pathField.addChooser("import.folder", () -> pathField.openFolder(owner));
     }
@@ -49,22 +48,24 @@ final class FileSide implements ComparisonSide {
     public List<Node> fields() {
         Label kinds = Nodes.paragraph(texts.get("import.kinds"), "remark");
         VBox field = RequestDialog.field(texts.get("import.file"), pathField);
-        field.getChildren().addAll(kinds, lists, setsTtls);
+        field.getChildren().addAll(kinds, options, setsTtls);
         return List.of(field);
     }
 
     @Override
     public void onChange(Runnable action) {
         pathField.textField().textProperty().subscribe((_, _) -> action.run());
-        lists.valueProperty().subscribe((_, _) -> action.run());
+        options.onChange(action);
         setsTtls.selectedProperty().subscribe((_, _) -> action.run());
     }
 
     @Override
     public Optional<Callable<Differences>> comparisonTask(TreePlanner planner, String directory, Scope scope) {
         Plan.Kind kind = setsTtls.isSelected() ? Plan.Kind.IMPORT : Plan.Kind.FROM_FILE;
-        ListMode mode = lists.getValue();
-        return pathField.path().map(file -> () -> planner.compareFile(file, mode, naming, directory, kind, scope));
+        ReadOptionsField.Input input = options.input();
+        return pathField
+                .path()
+                .map(file -> () -> planner.compareFile(file, input.parse(), naming, directory, kind, scope));
     }
 
     /** For the root, suggests what its export strips: the separator if every key starts with it, or else nothing. */

@@ -131,7 +131,7 @@ final class DumpEntry {
     }
 
     private void ignore(String field) {
-        if (ignoredFields.size() < Losses.MAX_NAMES) {
+        if (ignoredFields.size() < FileLimits.MAX_IGNORED_FIELDS) {
             ignoredFields.add(field);
         }
     }

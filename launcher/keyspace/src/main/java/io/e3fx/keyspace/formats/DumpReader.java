@@ -24,6 +24,7 @@ final class DumpReader {
     private boolean isConsul;
     private boolean hasEntry;
     private boolean hasValue;
+    private boolean lacksValues;
     private int rangeCount;
     private boolean hasMore;
 
@@ -41,6 +42,12 @@ final class DumpReader {
         DumpReader reader = new DumpReader(shape, entries);
         JsonReader.parse(text, in -> reader.visit(in, reader::inspect));
         boolean areKeysEncoded = reader.areKeysEncoded();
+        if (reader.lacksValues) {
+            if (!areKeysEncoded && !reader.isFromStore()) {
+                throw new InvalidFileException(Fault.KEYS_ONLY);
+            }
+            entries.addLoss(Loss.KEYS_ONLY, "");
+        }
         boolean areValuesEncoded = reader.areValuesEncoded(areKeysEncoded);
         JsonReader.parse(text, in -> reader.visit(in, entry -> reader.add(entry, areKeysEncoded, areValuesEncoded)));
         entries.endDump(reader.rangeCount, reader.hasMore);
@@ -56,7 +63,7 @@ final class DumpReader {
                 visitEnvelope(in, visitor);
             }
         }
-        requireValues();
+        endPage();
     }
 
     private void visitEnvelope(JsonParser in, Visitor visitor) throws InvalidFileException {
@@ -77,8 +84,10 @@ final class DumpReader {
         }
         // Of several pages, the first one counts the whole range.
         rangeCount = Math.max(rangeCount, count);
-        hasEntry |= count > 0;
-        requireValues();
+        if (count > 0 && !hasEntry) {
+            throw new InvalidFileException(Fault.KEYS_ONLY);
+        }
+        endPage();
     }
 
     private void visitArray(JsonParser in, Visitor visitor) throws InvalidFileException {
@@ -96,11 +105,9 @@ final class DumpReader {
         visitor.visit(entry);
     }
 
-    /** etcd omits an empty value, so only the lack of all values shows that they were not requested. */
-    private void requireValues() throws InvalidFileException {
-        if (hasEntry && !hasValue) {
-            throw new InvalidFileException(Fault.KEYS_ONLY);
-        }
+    /** etcd omits an empty value, so only the lack of all values suggests that they were not requested. */
+    private void endPage() throws InvalidFileException {
+        lacksValues |= hasEntry && !hasValue;
         hasEntry = false;
         hasValue = false;
     }
@@ -161,7 +168,7 @@ final class DumpReader {
 
     private void add(DumpEntry entry, boolean areKeysEncoded, boolean areValuesEncoded) throws InvalidFileException {
         for (String field : entry.ignoredFields) {
-            if (ignoredFields.size() < Losses.MAX_NAMES && ignoredFields.add(field)) {
+            if (ignoredFields.size() < FileLimits.MAX_IGNORED_FIELDS && ignoredFields.add(field)) {
                 entries.skip(Loss.FIELD, field);
             }
         }

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Collects the entries that are parsed from an import file. Confined to one thread. */
-final class EntryCollector {
+final class EntryCollector implements EntrySink {
 
     private final Optional<Spool<FileEntry>> spool;
-    private final ListMode lists;
+    private final ReadOptions options;
     private final List<FileEntry> entries = new ArrayList<>();
     private final Set<Bytes> names = new HashSet<>();
-    private final Losses.Collector losses = new Losses.Collector();
+    private final Losses.Collector losses = Losses.Collector.ofImport(Losses.NONE);
     private final List<Bytes> listEnds = new ArrayList<>();
     private Naming naming = Naming.RELATIVE;
     private int count;
@@ -31,13 +31,13 @@ final class EntryCollector {
      * Creates a collector that writes entries to the spool, if one is given. Otherwise it keeps them in memory, rejects
      * duplicate names and enforces {@code FileLimits}.
      */
-    EntryCollector(Optional<Spool<FileEntry>> spool, ListMode lists) {
+    EntryCollector(Optional<Spool<FileEntry>> spool, ReadOptions options) {
         this.spool = spool;
-        this.lists = lists;
+        this.options = options;
     }
 
-    ListMode lists() {
-        return lists;
+    ReadOptions options() {
+        return options;
     }
 
     /** Notes the length of a file that entries come from. Spooled entries may be larger in proportion to it. */
@@ -50,8 +50,8 @@ final class EntryCollector {
         return spool.isEmpty();
     }
 
-    /** Adds an entry that starts on the given line. The line is 0 for an entry that was read from a folder. */
-    void add(FileEntry entry, int line) throws InvalidFileException {
+    @Override
+    public void add(FileEntry entry, int line) throws InvalidFileException {
         long size = (long) entry.name().size() + entry.value().size();
         FileLimits.requireEntry(size, line);
         charge(size);
@@ -86,21 +86,23 @@ final class EntryCollector {
         }
     }
 
-    /** Notes the name that one more item of a list would have. */
-    void endList(String nextName) throws InvalidFileException {
+    @Override
+    public void endList(String nextName) throws InvalidFileException {
         charge(nextName.length());
         if (listEnds.size() < FileLimits.MAX_KEYS) {
             listEnds.add(Bytes.of(nextName));
         }
     }
 
-    /** Reports content that yields no entry. Its name counts against the limit, because building it took time. */
-    void skip(Loss loss, String name) throws InvalidFileException {
+    /** The name counts against the limit, because building it took time. */
+    @Override
+    public void skip(Loss loss, String name) throws InvalidFileException {
         charge(name.length());
         addLoss(loss, name);
     }
 
-    private void charge(long bytes) throws InvalidFileException {
+    /** Counts bytes against the limit for the whole file. */
+    void charge(long bytes) throws InvalidFileException {
         totalBytes += bytes;
         if (totalBytes > maxTotalBytes) {
             throw new InvalidFileException(Fault.TOTAL_TOO_LARGE, maxTotalBytes >> 20);
@@ -126,7 +128,7 @@ final class EntryCollector {
 
     /** The result, without the entries that went to the spool. */
     FileContents contents() {
-        Losses.Collector all = new Losses.Collector(losses.losses());
+        Losses.Collector all = Losses.Collector.ofImport(losses.losses());
         encodedName.ifPresent(name -> all.add(Loss.BASE64, name.text()));
         return new FileContents(entries, naming, all.losses(), listEnds);
     }

@@ -18,6 +18,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import tools.jackson.core.exc.JacksonIOException;
 
@@ -84,7 +85,7 @@ public record Export(FileFormat format, char separator, Spool<FileEntry> entries
         }
         Path temporary = Files.createTempDirectory(target.getParent(), ".export");
         try {
-            for (FileEntry entry : until(Thread.currentThread()::isInterrupted, progress)) {
+            for (FileEntry entry : until(Thread.currentThread()::isInterrupted, progress, Spool.Item::entry)) {
                 Path file = temporary.resolve(entry.name().text().replace(separator, '/'));
                 Folders.writePrivate(file, entry.value().toArray());
             }
@@ -100,12 +101,13 @@ public record Export(FileFormat format, char separator, Spool<FileEntry> entries
 
     /** Writes the file's text, or the file names for a folder. Stops early once {@code shouldStop} returns true. */
     void write(Writer out, BooleanSupplier shouldStop, IntConsumer progress) throws IOException {
-        Iterable<FileEntry> some = until(shouldStop, progress);
+        Iterable<FileEntry> some = until(shouldStop, progress, Spool.Item::entry);
+        Iterable<Spool.Item<FileEntry>> nested = until(shouldStop, progress, item -> item);
         switch (format) {
-            case NESTED_JSON -> JsonFile.writeNested(some, separator, out);
+            case NESTED_JSON -> JsonFile.writeNested(nested, separator, out);
             case FLAT_JSON -> JsonFile.writeFlat(some, out);
             case ETCDCTL -> JsonFile.writeEtcdctl(some, out);
-            case YAML -> YamlFile.write(some, separator, out);
+            case YAML -> YamlFile.write(nested, separator, out);
             case ENV -> EnvFile.write(some, out);
             case PROPERTIES -> PropertiesFile.write(some, out);
             case CSV -> CsvFile.write(some, out);
@@ -117,7 +119,8 @@ public record Export(FileFormat format, char separator, Spool<FileEntry> entries
         }
     }
 
-    private Iterable<FileEntry> until(BooleanSupplier shouldStop, IntConsumer progress) {
+    private <T> Iterable<T> until(
+            BooleanSupplier shouldStop, IntConsumer progress, Function<Spool.Item<FileEntry>, T> part) {
         return () -> new Iterator<>() {
             private final Iterator<Spool.Item<FileEntry>> items = entries.iterator();
             private int count;
@@ -128,9 +131,9 @@ public record Export(FileFormat format, char separator, Spool<FileEntry> entries
             }
 
             @Override
-            public FileEntry next() {
+            public T next() {
                 progress.accept(++count);
-                return items.next().entry();
+                return part.apply(items.next());
             }
         };
     }

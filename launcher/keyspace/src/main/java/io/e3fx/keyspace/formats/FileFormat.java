@@ -55,6 +55,10 @@ public enum FileFormat {
         return this == CSV;
     }
 
+    public boolean supportsLists() {
+        return this == NESTED_JSON || this == YAML;
+    }
+
     boolean supportsBinary() {
         return this == YAML || this == CSV || this == ETCDCTL || this == FOLDER;
     }

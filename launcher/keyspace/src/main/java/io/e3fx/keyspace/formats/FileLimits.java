@@ -43,6 +43,9 @@ public final class FileLimits {
     /** The maximum number of cells in a CSV row, as in Excel. */
     static final int MAX_COLUMNS = 16_384;
 
+    /** The maximum number of unknown fields of a dump that are reported. */
+    static final int MAX_IGNORED_FIELDS = 1_000;
+
     /** The maximum number of YAML nodes that are held in memory for aliases. */
     static final int MAX_ANCHORED_NODES = 200_000;
 

@@ -57,8 +57,10 @@ public final class InvalidFileException extends Exception {
         ETCDCTL_OUTPUT,
         /** The file is a DBX export of an unknown version. Message argument: the version. */
         DBX_VERSION,
-        /** A dump has no values. */
+        /** A dump has only a count, or its entries lack values although no store has omitted them. */
         KEYS_ONLY,
+        /** A dump without values would empty existing keys. Message arguments: their number and the first one. */
+        BLANKS_VALUES,
         /** A dump's keys may or may not be base64. Message argument: the line number. */
         UNCLEAR_KEYS,
         /** A dump's values may or may not be base64. Message argument: the line number. */
@@ -94,8 +96,12 @@ public final class InvalidFileException extends Exception {
         BASE64,
         /** A Unicode escape is malformed. Message argument: the line number. */
         ESCAPE,
-        /** The file has more than one YAML document. Message argument: the line on which the second one starts. */
+        /** Two YAML documents disagree. Message arguments: the name, the number and line of each, and where all start. */
         DOCUMENTS,
+        /** A selected document does not exist. Message arguments: its number, and the number of documents. */
+        NO_DOCUMENT,
+        /** The selection of documents is not a list of numbers. Message argument: the text. */
+        DOCUMENT_NUMBERS,
         /** A YAML mapping contains an alias of itself. Message argument: the line number. */
         RECURSIVE,
         /** A YAML merge key has a value that is not a mapping. Message argument: the line number. */

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.io.Writer;
 import java.util.function.Consumer;
@@ -22,7 +23,7 @@ final class JsonFile {
 
     private JsonFile() {}
 
-    static void writeNested(Iterable<FileEntry> entries, char separator, Writer text) {
+    static void writeNested(Iterable<Spool.Item<FileEntry>> entries, char separator, Writer text) {
         writeObject(text, out -> new Nested(out).write(entries, separator));
     }
 
@@ -72,18 +73,23 @@ final class JsonFile {
 
     private record Nested(JsonGenerator out) implements NestedWriter {
         @Override
-        public void startDirectory(String name) {
-            out.writeObjectPropertyStart(name);
+        public void name(String name) {
+            out.writeName(name);
         }
 
         @Override
-        public void key(String name, Bytes value) {
-            out.writeStringProperty(name, value.text());
+        public void value(Bytes value) {
+            out.writeString(value.text());
         }
 
         @Override
-        public void endDirectory() {
-            out.writeEndObject();
+        public void start(boolean isList) {
+            var _ = isList ? out.writeStartArray() : out.writeStartObject();
+        }
+
+        @Override
+        public void end(boolean isList) {
+            var _ = isList ? out.writeEndArray() : out.writeEndObject();
         }
     }
 

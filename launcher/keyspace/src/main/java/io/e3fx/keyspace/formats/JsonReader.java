@@ -10,11 +10,14 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /** Reads keys from a flat or nested JSON object, or from a dump. Numbers and booleans keep their text. Stateless. */
 final class JsonReader {
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
+            // .NET allows both in its settings files.
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
             // The table of names would keep the file's keys in memory.
             .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -39,7 +42,7 @@ final class JsonReader {
         switch (shape) {
             case KEYS -> {
                 entries.beginFlat();
-                parse(text, in -> readKeys(in, new NestedKeys(separator, entries)));
+                parse(text, in -> readKeys(in, new NestedKeys(separator, entries, entries)));
             }
             case EXPORT, RANGE, DBX, ENTRIES -> DumpReader.read(text, shape, entries);
             case V2_RESPONSE -> throw new InvalidFileException(Fault.V2_RESPONSE);

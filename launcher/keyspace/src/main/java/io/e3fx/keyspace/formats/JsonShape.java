@@ -11,8 +11,9 @@ import tools.jackson.core.JsonToken;
 /**
  * The kind of a JSON file, detected from its whole structure.
  *
- * <p>e3fx's nested and flat exports are one indented object that contains only objects and strings. The other kinds
- * also contain an array, a number or a boolean, or have an object per line, which sets them apart. The JSON gateway
+ * <p>e3fx's nested and flat exports are one indented object that contains only objects, strings and the lists that
+ * {@link ExportLists} allows. The other kinds contain an array of entries,
+ * a number or a boolean, or have an object per line, which sets them apart. The JSON gateway
  * quotes numbers, so its response without keys and a single one of its entries are recognized by their fields.
  */
 enum JsonShape {
@@ -29,6 +30,8 @@ enum JsonShape {
     V2_RESPONSE,
     /** A scalar, or an array that matches none of the other shapes. */
     OTHER;
+
+    static final String DBX_FORMAT = "dbx-etcd-bundle";
 
     private static final int MAX_DEPTH = 3;
 
@@ -149,7 +152,7 @@ enum JsonShape {
                         default -> ":literal";
                     });
             key = path.equalsIgnoreCase("/key") && token == JsonToken.VALUE_STRING ? in.getString() : key;
-            isDbx |= path.equals("/format") && in.getString().equals("dbx-etcd-bundle");
+            isDbx |= path.equals("/format") && in.getString().equals(DBX_FORMAT);
             if (!token.isStructStart() || depth == MAX_DEPTH) {
                 in.skipChildren();
                 return;

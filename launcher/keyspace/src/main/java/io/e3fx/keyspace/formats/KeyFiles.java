@@ -27,18 +27,21 @@ public final class KeyFiles {
     /** Matches the response header with which etcdctl's {@code fields} and {@code protobuf} formats start. */
     private static final Pattern ETCDCTL_OUTPUT = Pattern.compile("\"ClusterID\" : \\w|\\n[\\x04-\\x3F]\\x08");
 
+    /** Matches a comment, or an array of objects. */
+    private static final Pattern JSON_START = Pattern.compile("\\s*(/[/*]|\\[\\s*[{\\]/])");
+
     private static final int DIRECTORY_OVERHEAD_BYTES = 200;
 
     private KeyFiles() {}
 
     /** Reads a file, or all files in a folder. The items of a list become keys. */
     public static FileContents read(Path path, char separator) throws InvalidFileException {
-        return read(path, separator, ListMode.KEYS);
+        return read(path, separator, ReadOptions.DEFAULT);
     }
 
     /** Reads a file, or all files in a folder. */
-    public static FileContents read(Path path, char separator, ListMode lists) throws InvalidFileException {
-        EntryCollector entries = new EntryCollector(Optional.empty(), lists);
+    public static FileContents read(Path path, char separator, ReadOptions options) throws InvalidFileException {
+        EntryCollector entries = new EntryCollector(Optional.empty(), options);
         read(path, separator, entries);
         FileContents contents = entries.contents();
         requireBoundedDirectories(contents.entries(), separator);
@@ -60,6 +63,7 @@ public final class KeyFiles {
 
     static void read(Path path, char separator, EntryCollector entries) throws InvalidFileException {
         if (Files.isDirectory(path)) {
+            entries.options().requireDocuments(1);
             readFolder(path, "", separator, entries);
         } else if (entries.isBounded() || !Files.isRegularFile(path)) {
             // Read the whole file into memory, which enforces the size limit. A pipe needs this too, because it can be
@@ -72,7 +76,7 @@ public final class KeyFiles {
     }
 
     public static FileContents read(String fileName, byte[] bytes, char separator) throws InvalidFileException {
-        EntryCollector entries = new EntryCollector(Optional.empty(), ListMode.KEYS);
+        EntryCollector entries = new EntryCollector(Optional.empty(), ReadOptions.DEFAULT);
         read(Path.of(fileName), () -> new ByteArrayInputStream(bytes), separator, entries);
         return entries.contents();
     }
@@ -104,7 +108,7 @@ public final class KeyFiles {
             TextFile.Source source = () -> copy.readFrom(0);
             rejectEtcdctlOutput(source);
             TextFile text = new TextFile(source);
-            if (format.isEmpty() && !text.startsWith('{') && !startsWithArrayOfObjects(text)) {
+            if (format.isEmpty() && !startsLikeJson(text)) {
                 throw new InvalidFileException(Fault.UNKNOWN_INPUT);
             }
             parse(text, format.orElse(FileFormat.NESTED_JSON), separator, entries);
@@ -116,6 +120,9 @@ public final class KeyFiles {
     private static void parse(TextFile text, FileFormat format, char separator, EntryCollector entries)
             throws IOException, InvalidFileException {
         entries.beginFile(text.length());
+        if (format != FileFormat.YAML) {
+            entries.options().requireDocuments(1);
+        }
         switch (format) {
             case YAML -> YamlReader.read(checked(text, entries), separator, entries);
             case PROPERTIES -> PropertiesFile.read(text, entries);
@@ -143,7 +150,7 @@ public final class KeyFiles {
     private static FileFormat format(String fileName, TextFile text) throws IOException, InvalidFileException {
         String name = fileName.toLowerCase(Locale.ROOT);
         Optional<FileFormat> named = FileFormat.ofName(name);
-        if (named.isPresent() || text.startsWith('{') || startsWithArrayOfObjects(text)) {
+        if (named.isPresent() || startsLikeJson(text)) {
             return named.orElse(FileFormat.NESTED_JSON);
         }
         // Accept a .txt file that has a CSV header, because spreadsheets save UTF-16 tables with that extension.
@@ -153,10 +160,11 @@ public final class KeyFiles {
         throw new InvalidFileException(Fault.UNKNOWN, fileName);
     }
 
-    private static boolean startsWithArrayOfObjects(TextFile text) throws IOException {
+    private static boolean startsLikeJson(TextFile text) throws IOException {
         try (BufferedReader in = text.open()) {
             CharBuffer start = CharBuffer.allocate(100);
-            return in.read(start) > 0 && start.flip().toString().matches("(?s)\\s*\\[\\s*[{\\]].*");
+            return text.startsWith('{')
+                    || (in.read(start) > 0 && JSON_START.matcher(start.flip()).lookingAt());
         }
     }
 

@@ -79,8 +79,10 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
         List<TreePath> skipped = new ArrayList<>();
         for (Loss loss : List.of(Loss.NO_VALUE, Loss.LIST)) {
             List<String> names = losses.names().getOrDefault(loss, List.of());
-            names.forEach(name -> skipped.add(TreePath.of(placement.key(Bytes.of(name)), separator)));
-            if (names.size() < losses.count(loss)) {
+            names.stream()
+                    .limit(Losses.MAX_NAMES)
+                    .forEach(name -> skipped.add(TreePath.of(placement.key(Bytes.of(name)), separator)));
+            if (losses.count(loss) > Losses.MAX_NAMES) {
                 skipped.add(top);
             }
         }

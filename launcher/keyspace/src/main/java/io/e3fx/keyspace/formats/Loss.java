@@ -27,6 +27,18 @@ public enum Loss {
     LIST,
     /** A list in the file yields no key, because it has no items. */
     EMPTY_LIST,
+    /** An empty mapping becomes a key with an empty value. */
+    EMPTY_MAPPING,
+    /** All YAML documents are imported. The only name of this loss lists the lines on which they start. */
+    MERGED,
+    /** A YAML document is not selected. The name of this loss is its number. */
+    DOCUMENT,
+    /** A value or a list is skipped, because another selected document overrides it. */
+    OVERRIDDEN,
+    /** A dump, or a page of it, has no values. They may be empty, or may not have been requested. */
+    KEYS_ONLY,
+    /** Numbered keys are exported as a mapping, because an import would reject the list. */
+    LIST_AS_MAPPING,
     /** A YAML value is imported without its application-specific tag. */
     TAG,
     /** A column of a table is ignored. */

@@ -6,17 +6,35 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The data lost in an import or export. Immutable.
  *
- * @param names for each kind of loss that occurs, the first {@link #MAX_NAMES} affected keys
+ * @param names for each kind of loss that occurs, the first {@link #MAX_NAMES} affected keys, or all entries that an
+ *     import skips
  * @param counts for each kind of loss that occurs, the number of affected keys
  */
 public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
 
     public static final int MAX_NAMES = 10;
     private static final int MAX_SHOWN = 3;
+
+    /** The memory for the names of skipped entries, which is enough for about 100,000. */
+    static final int MAX_SKIPPED_BYTES = 12 << 20;
+
+    private static final int NAME_OVERHEAD_BYTES = 60;
+    private static final Set<Loss> SKIPPED = Set.of(
+            Loss.EMPTY_DIRECTORY,
+            Loss.NO_VALUE,
+            Loss.LIST,
+            Loss.EMPTY_LIST,
+            Loss.DOCUMENT,
+            Loss.OVERRIDDEN,
+            Loss.COLUMN,
+            Loss.ABOVE_HEADER,
+            Loss.FIELD,
+            Loss.METADATA);
 
     public static final Losses NONE = new Losses(Map.of(), Map.of());
 
@@ -32,21 +50,47 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
     }
 
     public Losses plus(Losses others) {
-        Collector all = new Collector(this);
+        Collector all = Collector.ofImport(this);
         all.addAll(others);
         return all.losses();
     }
 
     /** Returns one sentence for each kind of loss. */
     public List<String> describe(Messages texts) {
-        return names.entrySet().stream()
-                .map(loss -> {
-                    List<String> keys = loss.getValue();
-                    String some = String.join(", ", keys.subList(0, Math.min(MAX_SHOWN, keys.size())))
-                            + (keys.size() > MAX_SHOWN ? ", \u2026" : "");
-                    return texts.get("loss." + loss.getKey(), count(loss.getKey()), some);
-                })
-                .toList();
+        return names.keySet().stream().map(loss -> describe(loss, texts)).toList();
+    }
+
+    /** Returns a sentence with a few examples. */
+    public String describe(Loss loss, Messages texts) {
+        List<String> keys = names.getOrDefault(loss, List.of());
+        String some = String.join(", ", keys.subList(0, Math.min(MAX_SHOWN, keys.size())))
+                + (keys.size() > MAX_SHOWN ? ", \u2026" : "");
+        return texts.get("loss." + loss, count(loss), some);
+    }
+
+    /** Returns one sentence for each kind of loss, and names every skipped entry in it. */
+    public List<String> describeFully(Messages texts) {
+        List<String> sentences = new ArrayList<>();
+        for (Loss loss : names.keySet()) {
+            List<String> all = fullList(loss, texts);
+            sentences.add(
+                    all.isEmpty()
+                            ? describe(loss, texts)
+                            : texts.get("loss." + loss, count(loss), String.join(", ", all)));
+        }
+        return sentences;
+    }
+
+    /** Returns the skipped entries of a kind; empty if its sentence names them all. Past the limit, a count follows. */
+    public List<String> fullList(Loss loss, Messages texts) {
+        if (!SKIPPED.contains(loss) || count(loss) <= MAX_SHOWN) {
+            return List.of();
+        }
+        List<String> all = new ArrayList<>(names.getOrDefault(loss, List.of()));
+        if (all.size() < count(loss)) {
+            all.add(texts.get("loss.more", count(loss) - all.size()));
+        }
+        return all;
     }
 
     /** Gathers losses. Confined to one thread. */
@@ -54,10 +98,20 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
         private final Map<Loss, List<String>> names = new EnumMap<>(Loss.class);
         private final Map<Loss, Integer> counts = new EnumMap<>(Loss.class);
 
+        private long spareBytes;
+
         public Collector() {}
 
         Collector(Losses initial) {
             addAll(initial);
+        }
+
+        /** Returns a collector that keeps the names of all skipped entries. */
+        static Collector ofImport(Losses initial) {
+            Collector all = new Collector();
+            all.spareBytes = MAX_SKIPPED_BYTES;
+            all.addAll(initial);
+            return all;
         }
 
         public void add(Loss loss, String name) {
@@ -70,7 +124,14 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
 
         void add(Loss loss, List<String> keys, int count) {
             List<String> kept = names.computeIfAbsent(loss, _ -> new ArrayList<>());
-            kept.addAll(keys.subList(0, Math.min(keys.size(), MAX_NAMES - kept.size())));
+            for (String key : keys) {
+                if (kept.size() < MAX_NAMES) {
+                    kept.add(key);
+                } else if (spareBytes > 0 && SKIPPED.contains(loss)) {
+                    spareBytes -= NAME_OVERHEAD_BYTES + key.length();
+                    kept.add(key);
+                }
+            }
             counts.merge(loss, count, Integer::sum);
         }
 

@@ -30,6 +30,8 @@ final class NestedKeys {
 
     private final char separator;
     private final EntryCollector entries;
+    private final EntrySink sink;
+    private final ListMode lists;
     private final Deque<Level> levels = new ArrayDeque<>();
     private final StringBuilder path = new StringBuilder();
     private final StringWriter json = new StringWriter();
@@ -60,9 +62,11 @@ final class NestedKeys {
         }
     }
 
-    NestedKeys(char separator, EntryCollector entries) {
+    NestedKeys(char separator, EntryCollector entries, EntrySink sink) {
         this.separator = separator;
         this.entries = entries;
+        this.sink = sink;
+        lists = entries.options().lists();
     }
 
     /** Names the next value of the current mapping. */
@@ -82,7 +86,7 @@ final class NestedKeys {
             entries.beginDirectory(name);
         }
         levels.push(new Level(isList, path.length()));
-        if (isList && listDepth++ == 0 && entries.lists() == ListMode.JSON) {
+        if (isList && listDepth++ == 0 && lists == ListMode.JSON) {
             json.getBuffer().setLength(0);
             out = FACTORY.createGenerator(ObjectWriteContext.empty(), json);
         }
@@ -98,10 +102,10 @@ final class NestedKeys {
         if (out != null) {
             var _ = level.isList ? out.writeEndArray() : out.writeEndObject();
         } else if (level.size == 0 && !levels.isEmpty() && isFlattening()) {
-            entries.skip(level.isList ? Loss.EMPTY_LIST : Loss.EMPTY_DIRECTORY, path.toString());
+            addEmpty(level);
         }
-        if (level.isList && entries.lists() == ListMode.KEYS) {
-            entries.endList(path.toString() + separator + level.size);
+        if (level.isList && lists == ListMode.KEYS) {
+            sink.endList(path.toString() + separator + level.size);
         }
         if (!level.isList || --listDepth > 0) {
             return;
@@ -109,10 +113,29 @@ final class NestedKeys {
         if (out != null) {
             out.close();
             out = null;
-            entries.add(new FileEntry(path.toString(), json.toString()), line);
-        } else if (entries.lists() == ListMode.SKIP) {
-            entries.skip(Loss.LIST, path.toString());
+            sink.add(new FileEntry(path.toString(), json.toString()), line);
+        } else if (lists == ListMode.SKIP) {
+            sink.skip(Loss.LIST, path.toString());
         }
+    }
+
+    /** An empty mapping can enable a feature. Traefik reads an empty value as {@code tls: {}}, but the text "{}" as off. */
+    private void addEmpty(Level level) throws InvalidFileException {
+        if (level.isList) {
+            sink.skip(Loss.EMPTY_LIST, path.toString());
+        } else if (entries.options().hasDirectories()) {
+            sink.skip(Loss.EMPTY_DIRECTORY, path.toString());
+        } else {
+            addKey(Bytes.EMPTY);
+            report(Loss.EMPTY_MAPPING);
+        }
+    }
+
+    private void addKey(Bytes value) throws InvalidFileException {
+        if (listDepth > 0 && ++listKeyCount > FileLimits.MAX_LIST_KEYS) {
+            throw new InvalidFileException(Fault.LONG_LISTS, FileLimits.MAX_LIST_KEYS);
+        }
+        sink.add(new FileEntry(Bytes.of(path.toString()), value), line);
     }
 
     void scalar(Scalar kind, String text, int startLine) throws InvalidFileException {
@@ -126,25 +149,21 @@ final class NestedKeys {
                 case NULL -> out.writeNull();
             };
         } else if (isFlattening() && kind == Scalar.NULL) {
-            entries.skip(Loss.NO_VALUE, path.toString());
+            sink.skip(Loss.NO_VALUE, path.toString());
         } else if (isFlattening()) {
-            if (listDepth > 0 && ++listKeyCount > FileLimits.MAX_LIST_KEYS) {
-                throw new InvalidFileException(Fault.LONG_LISTS, FileLimits.MAX_LIST_KEYS);
-            }
-            Bytes value = kind == Scalar.BINARY ? JsonFile.base64(text, line) : Bytes.of(text);
-            entries.add(new FileEntry(Bytes.of(path.toString()), value), line);
+            addKey(kind == Scalar.BINARY ? JsonFile.base64(text, line) : Bytes.of(text));
         }
     }
 
     /** Reports a loss in the value that has just started, or in the list that is stored in its place. */
     void report(Loss loss) throws InvalidFileException {
         if (isFlattening() || out != null) {
-            entries.skip(loss, path.toString());
+            sink.skip(loss, path.toString());
         }
     }
 
     private boolean isFlattening() {
-        return listDepth == 0 || entries.lists() == ListMode.KEYS;
+        return listDepth == 0 || lists == ListMode.KEYS;
     }
 
     /** Moves the path to the next value of the current level. */
@@ -159,17 +178,23 @@ final class NestedKeys {
             path.setLength(parent.pathLength);
             (levels.size() == 1 ? path : path.append(separator)).append(name);
         }
+        if (listDepth == 0) {
+            sink.beginSetting(path, line);
+        }
         FileLimits.requireEntry(
                 path.length() + (out == null ? 0 : json.getBuffer().length()), line);
+    }
+
+    static boolean isAbsoluteKey(String text) {
+        return text.startsWith("/") || Base64Evidence.isEncodedPath(Bytes.of(text));
     }
 
     private void observe(Level mapping, Scalar kind, String text) {
         DumpEntry.Field field = DumpEntry.Field.of(name);
         mapping.hasKey |= field == DumpEntry.Field.KEY;
-        mapping.hasAbsoluteKey |=
-                field == DumpEntry.Field.KEY && (text.startsWith("/") || Base64Evidence.isEncodedPath(Bytes.of(text)));
+        mapping.hasAbsoluteKey |= field == DumpEntry.Field.KEY && isAbsoluteKey(text);
         mapping.hasValue |= field == DumpEntry.Field.VALUE;
-        // An export of keys that have these names holds neither lists nor numbers.
+        // An export of keys that have these names has no numbers, and does not put them in lists.
         mapping.hasRevision |= field == DumpEntry.Field.REVISION && (listDepth > 0 || kind == Scalar.LITERAL);
     }
 

@@ -1,17 +1,24 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.disk.Spool;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes key paths as nested directories. */
+/** Writes key paths as nested mappings and lists. */
 interface NestedWriter {
 
-    void startDirectory(String name);
+    /** An open mapping or list. */
+    record Level(String name, boolean isList) {}
 
-    void key(String name, Bytes value);
+    /** Names the next value of a mapping. */
+    void name(String name);
 
-    void endDirectory();
+    void value(Bytes value);
+
+    void start(boolean isList);
+
+    void end(boolean isList);
 
     /** Splits a name into levels. Leading separators belong to the first level, so that its name is not empty. */
     static String[] split(String name, char separator) {
@@ -35,25 +42,30 @@ interface NestedWriter {
     }
 
     /** Writes the entries. No key may also be a directory, and the entries of each directory must be adjacent. */
-    default void write(Iterable<FileEntry> entries, char separator) {
-        List<String> open = new ArrayList<>();
-        for (FileEntry entry : entries) {
+    default void write(Iterable<Spool.Item<FileEntry>> entries, char separator) {
+        List<Level> open = new ArrayList<>();
+        for (Spool.Item<FileEntry> item : entries) {
+            FileEntry entry = item.entry();
             String[] names = split(entry.name().text(), separator);
             int shared = 0;
             while (shared < Math.min(open.size(), names.length - 1)
-                    && open.get(shared).equals(names[shared])) {
+                    && open.get(shared).name().equals(names[shared])) {
                 shared++;
             }
             while (open.size() > shared) {
-                open.removeLast();
-                endDirectory();
+                end(open.removeLast().isList());
             }
-            for (int depth = shared; depth < names.length - 1; depth++) {
-                open.add(names[depth]);
-                startDirectory(names[depth]);
+            for (int depth = shared; depth < names.length; depth++) {
+                if (open.isEmpty() || !open.getLast().isList()) {
+                    name(names[depth]);
+                }
+                if (depth < names.length - 1) {
+                    open.add(new Level(names[depth], ExportLists.isList(item, depth)));
+                    start(open.getLast().isList());
+                }
             }
-            key(names[names.length - 1], entry.value());
+            value(entry.value());
         }
-        open.forEach(_ -> endDirectory());
+        open.reversed().forEach(level -> end(level.isList()));
     }
 }

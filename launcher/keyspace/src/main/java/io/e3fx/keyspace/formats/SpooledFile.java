@@ -46,27 +46,28 @@ public final class SpooledFile implements AutoCloseable {
 
     /** Reads a file or a folder, and places its keys in the directory that the user typed. Blocks. */
     public SpooledFile(Path path, String directory, char separator) throws InvalidFileException {
-        this(path, directory, separator, ListMode.KEYS);
+        this(path, directory, separator, ReadOptions.DEFAULT);
     }
 
-    /** Reads a file or a folder, with a choice of what its lists become. Blocks. */
-    public SpooledFile(Path path, String directory, char separator, ListMode lists) throws InvalidFileException {
-        this(path.toString(), found -> read(path, separator, found), directory, separator, lists);
+    /** Reads a file or a folder, with a choice of its documents and of what its lists become. Blocks. */
+    public SpooledFile(Path path, String directory, char separator, ReadOptions options) throws InvalidFileException {
+        this(path.toString(), found -> read(path, separator, found), directory, separator, options);
     }
 
     /** Reads standard input to its end. Without a format, it must be JSON. Blocks. */
-    public SpooledFile(InputStream in, Optional<FileFormat> format, String directory, char separator, ListMode lists)
+    public SpooledFile(
+            InputStream in, Optional<FileFormat> format, String directory, char separator, ReadOptions options)
             throws InvalidFileException {
-        this("standard input", found -> KeyFiles.read(in, format, separator, found), directory, separator, lists);
+        this("standard input", found -> KeyFiles.read(in, format, separator, found), directory, separator, options);
     }
 
-    private SpooledFile(String name, Source source, String directory, char separator, ListMode lists)
+    private SpooledFile(String name, Source source, String directory, char separator, ReadOptions options)
             throws InvalidFileException {
         this.separator = separator;
         KeyNaming naming = new KeyNaming(false, separator);
         Losses.Collector warnings = new Losses.Collector();
         try (Spool<FileEntry> named = FileEntryCodec.newSpool()) {
-            EntryCollector found = new EntryCollector(Optional.of(named), lists);
+            EntryCollector found = new EntryCollector(Optional.of(named), options);
             source.readInto(found);
             Placement placement = Placement.of(
                     found.contents().naming(),

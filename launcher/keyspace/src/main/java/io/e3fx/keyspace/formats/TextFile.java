@@ -41,6 +41,7 @@ final class TextFile {
     private boolean hasByteOrderMark;
     private boolean hasLf;
     private boolean hasBareLf;
+    private boolean hasMarkerLine;
 
     /** Reads the source once, to validate its encoding and find its line endings. */
     TextFile(Source source) throws IOException, InvalidFileException {
@@ -77,11 +78,17 @@ final class TextFile {
         if (lineLength > FileLimits.MAX_ENTRY_BYTES && oversizedLine == 0) {
             oversizedLine = line;
         }
+        hasMarkerLine |= line > 1 && lineLength == 2 && c == previous && (c == '-' || c == '.');
         boolean isBareLf = c == '\n' && previous != '\r';
         line += isBareLf || c == '\r' ? 1 : 0;
         hasLf |= c == '\n';
         hasBareLf |= isBareLf;
         previous = c;
+    }
+
+    /** Whether a line after the first starts like {@code ---} or {@code ...}, which divide YAML documents. */
+    boolean mayHaveSeveralDocuments() {
+        return hasMarkerLine;
     }
 
     long length() {

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.disk.Spool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -18,6 +19,8 @@ import org.snakeyaml.engine.v2.events.ImplicitTuple;
 import org.snakeyaml.engine.v2.events.MappingEndEvent;
 import org.snakeyaml.engine.v2.events.MappingStartEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.events.SequenceEndEvent;
+import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 import org.snakeyaml.engine.v2.events.StreamEndEvent;
 import org.snakeyaml.engine.v2.events.StreamStartEvent;
 import org.snakeyaml.engine.v2.nodes.Tag;
@@ -46,7 +49,7 @@ final class YamlFile {
 
     private YamlFile() {}
 
-    static void write(Iterable<FileEntry> entries, char separator, Writer text) {
+    static void write(Iterable<Spool.Item<FileEntry>> entries, char separator, Writer text) {
         Emitter out = new Emitter(DUMP_SETTINGS, new StreamDataWriter() {
             @Override
             public void write(String part) {
@@ -65,23 +68,16 @@ final class YamlFile {
         Nested nested = new Nested(out);
         out.emit(new StreamStartEvent());
         out.emit(new DocumentStartEvent(false, Optional.empty(), Map.of()));
-        nested.startMapping();
+        nested.start(false);
         nested.write(entries, separator);
-        nested.endDirectory();
+        nested.end(false);
         out.emit(new DocumentEndEvent(false));
         out.emit(new StreamEndEvent());
     }
 
     private record Nested(Emitter out) implements NestedWriter {
         @Override
-        public void startDirectory(String name) {
-            name(name);
-            startMapping();
-        }
-
-        @Override
-        public void key(String name, Bytes value) {
-            name(name);
+        public void value(Bytes value) {
             if (value.isText()) {
                 String text = value.text();
                 scalar(Tag.STR, text, isBlock(text) ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
@@ -91,15 +87,22 @@ final class YamlFile {
         }
 
         @Override
-        public void endDirectory() {
-            out.emit(new MappingEndEvent());
+        public void start(boolean isList) {
+            out.emit(
+                    isList
+                            ? new SequenceStartEvent(
+                                    Optional.empty(), Optional.of(Tag.SEQ.getValue()), true, FlowStyle.BLOCK)
+                            : new MappingStartEvent(
+                                    Optional.empty(), Optional.of(Tag.MAP.getValue()), true, FlowStyle.BLOCK));
         }
 
-        void startMapping() {
-            out.emit(new MappingStartEvent(Optional.empty(), Optional.of(Tag.MAP.getValue()), true, FlowStyle.BLOCK));
+        @Override
+        public void end(boolean isList) {
+            out.emit(isList ? new SequenceEndEvent() : new MappingEndEvent());
         }
 
-        private void name(String name) {
+        @Override
+        public void name(String name) {
             scalar(Tag.STR, name, PLAIN_NAME.matcher(name).matches() ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED);
         }
 

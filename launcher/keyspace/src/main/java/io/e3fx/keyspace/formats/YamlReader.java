@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import org.snakeyaml.engine.v2.events.Event.ID;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
@@ -20,6 +21,9 @@ final class YamlReader {
 
     /** How many events aliases may expand to. For a spooled file, an allowance for its length is added. */
     private static final int MAX_REPLAYED_EVENTS = 1_000_000;
+
+    private static final int MAX_LISTED_DOCUMENTS = 30;
+    private static final Set<ID> BETWEEN_DOCUMENTS = Set.of(ID.StreamStart, ID.DocumentStart, ID.DocumentEnd);
 
     private final YamlEvents events;
     private final NestedKeys keys;
@@ -61,26 +65,54 @@ final class YamlReader {
     }
 
     static void read(TextFile text, char separator, EntryCollector entries) throws IOException, InvalidFileException {
-        try (Reader in = text.open()) {
+        try (Reader in = text.open();
+                DocumentMerge merge = new DocumentMerge(entries)) {
             long maxReplayedCount = MAX_REPLAYED_EVENTS + (entries.isBounded() ? 0 : 10 * text.length());
-            new YamlReader(new YamlEvents(text, in, maxReplayedCount), new NestedKeys(separator, entries))
-                    .readDocument();
+            // Merging takes another sort, which most files do not need.
+            EntrySink sink = text.mayHaveSeveralDocuments() ? merge : entries;
+            new YamlReader(new YamlEvents(text, in, maxReplayedCount), new NestedKeys(separator, entries, sink))
+                    .readDocuments(merge, entries);
         }
     }
 
-    private void readDocument() throws InvalidFileException {
-        var _ = events.next();
-        Item first = events.next();
-        Item top = first.id() == ID.DocumentStart ? events.next() : first;
-        if (top.id() != ID.MappingStart) {
+    /** Empty documents have no number. */
+    private void readDocuments(DocumentMerge merge, EntryCollector entries) throws InvalidFileException {
+        List<Integer> selected = entries.options().documents();
+        StringJoiner startLines = new StringJoiner(", ");
+        int count = 0;
+        for (Item top = nextDocument(); top.id() != ID.StreamEnd; top = nextDocument()) {
+            if (count++ <= MAX_LISTED_DOCUMENTS) {
+                startLines.add(count > MAX_LISTED_DOCUMENTS ? "\u2026" : String.valueOf(top.line()));
+            }
+            if (!selected.isEmpty() && !selected.contains(count)) {
+                entries.addLoss(Loss.DOCUMENT, String.valueOf(count));
+                copyValue(top, events::next, _ -> {});
+            } else if (top.id() == ID.MappingStart) {
+                merge.beginDocument(count);
+                readValue(top, events::next);
+            } else {
+                throw count == 1
+                        ? new InvalidFileException(Fault.NO_NAMES)
+                        : new InvalidFileException(Fault.NO_NAME, top.line());
+            }
+        }
+        if (count == 0) {
             throw new InvalidFileException(Fault.NO_NAMES);
         }
-        readValue(top, events::next);
-        var _ = events.next();
-        Item last = events.next();
-        if (last.id() != ID.StreamEnd) {
-            throw new InvalidFileException(Fault.DOCUMENTS, last.line());
+        entries.options().requireDocuments(count);
+        merge.finish(startLines.toString());
+        if (count > 1 && selected.isEmpty()) {
+            entries.addLoss(Loss.MERGED, startLines.toString());
         }
+    }
+
+    /** Returns the first item of the next document that is not empty, or the end of the stream. */
+    private Item nextDocument() throws InvalidFileException {
+        Item item = events.next();
+        while (BETWEEN_DOCUMENTS.contains(item.id()) || item.kind() == NestedKeys.Scalar.NULL) {
+            item = events.next();
+        }
+        return item;
     }
 
     private void readValue(Item first, Source in) throws InvalidFileException {
@@ -115,11 +147,11 @@ final class YamlReader {
             }
             if (key.tag().equals(Tag.MERGE.getValue())) {
                 hold(key, merges);
-                copyValue(in, item -> hold(item, merges));
+                copyValue(in.next(), in, item -> hold(item, merges));
             } else if (isMerged && names.isIncomplete) {
                 throw new InvalidFileException(Fault.TOTAL_TOO_LARGE, FileLimits.MAX_TOTAL_BYTES >> 20);
             } else if (isMerged && names.all.contains(key.text())) {
-                copyValue(in, _ -> {});
+                copyValue(in.next(), in, _ -> {});
             } else {
                 names.add(key.text());
                 keys.name(key.text(), key.line());
@@ -153,12 +185,13 @@ final class YamlReader {
         }
     }
 
-    private static void copyValue(Source in, Sink out) throws InvalidFileException {
-        int depth = 0;
-        do {
+    private static void copyValue(Item first, Source in, Sink out) throws InvalidFileException {
+        out.accept(first);
+        int depth = first.depthChange();
+        while (depth > 0) {
             Item item = in.next();
             depth += item.depthChange();
             out.accept(item);
-        } while (depth > 0);
+        }
     }
 }

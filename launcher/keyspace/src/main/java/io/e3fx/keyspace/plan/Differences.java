@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.plan;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
@@ -9,6 +10,7 @@ import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanItemCodec;
 import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.disk.LazyList;
+import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import java.util.BitSet;
@@ -30,6 +32,7 @@ public final class Differences implements AutoCloseable {
     private final List<PlanItem<KeyEntry>> puts;
     private final List<PlanItem<KeyEntry>> extras;
     private final BitSet uncertainRows;
+    private final BitSet blankedRows;
     private final int[] rowsByKey;
     private final Losses losses;
 
@@ -46,6 +49,25 @@ public final class Differences implements AutoCloseable {
         this.uncertainRows = uncertainRows;
         this.rowsByKey = rowsByKey.toArray();
         this.losses = losses;
+        blankedRows = blankedRows(plan, losses);
+    }
+
+    /** Returns the puts that would empty a value, although the file may only have omitted it. Blocks. */
+    public static BitSet blankedRows(Plan plan, Losses losses) {
+        BitSet rows = new BitSet();
+        if (losses.count(Loss.KEYS_ONLY) > 0) {
+            List<PlanItem<KeyEntry>> puts = plan.puts();
+            plan.rows(TargetState.TAKEN).stream()
+                    .filter(row -> blanks(puts.get(row)))
+                    .forEach(rows::set);
+        }
+        return rows;
+    }
+
+    private static boolean blanks(PlanItem<KeyEntry> put) {
+        Optional<Bytes> empty = Optional.of(Bytes.EMPTY);
+        return put.source().value().equals(empty)
+                && !put.existing().flatMap(KeyEntry::value).equals(empty);
     }
 
     /**
@@ -127,10 +149,11 @@ public final class Differences implements AutoCloseable {
         return rows;
     }
 
-    /** Returns the rows that are applied only if the user selects them: deletions, and some keys with leases. */
+    /** Returns the rows that are applied only if the user selects them: deletions, blanked values, some leased keys. */
     public BitSet optionalRows() {
         BitSet rows = rows(Kind.ONLY_IN_TARGET);
         rows.or(plan.rowsNeedingConsent());
+        rows.or(blankedRows);
         return rows;
     }
 

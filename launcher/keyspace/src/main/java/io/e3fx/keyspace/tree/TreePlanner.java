@@ -25,8 +25,8 @@ import io.e3fx.keyspace.formats.FileContents;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyFiles;
 import io.e3fx.keyspace.formats.KeyNaming;
-import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -160,7 +160,7 @@ public final class TreePlanner {
     /** Compares a file or a folder of files with this keyspace. The items of a list become keys. */
     public Differences compareFile(Path file, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)
             throws InvalidFileException, EtcdException, InterruptedException {
-        return compareFile(file, ListMode.KEYS, naming, directory, kind, scope);
+        return compareFile(file, ReadOptions.DEFAULT, naming, directory, kind, scope);
     }
 
     /**
@@ -170,12 +170,12 @@ public final class TreePlanner {
      * @param kind {@code FROM_FILE} to keep leases, or {@code IMPORT} to give every key the TTL in the file
      */
     public Differences compareFile(
-            Path file, ListMode lists, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)
+            Path file, ReadOptions options, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)
             throws InvalidFileException, EtcdException, InterruptedException {
         Bytes prefix = naming.prefix(directory);
         TreePath top = naming.top(prefix);
         if (keys.revisions().isPresent()) {
-            try (SpooledFile spooled = new SpooledFile(file, directory, naming.separator(), lists)) {
+            try (SpooledFile spooled = new SpooledFile(file, directory, naming.separator(), options)) {
                 Losses losses = spooled.losses().plus(spooled.leftoverItems(keys.inBulk()));
                 return DiskLists.fill(files -> {
                     Differences found = new Differences(planImport(spooled, kind, files), losses);
@@ -183,7 +183,7 @@ public final class TreePlanner {
                 });
             }
         }
-        FileContents contents = KeyFiles.read(file, naming.separator(), lists);
+        FileContents contents = KeyFiles.read(file, naming.separator(), options.withDirectories());
         KeyNaming.Wanted wanted = naming.wanted(contents, prefix, top, clock.instant());
         WantedEntries entries = new WantedEntries(List.of(wanted.subtree()), List.of());
         return DiskLists.fill(files -> {

@@ -71,10 +71,8 @@ class ForeignDumpsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            KEYS_ONLY      | x.json | {'header':{'revision':2},'kvs':[{'key':'L2E=','mod_revision':2}],'count':1}
-            KEYS_ONLY      | x.json | [{'key':'L2E=','value':null}]
+            KEYS_ONLY      | x.json | [{'key':'/a','val':'1'}]
             KEYS_ONLY      | x.json | {'header':{'revision':2},'count':5}
-            KEYS_ONLY      | x.json | {'kvs':[{'key':'L2E=','value':'MQ=='}]} {'kvs':[{'key':'L2I='}]}
             UNCLEAR_VALUES | x.json | [{'key':'/a','value':'ZmFzdA=='}]
             UNCLEAR_VALUES | x.json | {'header':{'revision':2},'kvs':[{'key':'L2E=','value':'true'}]}
             UNCLEAR_VALUES | x.json | {'header':{'revision':2},'kvs':[{'key':'L2E=','value':'a b'}]}
@@ -95,6 +93,19 @@ class ForeignDumpsTest {
             """)
     void rejectsWhatItCannotReadFaithfully(String fault, String name, String text) {
         assertThatThrownBy(() -> read(name, text)).hasMessage(fault);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'header':{'revision':2},'kvs':[{'key':'L2I=','mod_revision':2}],'count':1}",
+                "[{'key':'L2I=','value':null}]",
+                "{'kvs':[{'key':'L2E=','value':'MQ=='}]} {'kvs':[{'key':'L2I='}]}"
+            })
+    void warnsOfDumpWithoutValues(String text) throws Exception {
+        FileContents read = read("x.json", text);
+        assertThat(read.entries()).contains(new FileEntry("/b", ""));
+        assertThat(read.losses().names()).containsOnlyKeys(Loss.KEYS_ONLY);
     }
 
     @Test

@@ -154,13 +154,14 @@ class KeyFilesTest {
                         new FileEntry("n", "1e3"),
                         new FileEntry("list/0", "1"),
                         new FileEntry("list/1", "2"),
+                        new FileEntry("empty", ""),
                         new FileEntry("same/port", "0123"),
                         new FileEntry("same/on", "yes"),
                         new FileEntry("quoted", "null"));
         assertThat(read.losses().names())
                 .isEqualTo(Map.of(
                         Loss.NO_VALUE, List.of("none"),
-                        Loss.EMPTY_DIRECTORY, List.of("empty")));
+                        Loss.EMPTY_MAPPING, List.of("empty")));
         assertRejected("x.yaml", "a: 1\nb:\n\tc: 1\n", Fault.SYNTAX, 3);
         assertRejected("x.yaml", "- a\n", Fault.NO_NAMES);
         assertRejected("x.yaml", "a: 1\na: 2\n", Fault.DUPLICATE_KEY, "a", 2);
@@ -279,7 +280,16 @@ class KeyFilesTest {
 
     @Test
     void rejectsSecondYamlDocumentWithLineNumber() {
-        assertRejected("two-documents.yaml", "server:\n  port: 8080\n---\nserver:\n  port: 80\n", Fault.DOCUMENTS, 3);
+        assertRejected(
+                "two-documents.yaml",
+                "server:\n  port: 8080\n---\nserver:\n  port: 80\n",
+                Fault.DOCUMENTS,
+                "server/port",
+                1,
+                2,
+                2,
+                5,
+                "1, 4");
     }
 
     @Test

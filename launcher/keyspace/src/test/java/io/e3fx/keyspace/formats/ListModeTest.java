@@ -22,7 +22,7 @@ class ListModeTest {
     private Path folder;
 
     private FileContents read(String name, String text, ListMode lists) throws Exception {
-        return KeyFiles.read(Files.writeString(folder.resolve(name), text), ':', lists);
+        return KeyFiles.read(Files.writeString(folder.resolve(name), text), ':', new ReadOptions(lists, List.of()));
     }
 
     @ParameterizedTest
@@ -35,11 +35,12 @@ class ListModeTest {
                         new FileEntry("a:list:2:0", "1.50"),
                         new FileEntry("a:list:2:1:0", "true"),
                         new FileEntry("a:list:3:url", "\"é"),
+                        new FileEntry("a:list:3:tls", ""),
                         new FileEntry("a:z", "1"));
         assertThat(read.losses().names())
                 .isEqualTo(Map.of(
                         Loss.NO_VALUE, List.of("a:list:1"),
-                        Loss.EMPTY_DIRECTORY, List.of("a:list:3:tls"),
+                        Loss.EMPTY_MAPPING, List.of("a:list:3:tls"),
                         Loss.EMPTY_LIST, List.of("a:none")));
     }
 

@@ -42,7 +42,7 @@ class PipeTest {
 
     private static long keyCount(String input) throws InvalidFileException {
         try (SpooledFile keys = new SpooledFile(
-                new ByteArrayInputStream(input.getBytes(UTF_8)), Optional.empty(), "", '/', ListMode.KEYS)) {
+                new ByteArrayInputStream(input.getBytes(UTF_8)), Optional.empty(), "", '/', ReadOptions.DEFAULT)) {
             return keys.keyCount();
         }
     }

@@ -14,6 +14,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally.Effect;
@@ -224,12 +225,39 @@ class ComparisonPlanTest {
         here.put("/app/mine", "x");
         Path skipped = Files.writeString(home.resolve("a.json"), "{\"list\":[1],\"k\":1}");
         assertThat(kinds(planner()
-                        .compareFile(skipped, ListMode.SKIP, naming(), "/app", Plan.Kind.FROM_FILE, Scope.BOTH)))
+                        .compareFile(
+                                skipped,
+                                new ReadOptions(ListMode.SKIP, List.of()),
+                                naming(),
+                                "/app",
+                                Plan.Kind.FROM_FILE,
+                                Scope.BOTH)))
                 .isEqualTo(Map.of("/app/k", Kind.NEW, "/app/list", Kind.BLOCKED, "/app/mine", Kind.ONLY_IN_TARGET));
 
         String limited = "{\"kvs\":[{\"key\":\"%s\",\"value\":\"\"}],\"more\":true,\"count\":3}"
                 .formatted(Bytes.of("/app/a").base64());
         assertThat(kinds(ofFile("b.json", limited, "/app", Scope.BOTH))).doesNotContainValue(Kind.ONLY_IN_TARGET);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void dumpWithoutValuesBlanksOnlySelectedKeys(ApiVersion api) throws Exception {
+        here.use(api);
+        here.put("/a", "1");
+        Differences found =
+                ofFile("a.json", "{\"kvs\":[{\"key\":\"L2E=\"},{\"key\":\"L2I=\"}]}", "", Scope.SOURCE_ONLY);
+        assertThat(kinds(found)).isEqualTo(Map.of("/a", Kind.CHANGED, "/b", Kind.NEW));
+        assertThat(found.optionalRows()).isEqualTo(found.rows(Kind.CHANGED));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void emptyMappingIsAKeyOnlyInV3(ApiVersion api) throws Exception {
+        here.use(api);
+        Differences found = ofFile("a.yaml", "a: 1\ntls: {}", "/app", Scope.SOURCE_ONLY);
+        assertThat(kinds(found).containsKey("/app/tls")).isEqualTo(api == ApiVersion.V3);
+        assertThat(found.losses().names())
+                .containsOnlyKeys(api == ApiVersion.V3 ? Loss.EMPTY_MAPPING : Loss.EMPTY_DIRECTORY);
     }
 
     @Test

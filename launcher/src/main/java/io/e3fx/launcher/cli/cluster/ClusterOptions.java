@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.cluster;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.ListMode;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
@@ -85,6 +86,13 @@ final class ClusterOptions {
     private Optional<ListMode> seedLists = Optional.empty();
 
     @Option(
+            names = "--seed-documents",
+            paramLabel = "N",
+            split = ",",
+            description = "YAML documents of --seed to import, such as 1,3; later ones override (default: all).")
+    private List<Integer> seedDocuments = new ArrayList<>();
+
+    @Option(
             names = "--member-flag",
             paramLabel = "FLAG",
             parameterConsumer = AnyValue.class,
@@ -122,14 +130,21 @@ final class ClusterOptions {
             if (seedLists.isPresent()) {
                 throw new ClusterException("--seed-lists needs --seed");
             }
+            if (!seedDocuments.isEmpty()) {
+                throw new ClusterException("--seed-documents needs --seed");
+            }
             return Optional.empty();
         }
         try {
-            SpooledFile keys = new SpooledFile(seed.get(), seedPrefix, TreePath.SLASH, seedLists.orElse(ListMode.KEYS));
-            keys.losses().describe(TransferTexts.ENGLISH).forEach(warn);
+            SpooledFile keys = new SpooledFile(
+                    seed.get(),
+                    seedPrefix,
+                    TreePath.SLASH,
+                    new ReadOptions(seedLists.orElse(ListMode.KEYS), seedDocuments));
+            keys.losses().describeFully(TransferTexts.ENGLISH).forEach(warn);
             return Optional.of(keys);
         } catch (InvalidFileException e) {
-            throw new ClusterException("--seed: " + e.describe(TransferTexts.ENGLISH), e);
+            throw new ClusterException("--seed: " + TransferTexts.describe(e, "--seed-documents"), e);
         }
     }
 

@@ -9,6 +9,7 @@ import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.formats.Export;
 import io.e3fx.keyspace.formats.ExportAdapter;
+import io.e3fx.keyspace.formats.ExportLists;
 import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.KeyNaming;
@@ -105,6 +106,11 @@ public final class ExportCommand implements Callable<Integer> {
     @Option(names = "--partial", description = "Write the file even if keys are unreadable or do not fit the format.")
     private boolean mayOmit;
 
+    @Option(
+            names = "--no-lists",
+            description = "Write NAME/0, NAME/1 as a mapping in YAML and nested JSON, not as a list.")
+    private boolean avoidsLists;
+
     public ExportCommand(CommandContext context) {
         this.context = context;
         options = new TargetOptions(context);
@@ -153,9 +159,10 @@ public final class ExportCommand implements Callable<Integer> {
                             client.keys(), wanted.supportsTtl(), (keys, total) -> progress.show("Read", keys, total))
                     .orElse(0);
             progress.clear();
-            try (Export export = format.isEmpty() && wanted == FileFormat.NESTED_JSON
+            Export adapted = format.isEmpty() && wanted == FileFormat.NESTED_JSON
                     ? ExportAdapter.adaptKeepingAllKeys(source, separator, FileFormat.FLAT_JSON)
-                    : ExportAdapter.adapt(source, wanted, separator)) {
+                    : ExportAdapter.adapt(source, wanted, separator);
+            try (Export export = avoidsLists ? adapted : ExportLists.apply(adapted)) {
                 write(export);
                 PrintStream messages =
                         isPiped() ? context.console().err() : context.console().out();

@@ -13,6 +13,8 @@ import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.ListMode;
+import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanSize;
@@ -101,6 +103,13 @@ public final class ImportCommand implements Callable<Integer> {
     private ListMode lists = ListMode.KEYS;
 
     @Option(
+            names = "--documents",
+            paramLabel = "N",
+            split = ",",
+            description = "YAML documents to import, such as 1,3; later ones override (default: all).")
+    private List<Integer> documents = new ArrayList<>();
+
+    @Option(
             names = "--format",
             paramLabel = "FORMAT",
             description = "Format of standard input: json (default), yaml, env, properties or csv.")
@@ -149,24 +158,26 @@ public final class ImportCommand implements Callable<Integer> {
             options.forbidPrompt();
         }
         Target target = options.resolve(cluster.name());
+        ReadOptions reading = new ReadOptions(lists, documents);
         try (SpooledFile keys = isPiped()
-                        ? new SpooledFile(context.console().in(), inputFormat, prefix, options.separator(), lists)
-                        : new SpooledFile(file, prefix, options.separator(), lists);
+                        ? new SpooledFile(context.console().in(), inputFormat, prefix, options.separator(), reading)
+                        : new SpooledFile(file, prefix, options.separator(), reading);
                 V3Client client = target.connect();
                 progress) {
-            keys.losses().describe(ENGLISH).forEach(context::warn);
+            Losses losses = keys.losses();
+            (isDryRun ? losses.describeFully(ENGLISH) : losses.describe(ENGLISH)).forEach(context::warn);
             keys.leftoverItems(client.keys().inBulk()).describe(ENGLISH).forEach(context::warn);
             importKeys(keys, client, target);
             return ExitCode.OK;
         } catch (InvalidFileException e) {
-            throw rejected(e.describe(ENGLISH));
+            throw rejected(TransferTexts.describe(e, "--documents"));
         } catch (EtcdException | UncheckedIOException e) {
             throw rejected(FailureText.of(e));
         }
     }
 
     private void importKeys(SpooledFile keys, V3Client client, Target target)
-            throws EtcdException, InterruptedException, CommandFailure, IOException {
+            throws EtcdException, InterruptedException, CommandFailure, InvalidFileException, IOException {
         try (FileImport run =
                 new FileImport(keys, setsTtls ? Plan.Kind.IMPORT : Plan.Kind.FROM_FILE, client, () -> false)) {
             run.onProgress(done -> progress.show("Checked", done, keys.keyCount()));
@@ -203,7 +214,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private void preview(FileImport run, V3Client client, Target target)
-            throws EtcdException, InterruptedException, CommandFailure {
+            throws EtcdException, InterruptedException, CommandFailure, InvalidFileException {
         KubernetesGuard guard = new KubernetesGuard(
                 allowsKubernetes ? Optional.empty() : Optional.of(bounds -> new ValueSample(client, bounds)), () -> {});
         DatabaseGauge gauge = new DatabaseGauge(client, new FactsReader(target.options(), Optional.empty())::metrics);
@@ -235,6 +246,7 @@ public final class ImportCommand implements Callable<Integer> {
         if (failedCount > 0) {
             throw rejected("this user may not read or write " + failedCount + " of the keys");
         }
+        run.requireValues();
         print("Plan for " + target.name() + ": "
                 + planned.plannedText(ENGLISH).toLowerCase(Locale.ROOT)
                 + String.format(Locale.ROOT, "; %,d unchanged", unchangedCount));
@@ -285,7 +297,7 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private void apply(FileImport run) throws CommandFailure {
+    private void apply(FileImport run) throws CommandFailure, InvalidFileException {
         try (Interruption _ = new Interruption()) {
             boolean isComplete = write(run);
             progress.clear();
@@ -297,7 +309,7 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private boolean write(FileImport run) {
+    private boolean write(FileImport run) throws InvalidFileException {
         try {
             return run.apply(tally -> applied = tally, this::report);
         } catch (EtcdException | UncheckedIOException e) {

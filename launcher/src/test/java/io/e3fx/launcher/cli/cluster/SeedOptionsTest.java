@@ -34,6 +34,16 @@ class SeedOptionsTest {
         assertThatThrownBy(() -> read("--seed-lists=SKIP")).hasMessageContaining("needs --seed");
     }
 
+    @Test
+    void seedDocumentsSelectsProfilesAndRequiresSeed(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("root.yaml"), "port: 1\n---\nport: 2\n---\nother: 3");
+        assertThatThrownBy(() -> read("--seed=" + file)).hasMessageContainingAll("port has", "--seed-documents");
+        try (SpooledFile keys = read("--seed=" + file, "--seed-documents=1,2")) {
+            assertThat(keys.keyCount()).isOne();
+        }
+        assertThatThrownBy(() -> read("--seed-documents=1")).hasMessageContaining("needs --seed");
+    }
+
     private static SpooledFile read(String... arguments) throws Exception {
         return CommandLine.populateCommand(new ClusterOptions(), arguments)
                 .readSeed(_ -> {})

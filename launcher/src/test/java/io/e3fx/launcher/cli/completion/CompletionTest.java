@@ -116,6 +116,7 @@ class CompletionTest {
                         "--members",
                         "--seed",
                         "--seed-lists",
+                        "--seed-documents",
                         "--seed-prefix",
                         "--memory",
                         "--unset-member-flag",

@@ -1,0 +1,51 @@
+package io.e3fx.keyspace.formats;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * How a JSON or YAML file is read. Immutable.
+ *
+ * @param documents the YAML documents to import, numbered from 1, each of which overrides those before it in this list;
+ *     empty to import all, which must then agree
+ * @param hasDirectories whether the destination stores directories, as v2 does, so that an empty mapping is no key
+ */
+public record ReadOptions(ListMode lists, List<Integer> documents, boolean hasDirectories) {
+
+    public static final ReadOptions DEFAULT = new ReadOptions(ListMode.KEYS, List.of());
+
+    public ReadOptions {
+        documents = List.copyOf(documents);
+    }
+
+    public ReadOptions(ListMode lists, List<Integer> documents) {
+        this(lists, documents, false);
+    }
+
+    /** Parses the document numbers that the user typed, such as {@code 1, 3}. */
+    public static ReadOptions parse(ListMode lists, String documents) throws InvalidFileException {
+        try {
+            return new ReadOptions(
+                    lists,
+                    Stream.of(documents.split("[,\\uFF0C\\s]"))
+                            .filter(number -> !number.isEmpty())
+                            .map(Integer::valueOf)
+                            .toList());
+        } catch (NumberFormatException _) {
+            throw new InvalidFileException(InvalidFileException.Fault.DOCUMENT_NUMBERS, documents);
+        }
+    }
+
+    public ReadOptions withDirectories() {
+        return new ReadOptions(lists, documents, true);
+    }
+
+    /** Rejects the selection unless a file with this many documents has all of it. */
+    void requireDocuments(int count) throws InvalidFileException {
+        for (int number : documents) {
+            if (number < 1 || number > count) {
+                throw new InvalidFileException(InvalidFileException.Fault.NO_DOCUMENT, number, count);
+            }
+        }
+    }
+}

@@ -178,6 +178,12 @@ class SnapshotWindowTest extends KitWindow {
                 Files.writeString(home.resolve("seed.env"), "a").toString());
         driver.click("Start anyway");
         driver.expect("the error in the seed file", () -> driver.shows("Line 1: expected a key and a value."));
+        driver.enter(
+                "#new-cluster-seed",
+                Files.writeString(home.resolve("seed.yml"), "a: 1\n---\na: 2").toString());
+        driver.enter("#import-documents", "2");
+        driver.click("Start anyway");
+        driver.expect("the selection", () -> driver.shows("1 YAML document is not selected: number 1"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         closeDialog();
 

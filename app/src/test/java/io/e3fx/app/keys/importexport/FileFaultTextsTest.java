@@ -11,8 +11,8 @@ class FileFaultTextsTest {
     void everyFaultHasAMessage() {
         Texts texts = Texts.load();
         assertThat(Fault.values())
-                .allSatisfy(fault ->
-                        assertThat(texts.get("file.fault." + fault, 1, 2, 3)).doesNotContain("{"));
+                .allSatisfy(fault -> assertThat(texts.get("file.fault." + fault, 1, 2, 3, 4, 5, 6))
+                        .doesNotContain("{"));
         assertThat(texts.get("file.fault.UNKNOWN", "keys.txt")).contains("-w json");
         assertThat(texts.get("file.fault.DUPLICATE_KEY", "a", 3)).isEqualTo("Line 3: Duplicate key a.");
         assertThat(texts.get("file.fault.DUPLICATE_KEY", "a", 0)).isEqualTo("Duplicate key a.");

@@ -59,6 +59,9 @@ final class CsvFile {
 
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F]");
 
+    /** Matches a number that means 3 in English and 3000 in German. */
+    private static final Pattern AMBIGUOUS_NUMBER = Pattern.compile("\\+?\\d{1,3}\\.000");
+
     /** The longest lease that etcd grants. */
     private static final long MAX_TTL_SECONDS = 9_000_000_000L;
 
@@ -254,7 +257,8 @@ final class CsvFile {
         try {
             // Parse the TTL as a decimal, because spreadsheets may write 60 as 60.0 or 6E+01.
             long seconds = new BigDecimal(cell).longValueExact();
-            if (seconds > 0 && seconds <= MAX_TTL_SECONDS) {
+            boolean isInRange = seconds > 0 && seconds <= MAX_TTL_SECONDS;
+            if (isInRange && !AMBIGUOUS_NUMBER.matcher(cell).matches()) {
                 return Optional.of(Duration.ofSeconds(seconds));
             }
         } catch (ArithmeticException | NumberFormatException _) {

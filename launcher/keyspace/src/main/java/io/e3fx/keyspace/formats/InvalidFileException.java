@@ -17,6 +17,10 @@ public final class InvalidFileException extends Exception {
         MODIFIED,
         /** Standard input has no bytes. */
         EMPTY_INPUT,
+        /** The file has only whitespace, which its format does not allow. */
+        EMPTY_FILE,
+        /** JSON or YAML starts with a backtick. */
+        CODE_FENCE,
         /** Standard input is not JSON, and no format was given. */
         UNKNOWN_INPUT,
         /** The file cannot be read. Message arguments: the path and the system's error message. */

@@ -120,6 +120,13 @@ public final class KeyFiles {
     private static void parse(TextFile text, FileFormat format, char separator, EntryCollector entries)
             throws IOException, InvalidFileException {
         entries.beginFile(text.length());
+        boolean isLineBased = format == FileFormat.ENV || format == FileFormat.PROPERTIES;
+        if (!isLineBased && text.isBlank()) {
+            throw new InvalidFileException(Fault.EMPTY_FILE);
+        }
+        if (!isLineBased && format != FileFormat.CSV && text.startsWith('`')) {
+            throw new InvalidFileException(Fault.CODE_FENCE);
+        }
         if (format != FileFormat.YAML) {
             entries.options().requireDocuments(1);
         }
@@ -150,7 +157,7 @@ public final class KeyFiles {
     private static FileFormat format(String fileName, TextFile text) throws IOException, InvalidFileException {
         String name = fileName.toLowerCase(Locale.ROOT);
         Optional<FileFormat> named = FileFormat.ofName(name);
-        if (named.isPresent() || startsLikeJson(text)) {
+        if (named.isPresent() || name.endsWith(".jsonl") || startsLikeJson(text)) {
             return named.orElse(FileFormat.NESTED_JSON);
         }
         // Accept a .txt file that has a CSV header, because spreadsheets save UTF-16 tables with that extension.

@@ -102,6 +102,10 @@ final class TextFile {
         }
     }
 
+    boolean isBlank() {
+        return Character.isWhitespace(firstVisible);
+    }
+
     /** Whether {@code c} is the text's first non-whitespace character. */
     boolean startsWith(char c) {
         return firstVisible == c;

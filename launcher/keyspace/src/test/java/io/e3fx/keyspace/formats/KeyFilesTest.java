@@ -95,6 +95,7 @@ class KeyFilesTest {
         assertRejected("t.csv", "key,value\na, \"b, c\"\n", Fault.CELLS, 2);
         assertRejected("t.csv", "key,value\na,\"b\n", Fault.UNCLOSED, 2);
         assertRejected("t.csv", "key,value,ttl\na,b,soon\n", Fault.TTL, 2, "soon");
+        assertRejected("t.csv", "key;value;ttl\na;b;3.000\n", Fault.TTL, 2, "3.000");
         assertRejected("t.csv", "key,value\na,1\na,2\n", Fault.DUPLICATE_KEY, "a", 3);
         assertRejected("t.csv", "key,value,encoding\na,?,base64\n", Fault.BASE64, 2);
         assertRejected("t.csv", "key,value,encoding\na,ff,hex\n", Fault.VALUE_ENCODING, 2, "hex");
@@ -198,9 +199,11 @@ class KeyFilesTest {
                         new Losses(Map.of(Loss.TTL, List.of("/c")), Map.of(Loss.TTL, 1)),
                         List.of()));
         assertRejected("x.json", "{\"kvs\":[{\"key\":\"L2E=\",\"value\":\"?\"}]}", Fault.UNCLEAR_VALUES, 1);
-        assertRejected("x.json", "{\"a\":1,}", Fault.SYNTAX, 1);
+        assertRejected("x.json", "{\"a\":1,,}", Fault.SYNTAX, 1);
         assertRejected("x.json", "{\n\"a\":NaN}", Fault.SYNTAX, 2, 8, "Non-standard token 'NaN'");
         assertRejected("x.json", "[1]", Fault.NO_NAMES);
+        assertRejected("x.json", " \n", Fault.EMPTY_FILE);
+        assertRejected("x.json", "```json\n{}\n```", Fault.CODE_FENCE);
     }
 
     @Test

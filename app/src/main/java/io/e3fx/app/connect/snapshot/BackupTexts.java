@@ -60,7 +60,7 @@ public record BackupTexts(Texts texts) {
 
     String shortened(List<String> lines) {
         Stream<String> rest = lines.size() > MAX_LINES
-                ? Stream.of(texts.get("transfer.more", lines.size() - MAX_LINES))
+                ? Stream.of(texts.get("recovered.moreWarnings", lines.size() - MAX_LINES))
                 : Stream.empty();
         return String.join(
                 "\n", Stream.concat(lines.stream().limit(MAX_LINES), rest).toList());

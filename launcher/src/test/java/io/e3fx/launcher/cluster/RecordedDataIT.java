@@ -10,8 +10,13 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.User;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
+import io.e3fx.launcher.cluster.spec.Security;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KeyValue;
@@ -29,6 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Checks that data from earlier releases remains fully readable. The fixtures are clusters in data format 1 with keys,
  * TTLs, users, and log entries after a snapshot. They are migrated to the newest format, which adds the v3 keyspace.
- * The clusters use ports 9710 to 9751.
+ * The cluster of release 1.1.0 has a README.md. The clusters use ports 9710 to 9761.
  */
 @Timeout(300)
 class RecordedDataIT {
@@ -55,8 +61,8 @@ class RecordedDataIT {
     @ParameterizedTest
     @ValueSource(strings = {"one", "three"})
     void upgradesFormat1DataWithoutLossAndServesV3(String recorded) throws Exception {
-        unpack(recorded + ".zip");
-        String tree = resource(recorded + ".json");
+        unpack("format-1/" + recorded + ".zip");
+        String tree = resource("format-1/" + recorded + ".json");
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
             cluster.awaitReady(TIMEOUT);
@@ -77,6 +83,49 @@ class RecordedDataIT {
                 assertV3Intact(member, cluster.layout().members());
             }
         }
+    }
+
+    @Test
+    void clusterOfRelease110KeepsItsSettingsAndResponses() throws Exception {
+        unpack("release-1.1.0/cluster.zip");
+        try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
+            cluster.start();
+            cluster.awaitReady(TIMEOUT);
+            ClusterSettings settings = cluster.layout().settings();
+            assertThat(settings.token()).contains("e3fx-ed10f4fccf5771dc");
+            assertThat(settings.memory()).contains(MemberMemory.parse("256m"));
+            assertThat(settings.security()).isEqualTo(new Security(Security.Transport.SERVER_TLS, true));
+            assertThat(settings.memberFlags()).containsExactly("--max-txn-ops=200");
+            assertRecordedResponses(cluster.layout());
+        }
+    }
+
+    private static void assertRecordedResponses(ClusterLayout layout) throws Exception {
+        URI api = URI.create(layout.endpoints().getFirst() + "/v3/");
+        JsonObject root = JsonObject.EMPTY
+                .with("name", "root")
+                .with(
+                        "password",
+                        Files.readString(layout.access().passwordFile()).strip());
+        try (HttpClient http = HttpClient.newBuilder()
+                .sslContext(layout.access().tlsFiles().context())
+                .build()) {
+            String token = post(http, HttpRequest.newBuilder(api.resolve("auth/authenticate")), root)
+                    .text("token");
+            for (String line : resource("release-1.1.0/reads.jsonl").lines().toList()) {
+                JsonObject read = JsonObject.parse(line);
+                HttpRequest.Builder request =
+                        HttpRequest.newBuilder(api.resolve(read.text("method"))).header("Authorization", token);
+                assertThat(post(http, request, read.object("request")).fields())
+                        .containsAllEntriesOf(read.object("response").fields());
+            }
+        }
+    }
+
+    private static JsonObject post(HttpClient http, HttpRequest.Builder request, JsonObject body) throws Exception {
+        request.POST(HttpRequest.BodyPublishers.ofString(body.toString()));
+        return JsonObject.parse(
+                http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body());
     }
 
     private static void assertV3Intact(MemberLayout queried, List<MemberLayout> written) throws Exception {
@@ -138,13 +187,13 @@ class RecordedDataIT {
     }
 
     private static String resource(String name) throws IOException {
-        try (InputStream in = RecordedDataIT.class.getResourceAsStream("/format-1/" + name)) {
+        try (InputStream in = RecordedDataIT.class.getResourceAsStream("/" + name)) {
             return new String(in.readAllBytes(), UTF_8).strip();
         }
     }
 
     private void unpack(String name) throws IOException {
-        try (ZipInputStream in = new ZipInputStream(RecordedDataIT.class.getResourceAsStream("/format-1/" + name))) {
+        try (ZipInputStream in = new ZipInputStream(RecordedDataIT.class.getResourceAsStream("/" + name))) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 Path file = folder.resolve(entry.getName());
                 Files.createDirectories(file.getParent());

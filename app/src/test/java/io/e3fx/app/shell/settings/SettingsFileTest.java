@@ -83,7 +83,7 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"format-1/all-fields", "format-2"})
+    @ValueSource(strings = {"format-1/all-fields", "format-2", "release-1.1.0"})
     void loadsRecordedSettingsAndConnectionsWithoutLosingFields(String recording, @TempDir Path recorded)
             throws Exception {
         RecordedFiles.copy(recording, recorded);

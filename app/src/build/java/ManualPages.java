@@ -21,7 +21,7 @@ public class ManualPages {
 
     private static final String PAGE = """
             <!DOCTYPE html>
-            <html lang="en">
+            <html lang="%s">
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width">
             <title>%s</title>
@@ -53,7 +53,7 @@ public class ManualPages {
                 Path target = output.resolve(name.toString().replaceFirst("\\.md$", ".html"));
                 Files.createDirectories(target.getParent());
                 if (name.toString().endsWith(".md")) {
-                    Files.writeString(target, page(Files.readString(source), "../".repeat(name.getNameCount() - 1)));
+                    Files.writeString(target, page(Files.readString(source), name));
                 } else {
                     Files.copy(source, target, StandardCopyOption.REPLACE_EXISTING);
                 }
@@ -61,7 +61,7 @@ public class ManualPages {
         }
     }
 
-    private static String page(String markdown, String pathToRoot) {
+    private static String page(String markdown, Path name) {
         String body = HtmlRenderer.builder()
                 .extensions(EXTENSIONS)
                 .attributeProviderFactory(_ -> (_, _, attributes) -> attributes.computeIfPresent(
@@ -69,6 +69,8 @@ public class ManualPages {
                 .build()
                 .render(Parser.builder().extensions(EXTENSIONS).build().parse(markdown));
         String title = body.lines().findFirst().orElse("").replaceAll("<[^>]*>", "");
-        return PAGE.formatted(title, pathToRoot, body);
+        // Browsers select the font by the language, and could otherwise show the Japanese forms of Chinese characters.
+        String language = name.toString().endsWith(".zh-Hans.md") ? "zh-Hans" : "en";
+        return PAGE.formatted(language, title, "../".repeat(name.getNameCount() - 1), body);
     }
 }

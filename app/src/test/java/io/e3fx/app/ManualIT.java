@@ -42,6 +42,14 @@ class ManualIT {
         assertThat(broken).isEmpty();
     }
 
+    @Test
+    void pagesDeclareTheirLanguage() throws IOException {
+        assertThat(Files.readString(MANUAL.resolve("README.html"))).contains("<html lang=\"en\">");
+        assertThat(Files.readString(MANUAL.resolve("docs/quick-start.zh-Hans.html")))
+                .contains("<html lang=\"zh-Hans\">", "<strong>")
+                .doesNotContain("**");
+    }
+
     private static boolean exists(Path page, URI link) throws IOException {
         if (link.isAbsolute()) {
             return true;

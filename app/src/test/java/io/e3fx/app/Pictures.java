@@ -14,7 +14,6 @@ import io.e3fx.app.local.experiments.ExperimentsTool;
 import io.e3fx.app.local.logs.LogsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
@@ -33,8 +32,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
@@ -67,7 +64,6 @@ class Pictures {
     @TempDir
     Path home;
 
-    private Stage stage;
     private Wiring wiring;
     private ProcessDriver driver;
     private Screenshots screenshots;
@@ -76,18 +72,9 @@ class Pictures {
     private Texts texts;
 
     @Start
-    void start(Stage shown) {
-        stage = shown;
-        Locale.setDefault(Locale.forLanguageTag(System.getProperty("e3fx.pictures.language", "en")));
+    void start(Stage stage) {
+        wiring = Screenshots.showApp(stage, home);
         texts = Texts.load();
-        System.setProperty("user.home", home.toString());
-        Path folder = home.resolve(".local").resolve("share").resolve("e3fx");
-        wiring = new Wiring(stage, Optional.of(folder), Settings.defaults());
-        stage.setX(0);
-        stage.setY(0);
-        stage.setWidth(Screenshots.WIDTH);
-        stage.setHeight(Screenshots.HEIGHT);
-        wiring.window().show();
     }
 
     @BeforeEach

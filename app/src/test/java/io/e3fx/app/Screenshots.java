@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.image.WritableImage;
 import javafx.scene.robot.Robot;
@@ -35,6 +36,20 @@ final class Screenshots {
     Screenshots(FxRobot robot, Wiring wiring) {
         this.robot = robot;
         this.wiring = wiring;
+    }
+
+    /** Shows the app in the size and language of the pictures, for a user with this home directory. */
+    static Wiring showApp(Stage stage, Path home) {
+        Locale.setDefault(Locale.forLanguageTag(System.getProperty("e3fx.pictures.language", "en")));
+        System.setProperty("user.home", home.toString());
+        Path folder = home.resolve(".local").resolve("share").resolve("e3fx");
+        Wiring wiring = new Wiring(stage, Optional.of(folder), Settings.defaults());
+        stage.setX(0);
+        stage.setY(0);
+        stage.setWidth(WIDTH);
+        stage.setHeight(HEIGHT);
+        wiring.window().show();
+        return wiring;
     }
 
     /** The readability problems found so far. */

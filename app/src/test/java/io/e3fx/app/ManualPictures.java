@@ -1,0 +1,155 @@
+package io.e3fx.app;
+
+import static io.e3fx.testkit.ExternalProgram.CURL;
+import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.json.JsonObject;
+import io.e3fx.testkit.Needs;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javafx.scene.control.ButtonBase;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** Takes the manual's pictures of the app with a real etcd. Needs a display; see docs/testing.md. */
+@ExtendWith(FxExtension.class)
+@Needs({ETCD, CURL})
+class ManualPictures {
+    private static final long QUOTA_BYTES = 32 << 20;
+
+    /** The pictures show this folder, so its name is the same in every run. */
+    static final class DemoFolder implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            return Files.createDirectory(Path.of(System.getProperty("java.io.tmpdir"), "e3fx-demo"));
+        }
+    }
+
+    @TempDir(factory = DemoFolder.class)
+    Path folder;
+
+    private Wiring wiring;
+    private ProcessDriver driver;
+    private Screenshots screenshots;
+
+    @Start
+    void start(Stage stage) {
+        wiring = Screenshots.showApp(stage, folder);
+    }
+
+    @BeforeEach
+    void drive(FxRobot robot) {
+        driver = new ProcessDriver(robot, wiring);
+        screenshots = new Screenshots(robot, wiring);
+    }
+
+    @AfterEach
+    void tearDown() throws InterruptedException {
+        driver.close();
+        assertThat(screenshots.problems()).isEmpty();
+    }
+
+    @Test
+    void capturesConnectImportAndHealth() throws Exception {
+        try (OneMember etcd = OneMember.ofEtcdWithoutV2(folder, "--quota-backend-bytes=" + QUOTA_BYTES)
+                .awaitReady()) {
+            String url = etcd.url();
+            V3Curl curl = new V3Curl(url, List.of());
+            curl.put("/app/greeting", "Hello");
+            curl.put("/app/db/host", "localhost");
+            fillMostOfQuota(curl);
+            connect(url);
+            previewImport();
+
+            driver.open("overview");
+            driver.await(
+                    "the finding",
+                    ProcessDriver.START,
+                    () -> driver.shows(Texts.load().get("health.level.DEGRADED")));
+            screenshots.take("health");
+        }
+    }
+
+    private static void fillMostOfQuota(V3Curl curl) throws IOException {
+        while (Long.parseLong(
+                        JsonObject.parse(curl.call("maintenance/status", "{}")).text("dbSize"))
+                < 0.85 * QUOTA_BYTES) {
+            curl.put("/reports/latest", "x".repeat(90_000));
+        }
+    }
+
+    private void connect(String url) throws Exception {
+        driver.choose(AppCommand.CONNECT);
+        enter(".dialog-pane #address", url);
+        enter("#connection-name", "Staging");
+        screenshots.take("connection");
+        fire("#dialog-action");
+        driver.await("the keys", ProcessDriver.START, () -> driver.hasWorkspace() && driver.isInTree("/app"));
+    }
+
+    /** Uses the example file of docs/files.md. */
+    private void previewImport() throws Exception {
+        String example = Files.readString(Path.of("../docs/files.md")).split("```(yaml)?\n", 3)[1];
+        Path file = Files.writeString(folder.resolve("keys.yaml"), example);
+        driver.choose(AppCommand.IMPORT);
+        enter("#differences-directory", "");
+        enter("#import-file", file.toString());
+        fire("#dialog-action");
+        driver.await("the preview", () -> driver.showsPartly("db.example.com"));
+        screenshots.take("import-preview");
+        driver.robot().interact(() -> Screenshots.windows().getLast().hide());
+    }
+
+    @Test
+    void capturesRecoveryReport() throws Exception {
+        Path data = folder.resolve("data");
+        try (OneMember etcd = OneMember.ofEtcdWithoutV2(folder).awaitReady()) {
+            V3Curl curl = new V3Curl(etcd.url(), List.of());
+            for (int i = 1; i <= 12; i++) {
+                curl.put("/services/worker-" + i, "ready");
+                curl.put("/jobs/report-" + i, "done");
+            }
+        }
+        try (RandomAccessFile database =
+                new RandomAccessFile(data.resolve("member/snap/db").toFile(), "rw")) {
+            database.setLength(8192);
+        }
+        driver.robot().interact(() -> wiring.window().openSnapshot(data));
+        driver.await("the recovery", ProcessDriver.START, () -> driver.isUsable("#recovered-report"));
+        driver.reveal("/services");
+        fire("#recovered-report");
+        driver.await("the report", () -> Screenshots.windows().size() > 1);
+        screenshots.take("recovery-report");
+    }
+
+    private void fire(String query) {
+        driver.await(query, () -> driver.isUsable(query));
+        driver.robot()
+                .interact(() ->
+                        driver.robot().lookup(query).queryAs(ButtonBase.class).fire());
+    }
+
+    private void enter(String query, String text) {
+        driver.await(query, () -> driver.isUsable(query));
+        driver.robot()
+                .interact(() ->
+                        driver.robot().lookup(query).queryTextInputControl().setText(text));
+    }
+}

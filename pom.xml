@@ -466,7 +466,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <includes><include>**/Pictures.java</include></includes>
+              <includes><include>**/*Pictures.java</include></includes>
             </configuration>
             <executions>
               <execution>

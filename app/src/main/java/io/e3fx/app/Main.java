@@ -4,6 +4,7 @@ import io.e3fx.app.SingleInstance.Claim;
 import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.UserCaches;
@@ -70,6 +71,7 @@ public final class Main {
         Scheduler.SYSTEM.start("preload", () -> {
             preload();
             log.started();
+            TemporaryPath.deleteLeftovers();
         });
         UserCaches.fillInBackground();
         show(Browser.class, files);

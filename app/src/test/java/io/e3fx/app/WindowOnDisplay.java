@@ -8,6 +8,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -182,8 +183,8 @@ class WindowOnDisplay {
     }
 
     private static List<Path> dragFolders() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
-            return files.filter(file -> file.getFileName().toString().matches("e3fx-[0-9a-f-]+"))
+        try (Stream<Path> files = Files.list(TemporaryPath.root())) {
+            return files.filter(file -> file.getFileName().toString().matches("e3fx-drag-[0-9a-f-]+"))
                     .toList();
         }
     }

@@ -1,12 +1,12 @@
 package io.e3fx.app.ssh;
 
+import io.e3fx.files.TemporaryPath;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -25,11 +25,13 @@ final class Askpass implements AutoCloseable {
             IFS= read -r reply < "$directory/reply" && printf '%s\\n' "$reply"
             """;
 
+    private final TemporaryPath temporary;
     private final Path directory;
     private final RandomAccessFile replies;
 
     Askpass() throws IOException, InterruptedException {
-        directory = Files.createTempDirectory("e3fx-ssh-").toAbsolutePath();
+        temporary = TemporaryPath.folder("ssh");
+        directory = temporary.path();
         try {
             Path script = Files.writeString(directory.resolve("askpass"), SCRIPT);
             Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
@@ -40,7 +42,7 @@ final class Askpass implements AutoCloseable {
             // Open the FIFO for reading too, because a write-only open blocks until there is a reader.
             replies = new RandomAccessFile(fifo.toFile(), "rw");
         } catch (IOException | InterruptedException e) {
-            delete();
+            temporary.close();
             throw e;
         }
     }
@@ -71,13 +73,6 @@ final class Askpass implements AutoCloseable {
     @Override
     public void close() throws IOException {
         replies.close();
-        delete();
-    }
-
-    private void delete() throws IOException {
-        for (String name : List.of("askpass", "prompt", "reply")) {
-            Files.deleteIfExists(directory.resolve(name));
-        }
-        Files.deleteIfExists(directory);
+        temporary.close();
     }
 }

@@ -25,7 +25,7 @@ final class ChildProcess implements AutoCloseable {
      */
     private static final String WATCHDOG = """
     stop() { set -- "$1" $(pgrep -P "$1"); kill "$1"; shift; for child; do stop "$child"; done; }
-    exec 2>/dev/null; trap '' INT HUP; read -r line; stop "$1"; [ -z "$2" ] || rm -r "$2"
+    exec 2>/dev/null; trap '' INT HUP; read -r line; stop "$1"; [ -z "$2" ] || { rm -r "$2" && rm "$2.lock"; }
     """;
 
     private final BlockingQueue<Optional<String>> output = new LinkedBlockingQueue<>(1024);
@@ -37,7 +37,7 @@ final class ChildProcess implements AutoCloseable {
     /**
      * Starts the process.
      *
-     * @param temporary a directory that the watchdog script deletes if the app is killed
+     * @param temporary the folder of a {@code TemporaryPath}, which the watchdog script deletes if the app is killed
      */
     ChildProcess(ProcessBuilder builder, Optional<Path> temporary) throws IOException {
         process = UserCommand.start(builder.redirectErrorStream(true));

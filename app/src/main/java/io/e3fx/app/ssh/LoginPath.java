@@ -2,6 +2,7 @@ package io.e3fx.app.ssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.os.OperatingSystem;
 import java.io.File;
 import java.io.IOException;
@@ -81,8 +82,8 @@ final class LoginPath {
     /** The shell is interactive, because installers often add to the PATH in {@code .zshrc}. */
     private Optional<String> ask(String program) throws IOException, InterruptedException {
         // A pipe would stay open as long as a daemon that the startup files have started.
-        Path output = Files.createTempFile("e3fx-path", null);
-        try {
+        try (TemporaryPath temporary = TemporaryPath.file("path")) {
+            Path output = temporary.path();
             Process process = new ProcessBuilder(program, "-l", "-i", "-c", SCRIPT)
                     .redirectOutput(output.toFile())
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
@@ -98,8 +99,6 @@ final class LoginPath {
                     .results()
                     .findFirst()
                     .map(match -> match.group(1));
-        } finally {
-            Files.deleteIfExists(output);
         }
     }
 }

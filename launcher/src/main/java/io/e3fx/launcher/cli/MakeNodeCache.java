@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli;
 
-import io.e3fx.files.Folders;
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.launcher.bench.Training;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.terminal.Console;
@@ -8,8 +8,6 @@ import io.e3fx.launcher.cluster.NodeCache;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -33,17 +31,15 @@ public final class MakeNodeCache {
     }
 
     private static int make(Console console, Training training) throws IOException, InterruptedException {
-        Path scratch = Files.createTempDirectory("e3fx-training");
-        try {
+        try (TemporaryPath scratch = TemporaryPath.folder("training")) {
             NodeRuntime found = NodeRuntime.find();
-            NodeRuntime runtime = found.cache().isPresent() ? found : NodeCache.make(found, scratch, training::run);
+            NodeRuntime runtime =
+                    found.cache().isPresent() ? found : NodeCache.make(found, scratch.path(), training::run);
             console.out().println("AOT cache: " + runtime.cache().orElseThrow());
             return ExitCode.OK;
         } catch (ClusterException e) {
             console.err().println("e3fx: " + e.getMessage());
             return ExitCode.FAILED;
-        } finally {
-            Folders.delete(scratch);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.files.Folders;
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.launcher.cluster.ports.PortReservation;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -9,7 +9,6 @@ import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +21,7 @@ public final class TemporaryCluster implements AutoCloseable {
     /** How long to wait for the remaining members once one is ready. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
+    private final TemporaryPath folder;
     private final ClusterHome home;
     private @Nullable PortReservation ports;
     private @Nullable LocalCluster cluster;
@@ -29,7 +29,8 @@ public final class TemporaryCluster implements AutoCloseable {
 
     /** Creates a home directory for the cluster in the system's temporary directory. */
     public TemporaryCluster() throws IOException {
-        home = new ClusterHome(Files.createTempDirectory("e3fx-run-"));
+        folder = TemporaryPath.folder("run");
+        home = new ClusterHome(folder.path());
     }
 
     /** Returns the temporary home directory, in which this cluster is the default one. */
@@ -86,7 +87,7 @@ public final class TemporaryCluster implements AutoCloseable {
             if (cluster != null) {
                 cluster.stopAndClose();
             }
-            Folders.delete(home.root());
+            folder.close();
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.recovery;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.snapshot.DataDirectory;
 import io.e3fx.snapshot.LaterWrites;
@@ -25,8 +26,13 @@ import java.util.function.DoubleConsumer;
  * @param file what to open with {@link SnapshotFile}: the recovered file, or else the path that the user gave
  * @param report present if {@code file} was recovered
  * @param refusal why a data directory could not be recovered, so that only its database can be read
+ * @param temporary the owner of a recovered file
  */
-public record Backup(Path file, Optional<RecoveryReport> report, Optional<RecoveryException> refusal)
+public record Backup(
+        Path file,
+        Optional<RecoveryReport> report,
+        Optional<RecoveryException> refusal,
+        Optional<TemporaryPath> temporary)
         implements AutoCloseable {
 
     /** The revision that stands for the last one that can be recovered. */
@@ -144,13 +150,13 @@ public record Backup(Path file, Optional<RecoveryReport> report, Optional<Recove
 
     private static Backup recover(DataDirectory directory, long revision, DoubleConsumer progress)
             throws IOException, InterruptedException {
-        Path file = Files.createTempFile("e3fx-recovered-", ".db");
+        TemporaryPath file = TemporaryPath.file("recovered");
         try {
-            file.toFile().deleteOnExit();
-            RecoveryReport report = new DeadMember(directory).recover(file, revision, progress);
-            return new Backup(file, Optional.of(report), Optional.empty());
+            file.deleteOnExit();
+            RecoveryReport report = new DeadMember(directory).recover(file.path(), revision, progress);
+            return new Backup(file.path(), Optional.of(report), Optional.empty(), Optional.of(file));
         } catch (IOException | InterruptedException | RuntimeException e) {
-            Files.deleteIfExists(file);
+            file.tryDelete();
             throw e;
         }
     }
@@ -169,7 +175,7 @@ public record Backup(Path file, Optional<RecoveryReport> report, Optional<Recove
     }
 
     private static Backup asGiven(Path path, Optional<RecoveryException> refusal) {
-        return new Backup(path, Optional.empty(), refusal);
+        return new Backup(path, Optional.empty(), refusal, Optional.empty());
     }
 
     /**
@@ -178,8 +184,6 @@ public record Backup(Path file, Optional<RecoveryReport> report, Optional<Recove
      */
     @Override
     public void close() {
-        if (report.isPresent()) {
-            var _ = file.toFile().delete();
-        }
+        temporary.ifPresent(TemporaryPath::tryDelete);
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.launcher.recovery;
 
 import com.google.protobuf.ByteString;
 import com.sun.management.OperatingSystemMXBean;
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.snapshot.DataDirectory;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
@@ -54,6 +55,7 @@ public record DeadMember(DataDirectory directory, Path wal, Optional<Path> base)
     }
 
     private Object run(RecoveryRequest.Goal goal, DoubleConsumer progress) throws IOException, InterruptedException {
+        TemporaryPath.deleteLeftovers();
         List<Path> received = directory.receivedDatabases();
         Path database = Stream.concat(Stream.of(directory.database()), received.stream())
                 .max(Comparator.comparingLong(file -> file.toFile().length()))

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -163,10 +164,26 @@ class RunIT {
         assertNothingIsLeft(List.of());
     }
 
+    @Test
+    @Tag("long")
+    void nextRunDeletesTheDataOfAKilledRunButNotOfALiveOne() throws Exception {
+        Process first = start("-m", "1", "sh", "-c", SCRIPT);
+        Path data = Path.of(Objects.requireNonNull(variables(first).get("E3FX_HOME")));
+        assertThat(start("-m", "1", "true").waitFor()).isZero();
+        assertThat(data).isNotEmptyDirectory();
+
+        List<ProcessHandle> children = first.descendants().toList();
+        first.destroyForcibly().waitFor();
+        children.forEach(ProcessHandle::destroyForcibly);
+        assertThat(data).isNotEmptyDirectory();
+        assertThat(start("-m", "1", "true").waitFor()).isZero();
+        assertNothingIsLeft(children);
+    }
+
     private Process start(String... arguments) throws IOException {
         ProcessBuilder builder =
                 CommandProcess.builder(folder.resolve("home"), "run").redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.command().add(1, "-Djava.io.tmpdir=" + temporary);
+        builder.environment().put("TMPDIR", temporary.toString());
         builder.command().addAll(List.of(arguments));
         Process process = builder.start();
         started.add(process);

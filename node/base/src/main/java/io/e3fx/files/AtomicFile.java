@@ -18,7 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.util.Set;
-import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces a file by writing a temporary file, syncing it and renaming it. Readers see either the whole old content or
@@ -37,6 +37,7 @@ public final class AtomicFile implements Closeable {
     private final Path temporary;
     private final Path target;
     private final FileChannel channel;
+    private @Nullable TemporaryPath claim;
     private long unsyncedBytes;
     private boolean isCommitted;
 
@@ -67,8 +68,11 @@ public final class AtomicFile implements Closeable {
      * folder {@code NAME.tmp} may be an unrelated file.
      */
     public static AtomicFile open(Path target) throws IOException {
-        Path temporary = target.resolveSibling("e3fx-" + UUID.randomUUID() + ".part");
-        return new AtomicFile(temporary, target, Folders.permissions(target, "rw-------"));
+        TemporaryPath claim = TemporaryPath.beside(target);
+        AtomicFile file =
+                claim.create(() -> new AtomicFile(claim.path(), target, Folders.permissions(target, "rw-------")));
+        file.claim = claim;
+        return file;
     }
 
     /** Replaces the target with UTF-8 text, using {@code NAME.tmp} as the temporary file. */
@@ -146,6 +150,9 @@ public final class AtomicFile implements Closeable {
     @Override
     public void close() throws IOException {
         channel.close();
+        if (claim != null) {
+            claim.tryDelete();
+        }
         if (!isCommitted) {
             Files.deleteIfExists(temporary);
         }

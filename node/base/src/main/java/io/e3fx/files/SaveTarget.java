@@ -10,7 +10,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * Where to save a file, and which existing file the user has agreed to replace. If any other file has the name by the
@@ -59,19 +58,17 @@ public record SaveTarget(Path path, Optional<Existing> replaced) {
         }
     }
 
-    /** {@return an unused path in the target's folder} */
-    public Path temporary() {
-        return path.resolveSibling("e3fx-" + UUID.randomUUID() + ".part");
+    /** {@return an unused path in the target's folder, which the caller creates and closes} */
+    public TemporaryPath temporary() throws IOException {
+        TemporaryPath temporary = TemporaryPath.beside(path);
+        return temporary.create(() -> temporary);
     }
 
     /** Writes the content to a temporary path and moves it here. Returns where it was saved. */
     public Path write(Content content) throws IOException {
-        Path temporary = temporary();
-        try {
-            content.writeTo(temporary);
-            return moveFrom(temporary);
-        } finally {
-            Folders.delete(temporary);
+        try (TemporaryPath temporary = temporary()) {
+            content.writeTo(temporary.path());
+            return moveFrom(temporary.path());
         }
     }
 

@@ -2,10 +2,11 @@ package io.e3fx.snapshot;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.e3fx.files.Folders;
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.snapshot.SnapshotException.Reason;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
-import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,14 +48,13 @@ final class Unpacking {
     private static final int TAR_MAGIC_OFFSET = 257;
     private static final Pattern WAL = Pattern.compile("(.*/|)wal/(" + WalSegment.NAME + ")");
 
+    private final TemporaryPath temporary;
     private final Path folder;
     private final DoubleConsumer progress;
     private final SnapshotChoice choice = new SnapshotChoice();
 
     /** The unpacked databases that may be selected, by their paths within the archive. */
     private final Map<String, Path> databases = new HashMap<>();
-
-    private boolean isDeleted;
 
     /**
      * The path, within the archive, of the database to which the unpacked WAL belongs. It is null until a WAL is found,
@@ -75,7 +75,8 @@ final class Unpacking {
     private int keptCount;
 
     Unpacking(DoubleConsumer progress) throws IOException {
-        this.folder = Files.createTempDirectory("e3fx-snapshot-");
+        this.temporary = TemporaryPath.folder("snapshot");
+        this.folder = temporary.path();
         this.progress = progress;
     }
 
@@ -93,7 +94,7 @@ final class Unpacking {
         String databaseName = choice.selected()
                 .orElseThrow(() -> SnapshotException.archive("it is an archive without an uncompressed etcd database"));
         if (!databaseName.equals(walOwner)) {
-            delete(folder.resolve("wal").toFile());
+            Folders.delete(folder.resolve("wal"));
         }
         return Files.move(Objects.requireNonNull(databases.get(databaseName)), folder.resolve("snap/db"));
     }
@@ -273,21 +274,7 @@ final class Unpacking {
      * Deletes the temporary folder. Windows cannot delete a database that is still open, so that file remains until
      * this method is called again or the process exits.
      */
-    synchronized void delete() {
-        // Never repeat a successful delete. Another user could since have created a symbolic link with the folder's
-        // name, and the delete would follow it.
-        isDeleted = isDeleted || delete(folder.toFile());
-    }
-
-    private static boolean delete(File file) {
-        File[] children = file.listFiles();
-        for (File child : children == null ? new File[0] : children) {
-            delete(child);
-        }
-        boolean isGone = file.delete() || !file.exists();
-        if (!isGone) {
-            file.deleteOnExit();
-        }
-        return isGone;
+    void delete() {
+        temporary.tryDelete();
     }
 }

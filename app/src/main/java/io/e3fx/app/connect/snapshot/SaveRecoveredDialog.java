@@ -8,13 +8,13 @@ import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.SaveTarget;
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.recovery.Backup;
 import io.e3fx.snapshot.SnapshotFile;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import java.util.function.DoubleConsumer;
@@ -99,13 +99,11 @@ final class SaveRecoveredDialog extends RequestDialog {
     }
 
     private Path write(SaveTarget target, DoubleConsumer progress) throws IOException, InterruptedException {
-        Path temporary = target.temporary();
-        try (AtomicFile file = AtomicFile.open(temporary)) {
+        try (TemporaryPath temporary = target.temporary();
+                AtomicFile file = AtomicFile.open(temporary.path())) {
             recovered.copyTo(file.out(), progress);
             file.commit();
-            return target.moveFrom(temporary);
-        } finally {
-            Files.deleteIfExists(temporary);
+            return target.moveFrom(temporary.path());
         }
     }
 }

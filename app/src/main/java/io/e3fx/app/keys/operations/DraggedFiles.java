@@ -3,14 +3,13 @@ package io.e3fx.app.keys.operations;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.files.Folders;
+import io.e3fx.files.TemporaryPath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import javafx.util.Subscription;
 
@@ -25,9 +24,11 @@ final class DraggedFiles implements AutoCloseable {
     private static final class Drag {
         private final Set<TreePath> keys;
         private final OutgoingFiles files;
+        private final TemporaryPath folder;
         private boolean isDeleted;
 
-        Drag(Set<TreePath> keys, OutgoingFiles files) {
+        Drag(Set<TreePath> keys, OutgoingFiles files, TemporaryPath folder) {
+            this.folder = folder;
             this.keys = keys;
             this.files = files;
         }
@@ -36,6 +37,7 @@ final class DraggedFiles implements AutoCloseable {
         synchronized Optional<IOException> write() {
             try {
                 if (!isDeleted) {
+                    folder.createFolder();
                     files.write();
                 }
                 return Optional.empty();
@@ -48,7 +50,7 @@ final class DraggedFiles implements AutoCloseable {
 
         synchronized boolean delete() {
             isDeleted = true;
-            return DraggedFiles.delete(files.folder());
+            return DraggedFiles.delete(folder);
         }
     }
 
@@ -58,7 +60,7 @@ final class DraggedFiles implements AutoCloseable {
     private final Consumer<IOException> failed;
 
     /** The folders of earlier drags. */
-    private final List<Path> delivered = new ArrayList<>();
+    private final List<TemporaryPath> delivered = new ArrayList<>();
 
     private Optional<Drag> current = Optional.empty();
     private boolean isWritten;
@@ -83,12 +85,12 @@ final class DraggedFiles implements AutoCloseable {
         reading.unsubscribe();
         release(false);
         isReading = true;
-        Path folder = temporary.resolve("e3fx-" + UUID.randomUUID());
+        TemporaryPath folder = TemporaryPath.in(temporary, "drag");
         List<TreePath> paths = List.copyOf(wanted);
         reading = background.request(
-                () -> OutgoingFiles.read(keys, paths, folder),
+                () -> OutgoingFiles.read(keys, paths, folder.path()),
                 files -> {
-                    current = files.map(read -> new Drag(Set.copyOf(paths), read));
+                    current = files.map(read -> new Drag(Set.copyOf(paths), read, folder));
                     isReading = false;
                 },
                 _ -> isReading = false);
@@ -121,7 +123,7 @@ final class DraggedFiles implements AutoCloseable {
             if (areUnused) {
                 background.run(current.get()::delete, _ -> {});
             } else {
-                delivered.add(current.get().files.folder());
+                delivered.add(current.get().folder);
             }
         }
         current = Optional.empty();
@@ -132,17 +134,17 @@ final class DraggedFiles implements AutoCloseable {
     public void close() {
         reading.unsubscribe();
         release(true);
-        for (Path folder : delivered) {
+        for (TemporaryPath folder : delivered) {
             background.run(() -> delete(folder), _ -> {});
         }
     }
 
-    private static boolean delete(Path folder) {
+    private static boolean delete(TemporaryPath folder) {
         try {
-            Folders.delete(folder);
+            folder.close();
             return true;
         } catch (IOException _) {
-            // Leave the files behind. The operating system eventually cleans up its temporary folder.
+            // The next start of the app deletes the files.
             return false;
         }
     }

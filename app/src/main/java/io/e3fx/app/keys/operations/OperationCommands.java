@@ -23,6 +23,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
@@ -83,7 +84,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         draggedFiles = new DraggedFiles(
                 access,
                 context.background(),
-                Path.of(System.getProperty("java.io.tmpdir")),
+                TemporaryPath.root(),
                 failure -> page.host()
                         .warn(page.context().texts().get("files.dragFailed", String.valueOf(failure.getMessage()))));
         texts = new ChangeTexts(

@@ -100,11 +100,6 @@ public final class OutgoingFiles {
         }
     }
 
-    /** The folder that {@link #write} creates. */
-    Path folder() {
-        return folder;
-    }
-
     /** Returns the top-level file or folder for each dragged key or directory. */
     List<Path> roots() {
         return List.copyOf(roots);

@@ -11,9 +11,9 @@ import io.e3fx.client.maintenance.SnapshotCopy;
 import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.files.SaveTarget;
+import io.e3fx.files.TemporaryPath;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -67,8 +67,8 @@ record SnapshotDownload(Maintenance maintenance, SaveTarget file, Monitor monito
     /** Downloads the member's snapshot, and replaces the target file only after the snapshot has been verified. */
     private Outcome save(ObservedMember member, OptionalLong required)
             throws EtcdException, IOException, InterruptedException {
-        Path unverified = file.temporary();
-        try {
+        try (TemporaryPath temporary = file.temporary()) {
+            Path unverified = temporary.path();
             SnapshotCopy copy = SnapshotCopy.download(maintenance, member.target(), unverified, fraction -> {
                 monitor.onProgress(member.name(), fraction);
                 return !monitor.isCancelled();
@@ -84,8 +84,6 @@ record SnapshotDownload(Maintenance maintenance, SaveTarget file, Monitor monito
             };
         } catch (ClosedByInterruptException _) {
             return new Outcome.Cancelled();
-        } finally {
-            Files.deleteIfExists(unverified);
         }
     }
 }

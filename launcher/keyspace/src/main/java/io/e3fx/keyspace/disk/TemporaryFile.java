@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.disk;
 
+import io.e3fx.files.TemporaryPath;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
@@ -9,8 +10,6 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /**
  * A file that only the user can read. Where the operating system allows it, the file is unlinked at once, so that a
@@ -18,18 +17,17 @@ import java.nio.file.Path;
  */
 public final class TemporaryFile implements AutoCloseable {
 
-    private final Path path;
-    private final boolean isUnlinked;
+    private final TemporaryPath temporary;
 
     /** Not a {@code FileChannel}, because interrupting one reader would close a channel for all readers. */
     private final RandomAccessFile file;
 
     public TemporaryFile() throws IOException {
-        path = Files.createTempFile("e3fx-export", ".tmp");
-        file = new RandomAccessFile(path.toFile(), "rw");
-        isUnlinked = path.toFile().delete();
-        if (!isUnlinked) {
-            path.toFile().deleteOnExit();
+        temporary = TemporaryPath.file("keys");
+        try {
+            file = new RandomAccessFile(temporary.path().toFile(), "rw");
+        } finally {
+            temporary.tryDelete();
         }
     }
 
@@ -51,8 +49,7 @@ public final class TemporaryFile implements AutoCloseable {
 
     /** Names the folder, because the user must free space there. */
     static UncheckedIOException failure(IOException cause) {
-        return new UncheckedIOException(
-                "temporary folder " + System.getProperty("java.io.tmpdir") + ": " + cause.getMessage(), cause);
+        return new UncheckedIOException("temporary folder " + TemporaryPath.root() + ": " + cause.getMessage(), cause);
     }
 
     public InputStream readFrom(long offset) {
@@ -63,9 +60,7 @@ public final class TemporaryFile implements AutoCloseable {
     public void close() {
         try {
             file.close();
-            if (!isUnlinked) {
-                Files.deleteIfExists(path);
-            }
+            temporary.close();
         } catch (IOException _) {
             // Safe to ignore: the file is deleted when the JVM exits, at the latest.
         }

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.run;
 
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.keyspace.disk.TemporaryFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class TemporaryLogFile implements LogFile {
     private static final int MAX_MEMORY_BYTES = 1 << 20;
 
-    private final Path folder = Path.of(System.getProperty("java.io.tmpdir"));
+    private final Path folder = TemporaryPath.root();
     private byte[] start = new byte[0];
     private @Nullable TemporaryFile rest;
     private long size;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.files.TemporaryPath;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -57,7 +58,7 @@ class DiskListTest {
                 .isInstanceOfSatisfying(
                         EtcdException.class,
                         failure -> assertThat(DiskLists.isDiskFailure(failure)).isTrue())
-                .hasMessageContainingAll(System.getProperty("java.io.tmpdir"), "No space left");
+                .hasMessageContainingAll(TemporaryPath.root().toString(), "No space left");
         assertThatThrownBy(() -> assertThat(created.getFirst().getFirst()).isNull())
                 .isInstanceOf(UncheckedIOException.class);
     }

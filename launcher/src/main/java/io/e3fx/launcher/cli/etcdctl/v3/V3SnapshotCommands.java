@@ -6,6 +6,7 @@ import io.e3fx.client.maintenance.SnapshotCopy;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.files.SaveTarget;
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.json.JsonObject;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotStatus;
@@ -56,7 +57,6 @@ final class V3SnapshotCommands {
 
     private static Path download(V3Session session, SaveTarget target)
             throws EtcdException, V3CommandException, IOException, InterruptedException {
-        Path unverified = target.temporary();
         // As in etcdctl, the default timeout does not apply, because a database may take minutes to arrive.
         Duration timeout =
                 session.arguments().explicitValue(V3Flag.COMMAND_TIMEOUT).isPresent()
@@ -64,6 +64,8 @@ final class V3SnapshotCommands {
                         : V3Session.NO_TIMEOUT;
         Maintenance maintenance = session.client().maintenance();
         Endpoint member = session.parse(session.endpoints().getFirst());
+        TemporaryPath temporary = target.temporary();
+        Path unverified = temporary.path();
         ExecutorService worker = Executors.newSingleThreadExecutor();
         try {
             Future<SnapshotCopy> copy =
@@ -76,7 +78,7 @@ final class V3SnapshotCommands {
         } finally {
             worker.shutdownNow();
             worker.close();
-            Files.deleteIfExists(unverified);
+            temporary.close();
         }
     }
 

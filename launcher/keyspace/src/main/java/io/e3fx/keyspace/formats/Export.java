@@ -2,6 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Folders;
+import io.e3fx.files.TemporaryPath;
 import io.e3fx.keyspace.disk.Spool;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -83,8 +84,9 @@ public record Export(FileFormat format, char separator, Spool<FileEntry> entries
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw new FileAlreadyExistsException(target.toString());
         }
-        Path temporary = Files.createTempDirectory(target.getParent(), ".export");
-        try {
+        try (TemporaryPath folder = TemporaryPath.beside(target)) {
+            folder.createFolder();
+            Path temporary = folder.path();
             for (FileEntry entry : until(Thread.currentThread()::isInterrupted, progress, Spool.Item::entry)) {
                 Path file = temporary.resolve(entry.name().text().replace(separator, '/'));
                 Folders.writePrivate(file, entry.value().toArray());
@@ -94,8 +96,6 @@ public record Export(FileFormat format, char separator, Spool<FileEntry> entries
         } catch (ClosedChannelException e) {
             checkInterruption();
             throw e;
-        } finally {
-            Folders.delete(temporary);
         }
     }
 

@@ -117,10 +117,7 @@ class DocumentedCommandsIT {
         page.see("Recent history");
         driver.await("both versions", () -> driver.showsPartly("Version 1,") && driver.showsPartly("Version 2,"));
 
-        // The cluster has other ports if the default ones are busy.
-        String url =
-                cluster(driver).members().getFirst().clientUrl().orElseThrow().toString();
-        play(terminal, page.block().replace("http://127.0.0.1:2379", url));
+        play(terminal, page.block());
         play(terminal, page.block());
 
         String leader = leader(driver).orElseThrow();

@@ -86,7 +86,7 @@ public interface ClusterControl {
         return Optional.empty();
     }
 
-    /** Says how to repair a local cluster's stored password, if that is what the rejected connection used. Does not block. */
+    /** Says how to log in to a local cluster whose stored password is wrong or missing. Does not block. */
     default Optional<String> loginAdvice(ConnectionSettings rejected) {
         return Optional.empty();
     }

@@ -147,7 +147,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             Optional<ConnectionSettings.Tls> tls = access.security().tls()
                     ? Optional.of(ConnectionSettings.Tls.read(access.tlsFiles(), ""))
                     : Optional.empty();
-            loginAdvice = used -> root.isPresent() && root.equals(used.credentials())
+            loginAdvice = used -> root.equals(used.credentials())
                     ? Optional.of(texts.message(new ClusterException(LocalLogin.advice(access, used))))
                     : Optional.empty();
             connections = endpoints -> new ConnectionSettings(endpoints, root, tls, AddressMap.NONE);

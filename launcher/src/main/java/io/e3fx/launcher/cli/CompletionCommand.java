@@ -54,7 +54,7 @@ final class CompletionCommand implements Callable<Integer> {
         Map<String, String> others = new HashMap<>(context.environment());
         others.remove("E3FX_HOME");
         Path home = ClusterHome.of(others, OperatingSystem.current(), userHome).root();
-        context.console().out().print(new Completion(spec.parent().commandLine(), PROGRAMS, home).text(shell));
+        context.console().rawOut().print(new Completion(spec.parent().commandLine(), PROGRAMS, home).text(shell));
         return ExitCode.OK;
     }
 }

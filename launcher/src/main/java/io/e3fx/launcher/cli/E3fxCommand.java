@@ -38,7 +38,7 @@ final class E3fxCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        spec.commandLine().usage(console.out());
+        spec.commandLine().usage(console.rawOut());
         return ExitCode.OK;
     }
 }

@@ -38,7 +38,7 @@ final class HelpCommand implements Callable<Integer> {
             }
             line = next;
         }
-        line.usage(console.out());
+        line.usage(console.rawOut());
         return ExitCode.OK;
     }
 }

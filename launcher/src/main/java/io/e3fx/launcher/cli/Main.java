@@ -222,7 +222,7 @@ public final class Main {
     }
 
     private static void configure(CommandLine line, Console console) {
-        line.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8));
+        line.setOut(new PrintWriter(console.rawOut(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8));
         // Do not treat a value such as @home as an argument file. If an option is repeated, the last value wins.
         line.setExpandAtFiles(false);

@@ -10,7 +10,7 @@ public final class ManualPage {
 
     public static void main(String[] args) {
         Console console = Console.ofProcess();
-        console.out().print(text(Main.commandLine(console, System.getenv())));
+        console.rawOut().print(text(Main.commandLine(console, System.getenv())));
     }
 
     /** Returns the page in roff format. */

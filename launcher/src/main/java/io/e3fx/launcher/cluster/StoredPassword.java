@@ -10,6 +10,7 @@ import io.e3fx.client.connect.ClusterClients;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
@@ -51,8 +52,21 @@ public final class StoredPassword {
         return Optional.empty();
     }
 
-    /** Returns the advice for a password that the API has rejected. */
+    /** Whether a cluster without a stored password rejects guests, as the copy of a backup with auth does. Blocks. */
+    public static boolean isMissing(ClusterLayout layout) throws InterruptedException {
+        LocalAccess access = layout.access();
+        if (access.security().auth()) {
+            return false;
+        }
+        return isRejected(access, layout.endpoints(), ApiVersion.V3)
+                || isRejected(access, layout.endpoints(), ApiVersion.V2);
+    }
+
+    /** Returns the advice if the API has rejected the stored password, or needs one and none is stored. */
     public static ClusterRejection advice(LocalAccess access, ApiVersion api) {
+        if (!access.security().auth()) {
+            return ClusterRejection.of(ClusterRejection.Reason.NO_PASSWORD);
+        }
         Path name = access.folder().getFileName();
         return ClusterRejection.of(
                 ClusterRejection.Reason.STORED_PASSWORD,

@@ -100,7 +100,7 @@ public final class EjectCommand implements Callable<Integer> {
                 .toList();
         Ejection ejection = new Ejection(
                 status.layout(), wanted, runtime, owner(status.layout().folder()));
-        context.console().out().print(ejection.text(format));
+        context.console().rawOut().print(ejection.text(format));
         keepBuild();
         return ExitCode.OK;
     }

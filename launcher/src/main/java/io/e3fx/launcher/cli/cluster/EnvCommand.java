@@ -115,7 +115,7 @@ public final class EnvCommand implements Callable<Integer> {
                             staleVariables(context.environment(), Security.NONE))
                     .flatMap(names -> names)
                     .distinct()
-                    .forEach(name -> context.console().out().println(language.unset(name)));
+                    .forEach(name -> context.console().rawOut().println(language.unset(name)));
             return ExitCode.OK;
         }
         KnownCluster known = context.existingCluster(cluster.name());
@@ -134,11 +134,18 @@ public final class EnvCommand implements Callable<Integer> {
         }
         Security security = status.layout().settings().security();
         staleVariables(context.environment(), security)
-                .forEach(name -> context.console().out().println(language.unset(name)));
+                .forEach(name -> context.console().rawOut().println(language.unset(name)));
         // If the cluster uses TLS or auth, default to API version 3, so that the v2 variables are not exported. A v3
         // etcdctl would warn about them and print their values, including the password.
         variables(known.name(), api.orElse(security.equals(Security.NONE) ? 2 : 3), status.layout(), control(known))
-                .forEach((name, value) -> context.console().out().println(language.set(name, value)));
+                .forEach((name, value) -> context.console().rawOut().println(language.set(name, value)));
+        if (api.isEmpty() && security.equals(Security.NONE)) {
+            context.console()
+                    .err()
+                    .println(
+                            "e3fx: selected the v2 API (ETCDCTL_API=2), so 'etcdctl get' does not see v3 keys, such as those of 'put'. For v3, run: "
+                                    + language.evaluate("e3fx env " + known.name() + " --api 3"));
+        }
         return ExitCode.OK;
     }
 

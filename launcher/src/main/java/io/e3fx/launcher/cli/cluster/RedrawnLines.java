@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.launcher.cli.terminal.TerminalText;
 import java.io.PrintStream;
 import java.util.List;
 
@@ -26,7 +27,10 @@ final class RedrawnLines {
             text.append("\033[" + printed + "A");
         }
         for (String line : lines) {
-            text.append('\r').append(line).append(CLEAR_TO_END).append('\n');
+            text.append('\r')
+                    .append(TerminalText.render(line))
+                    .append(CLEAR_TO_END)
+                    .append('\n');
         }
         out.print(text.append(WRAP));
         out.flush();

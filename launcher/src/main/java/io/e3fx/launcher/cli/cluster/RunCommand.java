@@ -9,6 +9,7 @@ import io.e3fx.launcher.cli.terminal.ChildProcesses;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.TemporaryCluster;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.logs.KeptLogs;
@@ -143,6 +144,10 @@ public final class RunCommand implements Callable<Integer> {
         try (BackupFile backup = new BackupFile(context)) {
             wanted = backup.complete(wanted);
             layout = cluster.start(wanted.withSeed(options.readSeed(context::warn)), NodeRuntime.find());
+        }
+        if (from.isPresent() && StoredPassword.isMissing(layout)) {
+            context.warn("the backup has auth enabled: log in as one of its users (etcdctl --user NAME),"
+                    + " or add --auth, which gives the copy's root a new password and exports it");
         }
         return await(start(cluster.home(), layout));
     }

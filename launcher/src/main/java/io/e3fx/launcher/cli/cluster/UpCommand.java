@@ -17,6 +17,7 @@ import io.e3fx.launcher.cluster.Seeding;
 import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
@@ -259,6 +260,10 @@ public final class UpCommand implements Callable<Integer> {
                 case NO_RECORD -> context.warn("this cluster already exists and has no record of a seed" + remedy);
             }
         });
+        ClusterLayout layout = known.readStatus().layout();
+        if (from.isPresent() && StoredPassword.isMissing(layout)) {
+            context.warn(StoredPassword.advice(layout.access(), ApiVersion.V3).message());
+        }
         if (!options.auth()) {
             StoredPassword.check(known.readStatus(), ApiVersion.V3, ApiVersion.V2)
                     .ifPresent(context::warn);

@@ -67,6 +67,7 @@ public final class UpReport implements ClusterListener {
 
     // Guarded by this.
     private final Checklist checklist = new Checklist();
+    private final PortWarning portWarning = new PortWarning();
     private final RedrawnLines redrawn;
     private final List<ClusterEvent> earlyEvents = new ArrayList<>();
     private List<String> storageProblems = List.of();
@@ -80,7 +81,7 @@ public final class UpReport implements ClusterListener {
         this.shell = Shell.detect(context.environment(), OperatingSystem.current());
         this.colours = context.colours();
         this.redrawsInPlace = AnsiColours.canMoveCursor(console, context.environment());
-        this.redrawn = new RedrawnLines(console.out());
+        this.redrawn = new RedrawnLines(console.rawOut());
     }
 
     /** Prints the cluster's size and directory, followed by any events received so far. */
@@ -130,6 +131,9 @@ public final class UpReport implements ClusterListener {
             leader = name;
         }
         checklist.onEvent(event);
+        if (!isServing) {
+            portWarning.onEvent(event);
+        }
         if (isServing && isIntermediate(event)) {
             return;
         }
@@ -216,6 +220,7 @@ public final class UpReport implements ClusterListener {
             lines.add(quorum.get().message());
         }
         lines.add("");
+        lines.addAll(portWarning.lines(cluster.layout(), shell, colours));
         lines.add(
                 switch (onExit) {
                     case STOPPED -> "Ctrl+C stops all members and keeps their data.";

@@ -48,7 +48,10 @@ public final class AnsiColours {
         return environment.getOrDefault("TERM", "").equals("dumb");
     }
 
+    /** The result must be printed through {@link Console#out}, {@link Console#err} or {@link TerminalText#render}. */
     public String paint(Tone tone, String text) {
-        return coloured && !text.isEmpty() ? "\033[" + tone.code + "m" + text + "\033[0m" : text;
+        return coloured && !text.isEmpty()
+                ? TerminalText.OWN_SEQUENCE + tone.code + "m" + text + TerminalText.OWN_SEQUENCE + "0m"
+                : text;
     }
 }

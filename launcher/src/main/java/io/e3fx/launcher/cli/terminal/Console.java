@@ -20,6 +20,8 @@ public final class Console {
     private final InputStream in;
     private final PrintStream out;
     private final PrintStream err;
+    private final PrintStream textOut;
+    private final PrintStream textErr;
     private final boolean ofProcess;
     private final boolean terminal;
 
@@ -32,6 +34,8 @@ public final class Console {
         this.in = in;
         this.out = out;
         this.err = err;
+        this.textOut = TerminalText.rendering(out);
+        this.textErr = TerminalText.rendering(err);
         this.ofProcess = ofProcess;
         this.terminal = terminal;
     }
@@ -57,11 +61,22 @@ public final class Console {
         return in;
     }
 
+    /** Standard output for tables and messages, which {@link TerminalText} escapes. */
     public PrintStream out() {
+        return textOut;
+    }
+
+    /** Standard error, which is escaped likewise. */
+    public PrintStream err() {
+        return textErr;
+    }
+
+    /** Standard output without escaping, for values, scripts and help. */
+    public PrintStream rawOut() {
         return out;
     }
 
-    public PrintStream err() {
+    PrintStream rawErr() {
         return err;
     }
 
@@ -81,7 +96,7 @@ public final class Console {
      * @return whether the next line of standard input is "y" or "yes"
      */
     public boolean confirm(String promptText) throws IOException {
-        out.print(promptText + " [y/N] ");
+        textOut.print(promptText + " [y/N] ");
         out.flush();
         String reply = readLine().trim().toLowerCase(Locale.ROOT);
         return reply.equals("y") || reply.equals("yes");
@@ -123,7 +138,7 @@ public final class Console {
     public String readPassword(String prompt, PrintStream fallback) throws IOException {
         java.io.Console terminal = ofProcess ? System.console() : null;
         if (terminal != null && terminal.isTerminal()) {
-            char[] password = terminal.readPassword("%s", prompt);
+            char[] password = terminal.readPassword("%s", TerminalText.render(prompt));
             if (password == null) {
                 throw new EOFException("no password was given");
             }
@@ -137,7 +152,7 @@ public final class Console {
         // echo with stty.
         try (TerminalEcho echo = ofProcess ? TerminalEcho.off() : TerminalEcho.unchanged()) {
             PrintStream shown = echo.isOff() ? err : fallback;
-            shown.print(prompt);
+            shown.print(TerminalText.render(prompt));
             shown.flush();
             String line = readLine();
             shown.println();

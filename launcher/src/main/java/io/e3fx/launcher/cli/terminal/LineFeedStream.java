@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Prints UTF-8 and ends lines with LF even on Windows, as etcdctl does. Carriage returns in the text are kept. */
-final class LineFeedStream extends PrintStream {
+class LineFeedStream extends PrintStream {
 
     LineFeedStream(OutputStream target) {
         super(target, true, StandardCharsets.UTF_8);

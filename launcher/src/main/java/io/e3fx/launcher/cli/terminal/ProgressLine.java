@@ -63,8 +63,8 @@ public final class ProgressLine implements AutoCloseable {
     }
 
     private void draw(String text) {
-        console.err().print("\r" + text + " ".repeat(Math.max(0, width - text.length())) + "\r");
-        console.err().flush();
+        console.rawErr().print("\r" + text + " ".repeat(Math.max(0, width - text.length())) + "\r");
+        console.rawErr().flush();
         width = text.length();
     }
 }

@@ -10,6 +10,10 @@ public final class Table {
     private static final String GAP = "   ";
 
     public record Cell(String text, Optional<AnsiColours.Tone> tone) {
+        public Cell {
+            text = TerminalText.cell(text);
+        }
+
         public static Cell of(String text) {
             return new Cell(text, Optional.empty());
         }

@@ -89,6 +89,10 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
             int clientPort = own != current.clientPort() && planner.isAvailable(own)
                     ? own
                     : planner.keep(member, PortUse.CLIENT, current.clientPort());
+            if (own != current.clientPort() && own != clientPort) {
+                // Report it at every start, because clients that use the usual port still reach another program.
+                planner.reportShift(member, PortUse.CLIENT, own, clientPort);
+            }
             ports.put(member, new MemberPorts(clientPort, current.peerPort()));
         }
         return planner.plan(ports);

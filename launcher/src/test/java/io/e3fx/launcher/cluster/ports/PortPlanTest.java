@@ -84,6 +84,9 @@ class PortPlanTest {
         ClusterRecord created = ClusterRecord.bootstrap(defaultPorts());
         ClusterRecord displaced = restarting(defaultPorts(), busy(2379)).applyTo(created);
         assertThat(displaced.entry("etcd1").ports().clientPort()).isEqualTo(2389);
+        assertThat(again(displaced, busy(2379)).shifts())
+                .isEqualTo(restarting(defaultPorts(), busy(2379)).shifts());
+        assertThat(again(displaced, busy(2379)).applyTo(displaced)).isEqualTo(displaced);
         ClusterRecord twice = again(displaced, busy(2379, 2389)).applyTo(displaced);
         assertThat(twice.entry("etcd1").ports().clientPort()).isEqualTo(2399);
 

@@ -24,7 +24,7 @@ abstract class CommandGroup implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        spec.commandLine().usage(ctl.console().out());
+        spec.commandLine().usage(ctl.console().rawOut());
         return CtlExitCode.OK;
     }
 

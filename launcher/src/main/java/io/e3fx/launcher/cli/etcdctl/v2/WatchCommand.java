@@ -72,7 +72,7 @@ final class WatchCommand implements Callable<Integer> {
     private void print(Reply<V2Response> reply) {
         if (options.isRecursive()) {
             V2Response event = reply.value();
-            ctl.console().out().println("[" + event.action().wireName() + "] " + Output.key(event.node()));
+            ctl.console().rawOut().println("[" + event.action().wireName() + "] " + Output.key(event.node()));
         }
         ctl.output().printChange(reply);
     }

@@ -301,7 +301,7 @@ public final class CtlV3 {
     }
 
     private void configure(CommandLine ctl) {
-        ctl.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8));
+        ctl.setOut(new PrintWriter(console.rawOut(), true, StandardCharsets.UTF_8));
         ctl.setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8));
         GoTypes.registerBooleans(ctl);
         ctl.setExpandAtFiles(false);
@@ -382,7 +382,7 @@ public final class CtlV3 {
             command = command.subcommand();
         }
         if (!(command.commandSpec().userObject() instanceof Action action)) {
-            command.commandSpec().commandLine().usage(console.out());
+            command.commandSpec().commandLine().usage(console.rawOut());
             return 0;
         }
         V3Arguments arguments = new V3Arguments(command, parsed, environment);

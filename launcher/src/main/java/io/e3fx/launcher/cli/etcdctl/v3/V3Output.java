@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
 import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.launcher.cli.terminal.TerminalText;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.ResponseOp;
 import io.e3fx.text.GoFormat;
@@ -71,8 +72,8 @@ final class V3Output {
 
     /** Prints raw bytes without decoding them. */
     void line(byte[] line) {
-        console.out().write(line, 0, line.length);
-        console.out().println();
+        console.rawOut().write(line, 0, line.length);
+        console.rawOut().println();
     }
 
     /** Prints one line in the {@code -w fields} format. */
@@ -101,11 +102,11 @@ final class V3Output {
     }
 
     void json(JsonObject object) {
-        line(object.toString());
+        console.rawOut().println(object.toString());
     }
 
     void json(List<JsonObject> objects) {
-        line(JsonStyle.GO.write(objects));
+        console.rawOut().println(JsonStyle.GO.write(objects));
     }
 
     /**
@@ -138,7 +139,10 @@ final class V3Output {
     }
 
     /** Prints rows in the {@code simple} or {@code table} format. */
-    void rows(List<String> headings, List<List<String>> rows) {
+    void rows(List<String> headings, List<List<String>> cells) {
+        List<List<String>> rows = cells.stream()
+                .map(row -> row.stream().map(TerminalText::cell).toList())
+                .toList();
         if (isSimple()) {
             rows.forEach(row -> line(String.join(", ", row)));
             return;

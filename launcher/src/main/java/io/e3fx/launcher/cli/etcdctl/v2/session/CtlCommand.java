@@ -112,7 +112,7 @@ public final class CtlCommand implements Callable<Integer> {
             console.out().println("API version: 2");
             console.out().println("e3fx version: " + (ours == null ? "(not packaged)" : ours));
         } else {
-            spec.commandLine().usage(console.out());
+            spec.commandLine().usage(console.rawOut());
         }
         return CtlExitCode.OK;
     }

@@ -59,8 +59,8 @@ public record Output(Console console, String format) {
             printNode(reply);
             return;
         }
-        PrintStream out =
-                new PrintStream(new BufferedOutputStream(console.out(), BUFFER_BYTES), false, StandardCharsets.UTF_8);
+        PrintStream out = new PrintStream(
+                new BufferedOutputStream(console.rawOut(), BUFFER_BYTES), false, StandardCharsets.UTF_8);
         V2Node root = reply.value();
         Deque<V2Node> next = new ArrayDeque<>();
         if (root.isDirectory()) {
@@ -97,13 +97,13 @@ public record Output(Console console, String format) {
         switch (format) {
             case SIMPLE -> printSimple(reply.value());
             case "extended" -> printExtended(reply);
-            case "json" -> console.out().println(JsonOutput.response(reply.value()));
+            case "json" -> console.rawOut().println(JsonOutput.response(reply.value()));
             default -> console.err().println("Unsupported output format: " + format);
         }
     }
 
     private void printSimple(V2Response event) {
-        console.out()
+        console.rawOut()
                 .println(event.action() == Action.DELETE ? "PrevNode.Value: " + prevValue(event) : value(event.node()));
     }
 
@@ -124,8 +124,8 @@ public record Output(Console console, String format) {
         if (event.action() != Action.DELETE) {
             text.append('\n').append(value(node)).append('\n');
         }
-        console.out().print(text);
-        console.out().flush();
+        console.rawOut().print(text);
+        console.rawOut().flush();
     }
 
     private static String prevValue(V2Response event) {

@@ -28,12 +28,15 @@ class ChineseQuickStartTest {
 
     @Test
     void commandsAreInTheTutorial() throws IOException {
-        List<String> commands = ManualPage.BLOCK
-                .matcher(Files.readString(PAGE))
+        assertThat(commands(PAGE)).isNotEmpty().isSubsetOf(commands(PAGE.resolveSibling("tutorial.md")));
+    }
+
+    private static List<String> commands(Path page) throws IOException {
+        return ManualPage.BLOCK
+                .matcher(Files.readString(page))
                 .results()
-                .map(block -> block.group(1))
+                .flatMap(block -> block.group(1).lines())
                 .toList();
-        assertThat(commands).isNotEmpty().allMatch(Files.readString(PAGE.resolveSibling("tutorial.md"))::contains);
     }
 
     private static List<String> labels(String regex) throws IOException {

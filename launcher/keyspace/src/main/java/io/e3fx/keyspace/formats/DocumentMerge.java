@@ -21,6 +21,7 @@ final class DocumentMerge implements EntrySink, AutoCloseable {
 
     private enum Kind {
         ENTRY,
+        EMPTY_MAPPING,
         LIST_END,
         LOSS
     }
@@ -32,10 +33,14 @@ final class DocumentMerge implements EntrySink, AutoCloseable {
         }
     }
 
+    private final char separator;
     private final EntryCollector entries;
     private final List<Integer> selected;
 
-    /** Sorted by setting, and then with the document that takes precedence first. */
+    /**
+     * Sorted by setting, and then with the document that takes precedence first. A setting ends with the separator, so
+     * that those below it follow it directly.
+     */
     private final Spool<Part> parts = new Spool<>(new PartCodec(), Part::bytes);
 
     private Bytes setting = Bytes.EMPTY;
@@ -43,6 +48,9 @@ final class DocumentMerge implements EntrySink, AutoCloseable {
     private int document;
     private long rank;
     private long chargedBytes;
+
+    /** An empty mapping that waits until it is clear that no other document fills it. */
+    private @Nullable Part emptyMapping;
 
     /** What one document gives for a setting. */
     private static final class Version {
@@ -66,7 +74,8 @@ final class DocumentMerge implements EntrySink, AutoCloseable {
         }
     }
 
-    DocumentMerge(EntryCollector entries) {
+    DocumentMerge(char separator, EntryCollector entries) {
+        this.separator = separator;
         this.entries = entries;
         selected = entries.options().documents();
     }
@@ -78,13 +87,18 @@ final class DocumentMerge implements EntrySink, AutoCloseable {
 
     @Override
     public void beginSetting(CharSequence name, int line) {
-        setting = Bytes.of(name.toString());
+        setting = Bytes.of(name.toString() + separator);
         settingLine = line;
     }
 
     @Override
     public void add(FileEntry entry, int line) throws InvalidFileException {
         hold(new Part(Kind.ENTRY, document, line, entry));
+    }
+
+    @Override
+    public void addEmptyMapping(FileEntry entry, int line) throws InvalidFileException {
+        hold(new Part(Kind.EMPTY_MAPPING, document, line, entry));
     }
 
     @Override
@@ -132,6 +146,16 @@ final class DocumentMerge implements EntrySink, AutoCloseable {
             other.add(part);
         }
         compare(kept, other, startLines);
+        collectEmptyMappingUnlessAbove(Bytes.EMPTY);
+    }
+
+    /** Passes on the waiting empty mapping, unless the next key is in it. */
+    private void collectEmptyMappingUnlessAbove(Bytes name) throws InvalidFileException {
+        Part waiting = emptyMapping;
+        emptyMapping = null;
+        if (waiting != null && !name.startsWith(Bytes.of(waiting.entry().name().text() + separator))) {
+            entries.addEmptyMapping(waiting.entry(), waiting.line());
+        }
     }
 
     private void compare(@Nullable Version kept, @Nullable Version other, String startLines)
@@ -139,23 +163,31 @@ final class DocumentMerge implements EntrySink, AutoCloseable {
         if (kept == null || other == null || kept.hash.equals(other.hash)) {
             return;
         }
+        String name = kept.setting.text().substring(0, kept.setting.text().length() - 1);
         if (selected.isEmpty()) {
             throw new InvalidFileException(
                     Fault.DOCUMENTS,
-                    kept.setting.toString(),
+                    name,
                     kept.first.document(),
                     kept.first.line(),
                     other.first.document(),
                     other.first.line(),
                     startLines);
         }
-        entries.addLoss(Loss.OVERRIDDEN, kept.setting.text());
+        entries.addLoss(Loss.OVERRIDDEN, name);
     }
 
     private void collect(Part part) throws InvalidFileException {
         FileEntry entry = part.entry();
         switch (part.kind()) {
-            case ENTRY -> entries.add(entry, part.line());
+            case ENTRY -> {
+                collectEmptyMappingUnlessAbove(entry.name());
+                entries.add(entry, part.line());
+            }
+            case EMPTY_MAPPING -> {
+                collectEmptyMappingUnlessAbove(entry.name());
+                emptyMapping = part;
+            }
             case LIST_END -> entries.endList(entry.name().text());
             case LOSS ->
                 entries.skip(Loss.valueOf(entry.value().text()), entry.name().text());

@@ -9,6 +9,12 @@ interface EntrySink {
     /** Adds an entry that starts on the given line. The line is 0 for an entry that was read from a folder. */
     void add(FileEntry entry, int line) throws InvalidFileException;
 
+    /** Adds the entry that stands for a mapping without keys. */
+    default void addEmptyMapping(FileEntry entry, int line) throws InvalidFileException {
+        add(entry, line);
+        skip(Loss.EMPTY_MAPPING, entry.name().text());
+    }
+
     /** Notes the name that one more item of a list would have. */
     void endList(String nextName) throws InvalidFileException;
 

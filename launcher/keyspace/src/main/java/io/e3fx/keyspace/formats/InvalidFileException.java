@@ -19,7 +19,7 @@ public final class InvalidFileException extends Exception {
         EMPTY_INPUT,
         /** The file has only whitespace, which its format does not allow. */
         EMPTY_FILE,
-        /** JSON or YAML starts with a backtick. */
+        /** JSON, YAML or CSV starts with a backtick. */
         CODE_FENCE,
         /** Standard input is not JSON, and no format was given. */
         UNKNOWN_INPUT,

@@ -124,7 +124,7 @@ public final class KeyFiles {
         if (!isLineBased && text.isBlank()) {
             throw new InvalidFileException(Fault.EMPTY_FILE);
         }
-        if (!isLineBased && format != FileFormat.CSV && text.startsWith('`')) {
+        if (!isLineBased && text.startsWith('`')) {
             throw new InvalidFileException(Fault.CODE_FENCE);
         }
         if (format != FileFormat.YAML) {

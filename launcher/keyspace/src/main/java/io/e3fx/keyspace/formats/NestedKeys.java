@@ -51,6 +51,10 @@ final class NestedKeys {
         final boolean isList;
         final int pathLength;
         int size;
+
+        /** Whether anything in it has a value, unlike a null or an empty list. */
+        boolean hasContent;
+
         boolean hasKey;
         boolean hasAbsoluteKey;
         boolean hasValue;
@@ -99,10 +103,14 @@ final class NestedKeys {
         Level level = levels.pop();
         rejectDump(level);
         path.setLength(level.pathLength);
+        boolean isEmpty = level.isList ? level.size == 0 : !level.hasContent;
         if (out != null) {
             var _ = level.isList ? out.writeEndArray() : out.writeEndObject();
-        } else if (level.size == 0 && !levels.isEmpty() && isFlattening()) {
+        } else if (isEmpty && !levels.isEmpty() && isFlattening()) {
             addEmpty(level);
+        }
+        if (!levels.isEmpty()) {
+            levels.element().hasContent |= level.hasContent || !level.isList || out != null;
         }
         if (level.isList && lists == ListMode.KEYS) {
             sink.endList(path.toString() + separator + level.size);
@@ -121,26 +129,29 @@ final class NestedKeys {
 
     /** An empty mapping can enable a feature. Traefik reads an empty value as {@code tls: {}}, but the text "{}" as off. */
     private void addEmpty(Level level) throws InvalidFileException {
+        if (listDepth == 0) {
+            sink.beginSetting(path, line);
+        }
         if (level.isList) {
             sink.skip(Loss.EMPTY_LIST, path.toString());
         } else if (entries.options().hasDirectories()) {
             sink.skip(Loss.EMPTY_DIRECTORY, path.toString());
         } else {
-            addKey(Bytes.EMPTY);
-            report(Loss.EMPTY_MAPPING);
+            sink.addEmptyMapping(entry(Bytes.EMPTY), line);
         }
     }
 
-    private void addKey(Bytes value) throws InvalidFileException {
+    private FileEntry entry(Bytes value) throws InvalidFileException {
         if (listDepth > 0 && ++listKeyCount > FileLimits.MAX_LIST_KEYS) {
             throw new InvalidFileException(Fault.LONG_LISTS, FileLimits.MAX_LIST_KEYS);
         }
-        sink.add(new FileEntry(Bytes.of(path.toString()), value), line);
+        return new FileEntry(Bytes.of(path.toString()), value);
     }
 
     void scalar(Scalar kind, String text, int startLine) throws InvalidFileException {
         enter(startLine);
         observe(levels.element(), kind, text);
+        levels.element().hasContent |= kind != Scalar.NULL;
         if (out != null) {
             var _ = switch (kind) {
                 case STRING, BINARY -> out.writeString(text);
@@ -151,7 +162,7 @@ final class NestedKeys {
         } else if (isFlattening() && kind == Scalar.NULL) {
             sink.skip(Loss.NO_VALUE, path.toString());
         } else if (isFlattening()) {
-            addKey(kind == Scalar.BINARY ? JsonFile.base64(text, line) : Bytes.of(text));
+            sink.add(entry(kind == Scalar.BINARY ? JsonFile.base64(text, line) : Bytes.of(text)), line);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -39,6 +40,8 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * than any other value. Reformatted output is parsed again and rejected if its meaning differs.
  */
 final class Yaml implements FormatRules {
+
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("[^:#]*:\\u00a0");
 
     /** Large enough that the emitter never wraps a line. */
     private static final int WIDTH = Integer.MAX_VALUE / 2;
@@ -92,16 +95,33 @@ final class Yaml implements FormatRules {
             // The parser notices a missing colon or closing quote only several lines later. For these errors, report
             // where the unfinished token starts (the context mark).
             boolean isUnfinished = problem.contains("could not find expected") || problem.contains("end of stream");
-            return (isUnfinished ? failure.getContextMark() : failure.getProblemMark())
+            FormatCheck.Invalid found = (isUnfinished ? failure.getContextMark() : failure.getProblemMark())
                     .map(mark -> new FormatCheck.Invalid(
                             mark.getLine() + 1,
                             mark.getColumn() + 1,
                             isUnfinished ? problem + " " + failure.getContext() : problem))
                     .orElseGet(() -> new FormatCheck.Invalid(1, 1, problem));
+            return noBreakSpace(found.line(), text.get()).orElse(found);
         }
         return error instanceof ReaderException failure
                 ? locate(failure, text.get())
                 : new FormatCheck.Invalid(1, 1, String.valueOf(error.getMessage()));
+    }
+
+    /** Text from a web page may have a no-break space after a colon. The parser fails in that line or the next. */
+    private static Optional<FormatCheck.Invalid> noBreakSpace(int errorLine, Reader text) {
+        try (LineNumberReader in = new LineNumberReader(text)) {
+            return in.lines()
+                    .limit(errorLine)
+                    .skip(Math.max(0, errorLine - 2))
+                    .map(NO_BREAK_SPACE::matcher)
+                    .filter(Matcher::lookingAt)
+                    .findFirst()
+                    .map(name -> new FormatCheck.Invalid(
+                            in.getLineNumber(), name.end(), "a no-break space (U+00A0) follows the colon"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static FormatCheck.Invalid locate(ReaderException failure, Reader text) {

@@ -45,6 +45,20 @@ class ConfigurationFilesTest {
         assertThatThrownBy(() -> keys(name, "{\"b\": [1,,2]}", "")).hasMessage("SYNTAX");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{domains: []}", "{domains: null}", "{domains: [null], options: null}"})
+    void keepsMappingThatGivesNoOtherKey(String tls) throws Exception {
+        assertThat(keys("x.yml", "a: {tls: " + tls + "}", "")).containsExactly("a/tls=");
+        assertThat(keys("x.yml", "a: {tls: " + tls + "}\n---\nb: [{}, {}]", ""))
+                .containsExactly("a/tls=", "b/0=", "b/1=");
+    }
+
+    @Test
+    void emptyMappingGivesNoKeyIfAnotherDocumentFillsIt() throws Exception {
+        String text = "tls: {}\ntls-a: 1\nx: {}\n---\ntls: {a: null, b: 1}\nx: {y: {}}\n";
+        assertThat(keys("x.yml", text, "")).containsExactly("tls-a=1", "tls/b=1", "x/y=");
+    }
+
     @Test
     void mergesDocumentsThatAgree() throws Exception {
         String text =
@@ -73,6 +87,15 @@ class ConfigurationFilesTest {
         assertThatThrownBy(() -> keys("x.env", "a=1", "2")).hasMessage("NO_DOCUMENT");
         assertThatThrownBy(() -> keys("x.yml", text, "prod")).hasMessage("DOCUMENT_NUMBERS");
         assertThatThrownBy(() -> keys("x.yml", "a: 1\na: 2\n---\nb: 1", "1,2")).hasMessage("DUPLICATE_KEY");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a:\n  b:\u00a01\n  c: 2\n", "a: 1\nbbb:\u00a01\nc: 2\n"})
+    void namesNoBreakSpaceThatCausesSyntaxError(String text) {
+        assertThatThrownBy(() -> keys("x.yml", text, ""))
+                .isInstanceOfSatisfying(
+                        InvalidFileException.class,
+                        e -> assertThat(e.describe(TEXTS)).contains("2, 5, a no-break space"));
     }
 
     @Test

@@ -177,7 +177,8 @@ class KeyFilesTest {
         assertRejected("x.yaml", text.toString(), Fault.TOO_MANY, FileLimits.MAX_KEYS);
         assertRejected("x.yaml", "a: &a\n  b: *a\n", Fault.RECURSIVE, 1);
         assertRejected("x.yaml", "x: 1\na: &a\n  <<: *a\n", Fault.RECURSIVE, 2);
-        assertRejected("x.yaml", text.toString().replace("{x: 1, y: 2}", "{x: ~}"), Fault.ALIASES);
+        String nulls = text.toString().replace("{x: 1, y: 2}", "~").replaceAll("\\{x: (.+), y: (.+)}", "[$1, $2]");
+        assertRejected("x.yaml", nulls, Fault.ALIASES);
         assertRejected("x.yaml", "a: &a\n  !!merge <<: *a\n", Fault.RECURSIVE, 1);
         String merges = text.toString().replaceAll("\\{x: (\\*\\w+), y: \\*\\w+}", "{<<: [$1, $1]}");
         assertRejected("x.yaml", merges, Fault.ALIASES);
@@ -204,6 +205,7 @@ class KeyFilesTest {
         assertRejected("x.json", "[1]", Fault.NO_NAMES);
         assertRejected("x.json", " \n", Fault.EMPTY_FILE);
         assertRejected("x.json", "```json\n{}\n```", Fault.CODE_FENCE);
+        assertRejected("x.csv", "```csv\nkey,value\na,1\n```", Fault.CODE_FENCE);
     }
 
     @Test

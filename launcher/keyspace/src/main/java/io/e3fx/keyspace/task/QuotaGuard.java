@@ -25,6 +25,9 @@ public final class QuotaGuard {
     /** What etcd adds to the size of each put when it checks a transaction against the quota. */
     private static final int PUT_OVERHEAD_BYTES = 256;
 
+    /** A backend commit copies the last leaf of the key tree, which holds up to this many values however large they are. */
+    private static final int COPIED_VALUES = 4;
+
     /** The guard expects a database to grow by at most this many times the estimate. */
     private static final int MAX_GROWTH_FACTOR = 8;
 
@@ -60,6 +63,7 @@ public final class QuotaGuard {
     private OptionalLong measuredNanos = OptionalLong.empty();
     private long lastRoundBytes;
     private long estimatedBytes;
+    private long maxValueBytes;
     private long initialBytesInUse;
     private double growthFactor = 1;
     private boolean assumesDefaultQuota;
@@ -85,8 +89,10 @@ public final class QuotaGuard {
             return Optional.empty();
         }
         StoredSize size = new StoredSize();
-        writes.forEach(write ->
-                size.add((long) write.key().bytes().size() + write.value().size()));
+        for (Write write : writes) {
+            size.add((long) write.key().bytes().size() + write.value().size());
+            maxValueBytes = Math.max(maxValueBytes, write.value().size());
+        }
         long maxOps = transactions.stream().mapToLong(List::size).max().orElseThrow();
         Optional<Database> full = estimatedBytes + size.bytes() <= UNWATCHED_BYTES
                 ? Optional.empty()
@@ -119,9 +125,9 @@ public final class QuotaGuard {
     }
 
     private Optional<Database> overflowing(long roundBytes, double factor) {
-        double growth = factor
-                * (roundBytes
-                        + unmeasured.stream().mapToLong(Round::estimatedBytes).sum());
+        long unmeasuredBytes =
+                unmeasured.stream().mapToLong(Round::estimatedBytes).sum();
+        double growth = factor * (roundBytes + unmeasuredBytes) + COPIED_VALUES * maxValueBytes;
         long unknownQuota = assumesDefaultQuota ? DEFAULT_QUOTA_BYTES : Long.MAX_VALUE;
         return databases.stream()
                 .filter(member -> bytes(member) + growth

@@ -47,6 +47,15 @@ class QuotaGuardTest {
     }
 
     @Test
+    void leavesSpaceForCopyOfLeafWithLargeValues() throws Exception {
+        QuotaGuard guard = new QuotaGuard(() -> List.of(database(QUOTA - 4 * ROUND_BYTES, QUOTA)), kit.clock());
+        List<Write> small = Collections.nCopies(128, Write.put(Key.of("a"), Bytes.of("x".repeat(1024)), Ttl.NONE));
+
+        assertThat(guard.check(List.of(small))).isEmpty();
+        assertThat(guard.check(ROUND)).isPresent();
+    }
+
+    @Test
     void laggingMemberWithSmallestQuotaDecides() throws Exception {
         TaskFailure.NearQuota full =
                 fill(1, () -> List.of(database(bytes, Long.MAX_VALUE), database(bytes / 2, QUOTA)));

@@ -21,6 +21,9 @@ final class Login {
     /** How long a request waits for a login at another member, which may hang, before it logs in at its own. */
     private static final Duration MAX_SHARED_WAIT = Duration.ofSeconds(2);
 
+    /** How long a password that has worked is not sent after a rejection. Its user may be added again. */
+    private static final Duration REJECTION_PAUSE = Duration.ofSeconds(5);
+
     private final Optional<Credentials> user;
     private final V3Transport transport;
     private final Scheduler clock;
@@ -36,7 +39,9 @@ final class Login {
 
     private Optional<String> token = Optional.empty();
     private boolean isNeeded = true;
-    private volatile Optional<GrpcException> rejection = Optional.empty();
+    private boolean hasWorked;
+    private Optional<GrpcException> rejection = Optional.empty();
+    private long rejectedNanos;
     private long nextRenewalNanos;
 
     Login(Optional<Credentials> user, V3Transport transport, Scheduler clock) {
@@ -48,7 +53,7 @@ final class Login {
 
     /**
      * Returns the user's token, logging in if necessary. Returns empty if there are no credentials or authentication is
-     * disabled. A rejected password is never sent again.
+     * disabled. A rejected password is sent again only if it has worked before.
      */
     Optional<String> token(Endpoint endpoint) throws IOException, GrpcException, InterruptedException {
         synchronized (this) {
@@ -77,6 +82,9 @@ final class Login {
     }
 
     private boolean needsLogin() throws GrpcException {
+        if (hasWorked && clock.since(rejectedNanos).compareTo(REJECTION_PAUSE) >= 0) {
+            rejection = Optional.empty();
+        }
         if (rejection.isPresent()) {
             throw rejection.get();
         }
@@ -116,7 +124,7 @@ final class Login {
                     .getToken()));
         } catch (GrpcException e) {
             if (e.text().contains(EtcdError.AUTHENTICATION_FAILED)) {
-                rejection = Optional.of(e);
+                reject(e);
             }
             if (!e.text().contains("authentication is not enabled")) {
                 throw e;
@@ -125,7 +133,13 @@ final class Login {
         }
     }
 
+    private synchronized void reject(GrpcException failure) {
+        rejection = Optional.of(failure);
+        rejectedNanos = clock.nanoTime();
+    }
+
     private synchronized Optional<String> store(Optional<String> issued) {
+        hasWorked |= issued.isPresent();
         token = issued;
         isNeeded = issued.isPresent();
         return issued;

@@ -3,11 +3,15 @@ package io.e3fx.client.v3.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.client.Credentials;
+import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.node.v3.V3AuthChange;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +51,28 @@ class LoginTest {
 
         assertThat(client.confirm().value()).isTrue();
         assertThat(takeLoginCount()).isZero();
+    }
+
+    @Test
+    void retriesARejectedPasswordAfterAPauseOnlyIfItHasWorked() throws Exception {
+        Credentials ann = cluster.addUser("ann", "/");
+        V3Client early = new V3Client(cluster.endpoints(), kit.options().withCredentials(ann));
+        V3Client late = new V3Client(cluster.endpoints(), kit.options().withCredentials(ann));
+        early.readSerializable(Key.of("/a"));
+        cluster.commit(new V3AuthChange.DeleteUser("ann"));
+        assertThatThrownBy(() -> early.readSerializable(Key.of("/a"))).hasMessageContaining("authentication failed");
+        assertThatThrownBy(() -> late.readSerializable(Key.of("/a"))).hasMessageContaining("authentication failed");
+        cluster.commit(new V3AuthChange.DeleteRole("ann"));
+        cluster.addUser("ann", "/");
+        takeLoginCount();
+
+        assertThatThrownBy(() -> early.readSerializable(Key.of("/a"))).hasMessageContaining("authentication failed");
+        kit.clock().advance(Duration.ofSeconds(5));
+        assertThatThrownBy(() -> late.readSerializable(Key.of("/a"))).hasMessageContaining("authentication failed");
+        assertThat(takeLoginCount()).isZero();
+
+        early.readSerializable(Key.of("/a"));
+        assertThat(takeLoginCount()).isOne();
     }
 
     /** Sends a request that times out, which advances the test kit's clock by ten seconds. */

@@ -9,6 +9,7 @@ import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.health.MemberFacts.Presence;
 import io.e3fx.launcher.usage.Space;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,6 +49,8 @@ public final class FactsReader {
 
     private final Map<String, Scrape> unclaimed = new ConcurrentHashMap<>();
 
+    private final Set<Endpoint> directPeers = ConcurrentHashMap.newKeySet();
+
     /**
      * Creates a reader.
      *
@@ -69,9 +72,11 @@ public final class FactsReader {
      */
     public MemberFacts read(ObservedMember member, MemberFacts previous, Duration window, boolean readsCertificate)
             throws InterruptedException {
-        MemberCertificates certificates = certificates(member, previous.certificates(), readsCertificate);
+        MemberCertificates certificates = certificates(member, previous, readsCertificate);
         if (!member.observedState().isUp()) {
-            return new MemberFacts(previous.quotaBytes(), certificates, previous.metrics(), previous.process());
+            Presence presence = isWaiting(member) ? Presence.WAITING : Presence.SILENT;
+            return new MemberFacts(
+                    previous.quotaBytes(), certificates, previous.metrics(), previous.process(), presence);
         }
         Optional<Scrape> scrape = scrape(member);
         OptionalLong quota = member.status().stream()
@@ -84,10 +89,37 @@ public final class FactsReader {
                 quota,
                 certificates,
                 own.map(next -> previous.metrics().with(next, window)).orElse(MetricsWindow.EMPTY),
-                own.map(previous.process()::with).orElse(previous.process()));
+                own.map(previous.process()::with).orElse(previous.process()),
+                Presence.RESPONDING);
     }
 
-    private MemberCertificates certificates(ObservedMember member, MemberCertificates previous, boolean readsServer) {
+    private boolean isWaiting(ObservedMember member) throws InterruptedException {
+        for (Endpoint source : metricsListeners(member.clientUrl().map(Endpoint::new))) {
+            Optional<Scrape> own = scrape(source, SHORT_TIMEOUT).filter(found -> isFrom(member, found));
+            if (own.isPresent()) {
+                return isLeaderless(own.get());
+            }
+        }
+        return false;
+    }
+
+    private static boolean isLeaderless(Scrape scrape) {
+        // A gRPC proxy also exports the gauge, but has no member ID.
+        return scrape.memberId().isPresent()
+                && scrape.value(Scrape.HAS_LEADER, "").orElse(1) == 0;
+    }
+
+    private Set<Endpoint> metricsListeners(Optional<Endpoint> client) {
+        Set<Endpoint> listeners = new LinkedHashSet<>();
+        metricsUrl.ifPresent(url -> {
+            listeners.add(url);
+            client.ifPresent(own -> listeners.add(Endpoint.parse(own.host() + ":" + url.port(), url.isSecure())));
+        });
+        return listeners;
+    }
+
+    private MemberCertificates certificates(ObservedMember member, MemberFacts facts, boolean readsServer) {
+        MemberCertificates previous = facts.certificates();
         Optional<TlsHandshake.Presented> server = previous.server();
         if (readsServer) {
             boolean checksName = !member.observedState().isUp();
@@ -97,10 +129,14 @@ public final class FactsReader {
                     .flatMap(url -> TlsHandshake.of(options, TIMEOUT).inspect(url, checksName));
         }
         Instant now = options.scheduler().instant();
-        if (options.tunnel().isPresent() || !previous.isPeerDue(now)) {
+        boolean hasReturned = member.observedState().isUp() && facts.presence() != Presence.RESPONDING;
+        boolean hasRestarted = facts.process().restarts().stream().anyMatch(previous.peerReadAt()::isBefore);
+        boolean isPeerDue = hasReturned || hasRestarted || previous.isPeerDue(now);
+        if (options.tunnel().isPresent() || !isPeerDue) {
             return new MemberCertificates(server, previous.peer(), previous.peerReadAt());
         }
-        Optional<Endpoint> peer = MemberCertificates.peerAddress(member);
+        Optional<Endpoint> peer = MemberCertificates.peerAddress(member, directPeers);
+        peer.ifPresent(directPeers::add);
         return new MemberCertificates(
                 server,
                 peer.flatMap(TlsHandshake.of(options, SHORT_TIMEOUT)::inspectPeer),
@@ -120,13 +156,9 @@ public final class FactsReader {
         if (metricsUrl.isEmpty()) {
             return Optional.empty();
         }
-        Scrape scrape = Scrape.parse(
-                get(metricsUrl.get(), METRICS, SHORT_TIMEOUT).orElse(""),
-                options.scheduler().instant());
-        // A gRPC proxy also exports the gauge, but has no member ID.
-        boolean isLeaderless = scrape.memberId().isPresent()
-                && scrape.value(Scrape.HAS_LEADER, "").orElse(1) == 0;
-        return isLeaderless ? metricsUrl : Optional.empty();
+        return scrape(metricsUrl.get(), SHORT_TIMEOUT)
+                .filter(FactsReader::isLeaderless)
+                .flatMap(_ -> metricsUrl);
     }
 
     /**
@@ -137,8 +169,7 @@ public final class FactsReader {
         Endpoint client = member.address();
         Set<Endpoint> candidates = new LinkedHashSet<>();
         Optional.ofNullable(sources.get(client)).ifPresent(candidates::add);
-        metricsUrl.ifPresent(url ->
-                candidates.addAll(List.of(url, Endpoint.parse(client.host() + ":" + url.port(), url.isSecure()))));
+        candidates.addAll(metricsListeners(Optional.of(client)));
         candidates.add(client);
         Optional<Scrape> proxied = Optional.empty();
         for (Endpoint source : candidates) {

@@ -119,6 +119,9 @@ public sealed interface Finding {
     /** These members do not respond, and nothing suggests that they are running. */
     record Down(List<String> members) implements Finding {}
 
+    /** These members run, but serve no client because they have not joined a quorum. */
+    record Waiting(List<String> members) implements Finding {}
+
     /** These members have left the cluster, and another cluster accepts their clients' requests. */
     record Replaced(List<String> members) implements Finding {
         @Override

@@ -60,6 +60,7 @@ public record FindingText(String cause, Finding finding, String title, String re
             case Finding.Fragmented(var members) -> words.of("fragmented", list(members));
             case Finding.Impaired(String member, KnownCause cause) -> words.ofMember("impaired." + cause, member);
             case Finding.Replaced(var members) -> words.of("replaced", list(members));
+            case Finding.Waiting(var members) -> words.of("waiting", list(members));
             case Finding.Down(var members) -> words.of("down", list(members));
             case Finding.Unreachable(var members, var route, var advertised, boolean areRunning, var _) ->
                 words.of(

@@ -9,7 +9,9 @@ import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The certificates that a member has presented. Each is empty if it could not be read.
@@ -36,20 +38,35 @@ public record MemberCertificates(
     }
 
     /**
-     * Returns the member's https peer URL, if it is on the host at which the member was located, and that host does not map ports. From here, any other peer URL may lead to another machine.
+     * Returns the member's https peer URL, if it is on the host at which the member was located, and that host does not
+     * map ports. From here, any other peer URL may lead to another machine.
+     *
+     * @param directPeers the results for other members. They show that a member that has never responded is on the
+     *     host that it advertises.
      */
-    static Optional<Endpoint> peerAddress(ObservedMember member) {
-        if (member.clientUrl().isEmpty() || member.route().kind() != MemberRoute.Kind.ADVERTISED) {
+    static Optional<Endpoint> peerAddress(ObservedMember member, Set<Endpoint> directPeers) {
+        if (member.route().kind() != MemberRoute.Kind.ADVERTISED) {
             return Optional.empty();
         }
-        Endpoint located = new Endpoint(member.clientUrl().get());
-        if (MemberLocator.endpoints(member.route().advertised()).stream()
-                .noneMatch(url -> MemberLocator.isDirect(url, located))) {
-            return Optional.empty();
+        List<Endpoint> advertised = MemberLocator.endpoints(member.route().advertised());
+        List<Endpoint> hosts;
+        if (member.clientUrl().isPresent()) {
+            Endpoint located = new Endpoint(member.clientUrl().get());
+            boolean isDirect = advertised.stream().anyMatch(url -> MemberLocator.isDirect(url, located));
+            hosts = isDirect ? List.of(located) : List.of();
+        } else {
+            hosts = advertised.stream()
+                    .filter(url ->
+                            directPeers.stream().anyMatch(peer -> !Hosts.isRelative(url.host()) || isOnHost(url, peer)))
+                    .toList();
         }
         return MemberLocator.endpoints(member.route().peerUrls()).stream()
                 .filter(Endpoint::isSecure)
-                .filter(url -> Hosts.isSame(url, Endpoint.parse(located.host() + ":" + url.port())))
+                .filter(url -> hosts.stream().anyMatch(host -> isOnHost(url, host)))
                 .findFirst();
+    }
+
+    private static boolean isOnHost(Endpoint url, Endpoint other) {
+        return Hosts.isSame(url, Endpoint.parse(other.host() + ":" + url.port()));
     }
 }

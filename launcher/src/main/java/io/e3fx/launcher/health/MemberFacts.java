@@ -8,10 +8,22 @@ import java.util.OptionalLong;
  * @param quotaBytes the space quota; {@link Long#MAX_VALUE} if disabled
  */
 public record MemberFacts(
-        OptionalLong quotaBytes, MemberCertificates certificates, MetricsWindow metrics, ProcessHistory process) {
+        OptionalLong quotaBytes,
+        MemberCertificates certificates,
+        MetricsWindow metrics,
+        ProcessHistory process,
+        Presence presence) {
 
-    public static final MemberFacts NONE =
-            new MemberFacts(OptionalLong.empty(), MemberCertificates.NONE, MetricsWindow.EMPTY, ProcessHistory.EMPTY);
+    /** How the member appeared when it was last read. */
+    public enum Presence {
+        RESPONDING,
+        /** Only its metrics listener responds, and reports no leader. A started etcd stays so until it joins a quorum. */
+        WAITING,
+        SILENT
+    }
+
+    public static final MemberFacts NONE = new MemberFacts(
+            OptionalLong.empty(), MemberCertificates.NONE, MetricsWindow.EMPTY, ProcessHistory.EMPTY, Presence.SILENT);
 
     /** The fraction of the quota at which a database is reported as nearly full. */
     public static final double QUOTA_WARNING = 0.8;

@@ -153,6 +153,10 @@ public record Observations(
 
     private Stream<Finding> members() {
         Predicate<ObservedMember> isReplaced = member -> member.route().report() == MemberRoute.Report.REPLACED;
+        Predicate<ObservedMember> isDown =
+                isReplaced.negate().and(member -> member.observedState() == ObservedState.DOWN);
+        Predicate<ObservedMember> isWaiting =
+                member -> facts.getOrDefault(member.id(), MemberFacts.NONE).presence() == MemberFacts.Presence.WAITING;
         return Stream.of(
                         causes.entrySet().stream()
                                 .<Finding>map(known -> new Finding.Impaired(known.getKey(), known.getValue())),
@@ -160,11 +164,8 @@ public record Observations(
                         findingIfAny(
                                 names(_ -> cluster.isGrpcProxy()),
                                 proxies -> new Finding.Unchecked(Finding.Check.GRPC_PROXY, proxies)),
-                        findingIfAny(
-                                unexplained(isReplaced
-                                        .negate()
-                                        .and(member -> member.observedState() == ObservedState.DOWN)),
-                                Finding.Down::new),
+                        findingIfAny(unexplained(isDown.and(isWaiting.negate())), Finding.Down::new),
+                        findingIfAny(unexplained(isDown.and(isWaiting)), Finding.Waiting::new),
                         findingIfAny(
                                 names(member -> member.observedState().isUp()
                                         && member.route().kind() == MemberRoute.Kind.PROXIED),

@@ -57,7 +57,10 @@ public record Verdict(List<Finding> findings, Set<HealthCheck> proven) {
 
     private boolean hasLostAllMembers() {
         return findings.contains(new Finding.Unchecked(Finding.Check.MEMBERS, List.of()))
-                && findings.stream().anyMatch(finding -> finding.isDown() || finding instanceof Finding.Unresponsive);
+                && findings.stream()
+                        .anyMatch(finding -> finding.isDown()
+                                || finding instanceof Finding.Unresponsive
+                                || finding instanceof Finding.Waiting);
     }
 
     public Result result(HealthCheck check) {

@@ -6,12 +6,14 @@ import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tls.CertificateChain;
 import io.e3fx.client.tls.Validity;
+import io.e3fx.client.transport.Endpoint;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,13 +30,36 @@ class MemberCertificatesTest {
         "https://localhost:12379, https://localhost:2379, https://localhost:2380, false"
     })
     void probesOnlyAPeerPortOnTheMembersOwnUnmappedHost(URI located, URI advertised, URI peer, boolean isProbed) {
+        assertThat(MemberCertificates.peerAddress(member(Optional.of(located), advertised, peer), Set.of())
+                        .isPresent())
+                .isEqualTo(isProbed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://a:2380, https://b:2379, https://b:2380, true",
+        "https://127.0.0.1:2380, https://localhost:22379, https://localhost:22380, true",
+        "https://a:2380, https://localhost:22379, https://localhost:22380, false",
+        "https://a:2380, https://b:2379, https://c:2380, false"
+    })
+    void probesAMemberThatHasNeverRespondedOnlyIfAnotherIsReachedDirectly(
+            URI direct, URI advertised, URI peer, boolean isProbed) {
+        ObservedMember member = member(Optional.empty(), advertised, peer);
+
+        assertThat(MemberCertificates.peerAddress(member, Set.of(new Endpoint(direct)))
+                        .isPresent())
+                .isEqualTo(isProbed);
+        assertThat(MemberCertificates.peerAddress(member, Set.of())).isEmpty();
+    }
+
+    private static ObservedMember member(Optional<URI> located, URI advertised, URI peer) {
         OptionalLong none = OptionalLong.empty();
         var route = new MemberRoute(
                 MemberRoute.Kind.ADVERTISED, List.of(advertised), List.of(peer), MemberRoute.Report.NONE);
-        var member = new ObservedMember(
+        return new ObservedMember(
                 "1",
                 "m",
-                Optional.of(located),
+                located,
                 ObservedMember.ObservedState.LEADER,
                 none,
                 none,
@@ -44,8 +69,6 @@ class MemberCertificatesTest {
                 false,
                 Optional.empty(),
                 route);
-
-        assertThat(MemberCertificates.peerAddress(member).isPresent()).isEqualTo(isProbed);
     }
 
     @ParameterizedTest

@@ -100,6 +100,7 @@ public final class OverviewTool implements Tool {
     private static List<String> membersToReconfigure(Finding finding) {
         return switch (finding) {
             case Finding.Down down -> down.members();
+            case Finding.Waiting waiting -> waiting.members();
             case Finding.Unresponsive unresponsive -> unresponsive.members();
             case Finding.Isolated isolated -> isolated.members();
             case Finding.Unstarted unstarted -> unstarted.members();

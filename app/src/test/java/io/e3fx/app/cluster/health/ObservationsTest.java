@@ -328,7 +328,11 @@ class ObservationsTest {
             facts.put(
                     member.id(),
                     new MemberFacts(
-                            quotaBytes, certificates, new MetricsWindow(List.of(scrape)), process.with(scrape)));
+                            quotaBytes,
+                            certificates,
+                            new MetricsWindow(List.of(scrape)),
+                            process.with(scrape),
+                            MemberFacts.Presence.RESPONDING));
         }
         List<Finding> findings = new Observations(
                         cluster,

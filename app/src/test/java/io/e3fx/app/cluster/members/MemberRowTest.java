@@ -46,7 +46,11 @@ class MemberRowTest {
                         MemberAppearance.of(member, texts),
                         none,
                         Optional.of(new MemberFacts(
-                                quota, MemberCertificates.NONE, MetricsWindow.EMPTY, ProcessHistory.EMPTY)),
+                                quota,
+                                MemberCertificates.NONE,
+                                MetricsWindow.EMPTY,
+                                ProcessHistory.EMPTY,
+                                MemberFacts.Presence.RESPONDING)),
                         texts)
                 .database();
     }

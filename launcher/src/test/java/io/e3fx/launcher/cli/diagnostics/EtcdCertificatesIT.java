@@ -104,6 +104,47 @@ class EtcdCertificatesIT {
                 .doesNotContain("Server certificate", "CN=unused");
     }
 
+    @Test
+    void doctorExplainsMemberThatItsPeerCertificateLocksOut() throws Exception {
+        issue(ca, "old", LOCAL, VALID);
+        try (RealEtcdCluster three = new RealEtcdCluster(folder.resolve("three"), 3)) {
+            for (int i = 0; i < 3; i++) {
+                String name = i == 2 ? "old" : "peer";
+                three.command(i)
+                        .replaceAll(flag -> flag.contains("client-urls") ? flag : flag.replace("http:", "https:"));
+                three.command(i)
+                        .addAll(List.of(
+                                "--peer-cert-file=" + crt(name),
+                                "--peer-key-file=" + key(name),
+                                "--peer-trusted-ca-file=" + crt("ca"),
+                                "--peer-client-cert-auth"));
+                three.startMember(i);
+            }
+            String first = "--endpoints=" + three.endpoints().getFirst();
+            awaitHealthy("--endpoints=" + three.endpoints().getLast());
+            three.kill(2);
+            issue(ca, "old", LOCAL, EXPIRED);
+            String metrics = "http://127.0.0.1:" + ClusterFixture.freePorts(1).getFirst();
+            three.command(2).add("--listen-metrics-urls=" + metrics);
+            three.startMember(2);
+            awaitHealthy(first);
+
+            CommandRun doctor =
+                    CommandRun.of(folder.resolve("home"), "doctor", first, "--metrics-url=" + metrics, "--window=5s");
+            assertThat(doctor.out())
+                    .contains("Peer certificate expired on", "Running, but waiting for a quorum: etcd3");
+        }
+    }
+
+    private void awaitHealthy(String endpoints) throws Exception {
+        ClusterFixture.await(
+                "etcd is healthy",
+                ClusterFixture.TIMEOUT,
+                () -> CommandRun.of(folder.resolve("home"), "etcdctl", endpoints, "endpoint", "health")
+                                .status()
+                        == 0);
+    }
+
     private void assertCause(String cause) {
         assertThat(List.of(run("doctor"), run("du"), run("etcdctl", "get", "a")))
                 .allSatisfy(output -> assertThat(output).contains(cause));

@@ -14,6 +14,7 @@ import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.Routing;
+import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.Balancer;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
@@ -86,6 +87,27 @@ class LoadBalancerTest {
                 .extracting(ObservedMember::observedState)
                 .containsExactly(ObservedState.LEADER, ObservedState.FOLLOWER, ObservedState.FOLLOWER);
         assertThatThrownBy(this::defragment).hasStackTraceContaining(FailureText.PER_REQUEST_PROXY);
+        assertThat(defragmented).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {13, 20, 30, 50})
+    void defragmentsNoMemberThroughProxyWithUnevenWeights(int weight) {
+        balancer.setRouting(Routing.PER_REQUEST);
+        balancer.setFirstWeight(weight);
+        connect(List.of(balancer.endpoint()));
+
+        for (ObservedMember member : view.get().members()) {
+            try (V3Client client = new V3Client(List.of(balancer.endpoint()), kit.options())) {
+                Endpoint target = balancer.endpoint().toMember(member.id());
+                assertThatThrownBy(() -> kit.clock().call(() -> {
+                            client.maintenance().defragment(target);
+                            return true;
+                        }))
+                        .hasStackTraceContaining(balancer.endpoint().authority());
+            }
+        }
+        assertThat(view.get().members()).hasSize(3);
         assertThat(defragmented).isEmpty();
     }
 

@@ -11,6 +11,7 @@ public final class Balancer {
     private final List<TestMember> members;
     private volatile Routing routing;
     private int turn;
+    private int firstWeight = 1;
 
     Balancer(Endpoint endpoint, List<TestMember> members, Routing routing) {
         this.endpoint = endpoint;
@@ -27,6 +28,11 @@ public final class Balancer {
         routing = next;
     }
 
+    /** Selects the first running member this many times in a row. */
+    public synchronized void setFirstWeight(int weight) {
+        firstWeight = weight;
+    }
+
     boolean selectsPerRequest() {
         return routing == Routing.PER_REQUEST;
     }
@@ -34,7 +40,10 @@ public final class Balancer {
     synchronized Optional<TestMember> next() {
         List<TestMember> running =
                 members.stream().filter(TestMember::isRunning).toList();
-        int index = routing == Routing.ONE_MEMBER ? 0 : turn++;
-        return running.isEmpty() ? Optional.empty() : Optional.of(running.get(index % running.size()));
+        if (running.isEmpty()) {
+            return Optional.empty();
+        }
+        int slot = routing == Routing.ONE_MEMBER ? 0 : turn++ % (running.size() + firstWeight - 1);
+        return Optional.of(running.get(Math.max(0, slot - firstWeight + 1)));
     }
 }

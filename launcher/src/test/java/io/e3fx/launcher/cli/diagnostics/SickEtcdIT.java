@@ -175,6 +175,32 @@ class SickEtcdIT {
     }
 
     @Test
+    void commandsDoNotBlameMembersThatAVirtualIpDoesNotSelect() throws Exception {
+        SickEtcd etcd = cluster(3);
+        try (Relay vip = new Relay(etcd.endpoints().getFirst().port())) {
+            String url = "http://127.0.0.1:" + vip.port();
+            etcd.withFlags("--advertise-client-urls=" + url).start();
+            await(
+                    "all members are ready",
+                    TIMEOUT,
+                    () -> etcd.etcdctl("endpoint", "health").status() == 0);
+
+            CommandRun health =
+                    CommandRun.of(folder, "etcdctl", "--endpoints=" + url, "endpoint", "health", "--cluster");
+            assertThat(health.status()).as(health.err()).isZero();
+            assertThat(health.err().lines().filter(line -> line.contains("is not checked")))
+                    .hasSize(2);
+
+            CommandRun defrag =
+                    CommandRun.of(folder, "etcdctl", "--endpoints=" + url + "," + etcd.urls(), "defrag", "--cluster");
+            assertThat(defrag.status()).as(defrag.err()).isZero();
+            for (Endpoint member : etcd.endpoints()) {
+                assertThat(requests(member, "Defragment")).isOne();
+            }
+        }
+    }
+
+    @Test
     void reportsDivergedRevisions() throws Exception {
         Path newer = snapshotOf("1", "2", "3");
         SickEtcd etcd = cluster(3).restoredFrom(newer, newer, snapshotOf("1")).start();

@@ -175,8 +175,7 @@ final class GrpcTransport implements V3Transport {
         // A follower forwards the lease calls to the leader, and may return the leader's header.
         boolean isForwarded = rpc.path().startsWith("/etcdserverpb.Lease/");
         if (!isForwarded && !MemberConnections.isFrom(endpoint, rpc.header().apply(response))) {
-            members.discard(endpoint);
-            throw new IOException(FailureText.PER_REQUEST_PROXY);
+            throw members.perRequestProxy(endpoint);
         }
         return response;
     }

@@ -28,8 +28,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * lead the next one to another member. Thread-safe.
  */
 final class MemberConnections {
-    /** Concurrent requests that must name one member. A random choice among three passes once in 177,147 tries. */
-    private static final int SAMPLES = 12;
+    /** Concurrent requests that must name one member. They are many, because a proxy may have very uneven weights. */
+    private static final int SAMPLES = 64;
 
     /** Connections that are opened together. Round robin spreads them over the largest recommended cluster. */
     private static final int BATCH = 7;
@@ -91,11 +91,18 @@ final class MemberConnections {
 
     private Connection search(Endpoint member, Identifier identifier)
             throws IOException, GrpcException, InterruptedException {
-        if (existing(member).isEmpty() && connectToAny(member, identifier).size() > 1) {
-            throw new IOException(FailureText.PER_REQUEST_PROXY);
+        // A search for a member that is down is repeated, so it must be cheap once other members have been found.
+        int samples = connectionsAt(member).isEmpty() ? SAMPLES : 1;
+        if (existing(member).isEmpty()
+                && connectToAny(member, samples, identifier).size() > 1) {
+            throw perRequestProxy(member);
         }
         for (int i = 0; i < MAX_BATCHES && existing(member).isEmpty(); i++) {
-            if (connectBatch(member, identifier).size() < BATCH) {
+            List<Set<String>> batch = connectBatch(member, identifier);
+            if (batch.stream().anyMatch(ids -> ids.size() > 1)) {
+                throw perRequestProxy(member);
+            }
+            if (batch.contains(Set.<String>of())) {
                 // The member that has not responded is probably this one, and another batch would wait for it again.
                 break;
             }
@@ -105,21 +112,40 @@ final class MemberConnections {
                         FailureText.OTHER_MEMBER + ", not " + member.memberId().orElseThrow()));
     }
 
+    /** Closes all connections to the address, because their samples have agreed only by chance. */
+    IOException perRequestProxy(Endpoint address) {
+        List<Connection> wrong = connectionsAt(address);
+        identified.values().removeAll(wrong);
+        wrong.forEach(Connection::close);
+        return new IOException(FailureText.PER_REQUEST_PROXY);
+    }
+
+    private List<Connection> connectionsAt(Endpoint address) {
+        return identified.keySet().stream()
+                .filter(member -> member.toAnyMember().equals(address.toAnyMember()))
+                .flatMap(member -> existing(member).stream())
+                .toList();
+    }
+
     Routing routing(Endpoint address, Identifier identifier) throws IOException, GrpcException, InterruptedException {
-        Set<String> ids = connectToAny(address, identifier);
+        Set<String> ids = connectToAny(address, 1, identifier);
         if (ids.size() > 1) {
             return Routing.PER_REQUEST;
         }
-        return ids.containsAll(connectBatch(address, identifier)) ? Routing.ONE_MEMBER : Routing.PER_CONNECTION;
+        List<Set<String>> batch = connectBatch(address, identifier);
+        if (batch.stream().anyMatch(other -> other.size() > 1)) {
+            return Routing.PER_REQUEST;
+        }
+        return batch.stream().allMatch(ids::containsAll) ? Routing.ONE_MEMBER : Routing.PER_CONNECTION;
     }
 
     /** Tries twice, because a load balancer may select a member that hangs or has just stopped. */
-    private Set<String> connectToAny(Endpoint address, Identifier identifier)
+    private Set<String> connectToAny(Endpoint address, int samples, Identifier identifier)
             throws IOException, GrpcException, InterruptedException {
         try {
-            return connect(address, SAMPLES, identifier);
+            return connect(address, samples, identifier);
         } catch (IOException _) {
-            return connect(address, SAMPLES, identifier);
+            return connect(address, samples, identifier);
         }
     }
 
@@ -131,13 +157,9 @@ final class MemberConnections {
                 || wanted.equals(Long.toHexString(header.getMemberId()));
     }
 
-    /** Discards the member's connection, after another member has responded on it. */
-    void discard(Endpoint member) {
-        Optional.ofNullable(identified.remove(member)).ifPresent(Connection::close);
-    }
-
-    private List<String> connectBatch(Endpoint address, Identifier identifier) throws InterruptedException {
-        List<Set<String>> ids = FanOut.poll(scheduler, Collections.nCopies(BATCH, address), _ -> {
+    /** Returns the members that have responded on each connection. */
+    private List<Set<String>> connectBatch(Endpoint address, Identifier identifier) throws InterruptedException {
+        return FanOut.poll(scheduler, Collections.nCopies(BATCH, address), _ -> {
             try {
                 return connect(address, 1, identifier);
             } catch (IOException | GrpcException _) {
@@ -145,15 +167,24 @@ final class MemberConnections {
                 return Set.of();
             }
         });
-        return ids.stream().flatMap(Set::stream).toList();
     }
 
-    /** Opens a connection, and returns the members that respond on it. Keeps it if it is the first to one member. */
+    /**
+     * Opens a connection, and returns the members that respond on it. Keeps it if it is the first to one member.
+     *
+     * @param samples how many requests to send at first; the rest follow only if the connection may be kept
+     */
     private Set<String> connect(Endpoint address, int samples, Identifier identifier)
             throws IOException, GrpcException, InterruptedException {
         Connection connection = channel.connect(address.toAnyMember(), timeout);
         try {
             Set<String> ids = sample(connection, samples, identifier);
+            if (samples < SAMPLES) {
+                if (existing(address.toMember(ids.iterator().next())).isPresent()) {
+                    return ids;
+                }
+                ids.addAll(sample(connection, SAMPLES - samples, identifier));
+            }
             if (ids.size() == 1) {
                 String id = address.memberId()
                         .filter(PROXY_ID::equals)

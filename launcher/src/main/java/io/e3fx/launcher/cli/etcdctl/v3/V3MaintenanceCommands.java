@@ -64,7 +64,7 @@ final class V3MaintenanceCommands {
 
     static void defragment(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         boolean hasFailed = false;
-        for (V3Connection.Target endpoint : V3MemberCommands.endpoints(session)) {
+        for (V3Connection.Target endpoint : V3MemberCommands.actionTargets(session)) {
             try {
                 session.sendTo(endpoint, V3Method.DEFRAGMENT, DefragmentRequest.newBuilder());
                 session.output().line("Finished defragmenting etcd member[" + endpoint + "]");

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.etcdctl.v3.V3Connection.Target;
@@ -30,9 +31,10 @@ import io.e3fx.text.Sizes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -175,8 +177,43 @@ final class V3MemberCommands {
         return Long.toHexString(id);
     }
 
+    /** Like {@link #endpoints}, for an action. A member that shares its URL is reached at its own, if that is configured. */
+    static List<Target> actionTargets(V3Session session)
+            throws EtcdException, V3CommandException, InterruptedException {
+        List<Target> all = endpoints(session);
+        if (session.embeddedConnection().isPresent() || all.stream().noneMatch(one -> isShared(one, all))) {
+            return all;
+        }
+        Map<Optional<String>, Target> own = new HashMap<>();
+        for (String url : session.endpoints()) {
+            try {
+                ResponseHeader header = session.sendTo(new Target(url), V3Method.STATUS, StatusRequest.newBuilder())
+                        .getHeader();
+                Optional<String> id = Optional.of(hex(header.getMemberId()));
+                own.merge(id, new Target(url, id), (first, next) -> isShared(first, all) ? next : first);
+            } catch (EtcdException _) {
+                // Its member, if any, is tried at the shared URL.
+            }
+        }
+        return all.stream()
+                .map(one -> isShared(one, all) ? own.getOrDefault(one.memberId(), one) : one)
+                .toList();
+    }
+
+    private static boolean isShared(Target one, List<Target> all) {
+        return all.stream()
+                        .filter(other -> authority(other).equals(authority(one)))
+                        .count()
+                > 1;
+    }
+
+    private static String authority(Target target) {
+        return target.url().replaceFirst("^\\w+://", "");
+    }
+
     /** Returns the configured endpoints or, if {@code --cluster} is given, the client URLs of all members. */
-    static List<Target> endpoints(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+    private static List<Target> endpoints(V3Session session)
+            throws EtcdException, V3CommandException, InterruptedException {
         if (session.embeddedConnection().isPresent()) {
             return session.embeddedConnection()
                     .get()
@@ -195,10 +232,30 @@ final class V3MemberCommands {
     private static List<Target> reportedEndpoints(V3Session session)
             throws EtcdException, V3CommandException, InterruptedException {
         List<Target> all = endpoints(session);
-        List<String> urls = all.stream().map(Target::url).toList();
-        return all.stream()
-                .map(one -> Collections.frequency(urls, one.url()) > 1 ? one : new Target(one.url()))
-                .toList();
+        List<Target> reported = new ArrayList<>();
+        for (Target one : all) {
+            boolean isIdentified = one.memberId().isPresent() && isShared(one, all) && isSelectable(one, session);
+            reported.add(isIdentified ? one : new Target(one.url()));
+        }
+        return reported;
+    }
+
+    /** Warns if a load balancer does not lead to the member. That is no evidence that the member is down. */
+    private static boolean isSelectable(Target member, V3Session session)
+            throws V3CommandException, InterruptedException {
+        try {
+            session.sendTo(member, V3Method.STATUS, StatusRequest.newBuilder());
+        } catch (EtcdException e) {
+            String problem = V3Session.problem(e);
+            if (problem.contains(FailureText.OTHER_MEMBER) || problem.contains(FailureText.PER_REQUEST_PROXY)) {
+                session.console()
+                        .err()
+                        .println("Member " + member.memberId().orElseThrow()
+                                + " is not checked, and its result is that of any member at its URL (" + problem + ")");
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

@@ -184,6 +184,7 @@ class SnapshotWindowTest extends KitWindow {
         driver.enter("#import-documents", "2");
         driver.click("Start anyway");
         driver.expect("the selection", () -> driver.shows("1 YAML document is not selected: number 1"));
+        driver.expect("no earlier error", () -> !driver.shows("Line 1: expected a key and a value."));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         closeDialog();
 

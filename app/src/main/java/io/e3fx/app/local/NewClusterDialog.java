@@ -162,6 +162,7 @@ public final class NewClusterDialog extends RequestDialog {
             return;
         }
         if (seed.needsReading()) {
+            showError("");
             seed.read(this::send, this::showError);
             return;
         }

@@ -28,8 +28,12 @@ public final class TemporaryCluster implements AutoCloseable {
     private @Nullable ClusterReset reset;
 
     /** Creates a home directory for the cluster in the system's temporary directory. */
-    public TemporaryCluster() throws IOException {
-        folder = TemporaryPath.folder("run");
+    public TemporaryCluster() throws ClusterException {
+        try {
+            folder = TemporaryPath.folder("run");
+        } catch (IOException e) {
+            throw new ClusterException(ClusterException.reason(e), e);
+        }
         home = new ClusterHome(folder.path());
     }
 

@@ -99,6 +99,16 @@ class ImportSafetyIT {
     }
 
     @Test
+    void lineBreakInNameCannotForgeALine() throws IOException {
+        assertThat(run("import", file("a.yaml", "{\"a\\nb\": null, c: 1}"), "--dry-run")
+                        .err())
+                .contains("a\\nb");
+        assertThat(run("import", file("a.yaml", "\"a\\nb\": 1\n---\n\"a\\nb\": 2"))
+                        .err())
+                .contains("a\\nb");
+    }
+
+    @Test
     void estimateAllowsForSmallValuesBetweenLargeOnes() throws IOException {
         String services = IntStream.range(0, 1_000)
                 .mapToObj(i -> "s%1$d/host=h\ns%1$d/port=80\ns%1$d/spec=%2$s".formatted(i, "x".repeat(4_000)))

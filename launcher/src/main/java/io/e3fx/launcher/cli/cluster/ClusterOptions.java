@@ -8,6 +8,7 @@ import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.terminal.TerminalText;
 import io.e3fx.launcher.cluster.ExtraFlags;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
@@ -144,7 +145,8 @@ final class ClusterOptions {
             keys.losses().describeFully(TransferTexts.ENGLISH).forEach(warn);
             return Optional.of(keys);
         } catch (InvalidFileException e) {
-            throw new ClusterException("--seed: " + TransferTexts.describe(e, "--seed-documents"), e);
+            throw new ClusterException(
+                    "--seed: " + TerminalText.cell(TransferTexts.describe(e, "--seed-documents")), e);
         }
     }
 

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli.command;
 
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.launcher.cli.terminal.TerminalText;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterName;
@@ -38,7 +39,7 @@ public record CommandContext(Console console, Map<String, String> environment, C
     }
 
     public void warn(String warning) {
-        console.err().println("e3fx: warning: " + warning);
+        console.err().println("e3fx: warning: " + TerminalText.cell(warning));
     }
 
     /**

@@ -31,6 +31,7 @@ import io.e3fx.launcher.cli.command.TargetOptions;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cli.terminal.ProgressLine;
+import io.e3fx.launcher.cli.terminal.TerminalText;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.health.FactsReader;
 import io.e3fx.launcher.transfer.DatabaseGauge;
@@ -338,6 +339,6 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private static CommandFailure rejected(String reason) {
-        return new CommandFailure(ExitCode.FAILED, "nothing was imported: " + reason);
+        return new CommandFailure(ExitCode.FAILED, "nothing was imported: " + TerminalText.cell(reason));
     }
 }

@@ -136,7 +136,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         private final SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         private final List<PortShifted> shifts = new ArrayList<>();
 
-        /** The first requested port that turned out to belong to another cluster. */
+        /** The first requested client port that turned out to belong to another cluster. */
         private Optional<Integer> portOfOtherCluster = Optional.empty();
 
         /**
@@ -209,7 +209,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
         private void reportShift(String member, PortUse use, int wanted, int assigned) {
             if (otherPorts.owner(wanted).isEmpty()) {
                 shifts.add(new PortShifted(member, use, wanted, assigned, probe.holder(wanted)));
-            } else if (portOfOtherCluster.isEmpty()) {
+            } else if (use == PortUse.CLIENT && portOfOtherCluster.isEmpty()) {
                 portOfOtherCluster = Optional.of(wanted);
             }
         }

@@ -27,7 +27,7 @@ public sealed interface ClusterEvent {
             implements ClusterEvent {}
 
     /**
-     * Requested ports belong to other clusters, running or stopped, so different ports are used.
+     * Requested client ports belong to other clusters, running or stopped, so different ports are used.
      *
      * @param wantedPort the first conflicting port
      * @param cluster the name of the cluster that owns that port

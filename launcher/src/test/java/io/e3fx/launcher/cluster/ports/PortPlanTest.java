@@ -148,6 +148,16 @@ class PortPlanTest {
     }
 
     @Test
+    void peerPortOfAnotherClusterIsNoConflictForClients() throws Exception {
+        SequencedMap<String, MemberPorts> other = new LinkedHashMap<>(Map.of("etcd1", new MemberPorts(2389, 2380)));
+
+        PortPlan plan = PortPlan.bootstrapping(defaultPorts(), otherPorts("a", other), busy());
+
+        assertThat(plan.ports()).containsEntry("etcd1", new MemberPorts(2379, 2390));
+        assertThat(plan.shifts()).isEmpty();
+    }
+
+    @Test
     void joiningMemberAvoidsOtherClustersPorts() throws Exception {
         SequencedMap<String, MemberPorts> other = new LinkedHashMap<>();
         other.put("etcd4", new MemberPorts(42379, 42380));

@@ -5,10 +5,12 @@ import io.e3fx.client.UnavailableException;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.os.NativeText;
+import io.e3fx.text.GoFormat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,7 +106,18 @@ public final class CtlV3 {
     }
 
     private int execute(List<String> arguments) {
-        return line.execute(CommandWords.canonical(line, arguments).toArray(String[]::new));
+        List<String> words = new ArrayList<>(arguments);
+        words.subList(0, words.contains("--") ? words.indexOf("--") : words.size())
+                .removeIf(CtlV3::disablesUnsupportedOption);
+        return line.execute(CommandWords.canonical(line, words).toArray(String[]::new));
+    }
+
+    private static boolean disablesUnsupportedOption(String word) {
+        String[] parts = word.split("=", 2);
+        boolean isBoolean = parts[0].equals("--debug") || parts[0].equals("--insecure-discovery");
+        return isBoolean
+                && parts.length == 2
+                && !GoFormat.parseBoolean(parts[1]).orElse(true);
     }
 
     /** Parses a nested command, such as one line of a transaction. */

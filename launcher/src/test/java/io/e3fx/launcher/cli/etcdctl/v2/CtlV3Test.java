@@ -340,7 +340,8 @@ class CtlV3Test {
         Map.of(on, "PUT\n\\x61\n\\x62\n", off, "PUT\na\nb\n").forEach((spelling, printed) -> {
             variables.put("ETCDCTL_HEX", spelling);
             assertThat(CtlRun.of("", variables, "ctl", "watch", "a").out()).isEqualTo(printed);
-            assertThat(ctl("watch", "a", "--hex=" + spelling).out()).isEqualTo(printed);
+            assertThat(ctl("watch", "a", "--debug=" + off, "--hex=" + spelling).out())
+                    .isEqualTo(printed);
             assertThat(CtlRun.of("", Map.of(), "du", "--json=" + spelling, "--insecure-transport=" + spelling, "--help")
                             .status())
                     .isZero();

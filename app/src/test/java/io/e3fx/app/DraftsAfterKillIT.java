@@ -3,6 +3,7 @@ package io.e3fx.app;
 import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.ui.FontsCondition;
 import io.e3fx.testkit.Needs;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,11 +22,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a draft survives when the app's process is killed during an edit. */
 @Tag("long")
 @Needs(ETCD)
+@ExtendWith(FontsCondition.class)
 class DraftsAfterKillIT {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);

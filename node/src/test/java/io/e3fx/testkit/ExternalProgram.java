@@ -105,10 +105,13 @@ public enum ExternalProgram {
         return find().isPresent();
     }
 
-    /** The build's {@code SkippedTests} reads the packages from this text. */
     String skipReason() {
-        return "needs " + command + probe.map(one -> " " + one.requirement()).orElse("") + " (Debian: " + debianPackages
-                + ")";
+        return skipReason(command + probe.map(one -> " " + one.requirement()).orElse(""), debianPackages);
+    }
+
+    /** Returns a reason from which the build's {@code SkippedTests} reads what to install. */
+    public static String skipReason(String missing, String debianPackages) {
+        return "needs " + missing + " (Debian: " + debianPackages + ")";
     }
 
     private Optional<Path> find() {

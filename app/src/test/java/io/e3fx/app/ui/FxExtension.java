@@ -17,6 +17,8 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
@@ -34,7 +36,7 @@ import org.testfx.util.WaitForAsyncUtils;
  * node bounds on the test thread. That occasionally corrupts the layout, because nodes compute their bounds lazily
  * (TestFX issue 813).
  */
-public final class FxExtension extends ApplicationExtension {
+public final class FxExtension extends ApplicationExtension implements ExecutionCondition {
     /**
      * The timeout for work on the FX thread. A busy machine can take many seconds to render the first frame, so this
      * timeout is no shorter than any test's deadline.
@@ -112,6 +114,11 @@ public final class FxExtension extends ApplicationExtension {
             stage.setY(0);
         });
         super.beforeEach(context);
+    }
+
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        return FontsCondition.RESULT;
     }
 
     @Override

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the {@code ./e3fx} script on an existing build, with a fake {@code java} that prints its arguments. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
@@ -44,7 +46,7 @@ class StartScriptTest {
         script = Files.copy(Path.of("../e3fx"), root.resolve("e3fx"));
         executable(script);
         Path packaging = Files.createDirectories(root.resolve("packaging"));
-        Files.copy(Path.of("../packaging/start.sh"), packaging.resolve("start.sh"));
+        copyStartScript(packaging);
         Path runs = root.resolve("packaging/target/run");
         lib = runs.resolve(BUILD).resolve("lib");
         for (String part : List.of("node", "app", "javafx")) {
@@ -95,7 +97,7 @@ class StartScriptTest {
         Path java = Files.createDirectories(installed.resolve("lib/runtime/bin"));
         Files.move(folder.resolve("jdk/bin/java"), java.resolve("java"));
         Path command = Files.copy(Path.of("../packaging/linux/e3fx"), installed.resolve("bin/e3fx"));
-        Files.copy(Path.of("../packaging/start.sh"), installed.resolve("lib/start.sh"));
+        copyStartScript(installed.resolve("lib"));
         Files.move(lib.resolve("app"), installed.resolve("lib/app"));
         Path link = Files.createSymbolicLink(folder.resolve("e3fx"), command);
 
@@ -136,9 +138,7 @@ class StartScriptTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void startsAppWithAotCacheAndOrderedClassPath() throws Exception {
-        environment.put("DISPLAY", ":1");
-        environment.put("LD_LIBRARY_PATH", folder.toString());
-        Files.createFile(folder.resolve("libXtst.so.6"));
+        supplyDesktop();
         Path app = lib.resolve("app").toRealPath();
         for (String jar : List.of("b.jar", "B.jar")) {
             Files.createFile(app.resolve(jar));
@@ -199,25 +199,20 @@ class StartScriptTest {
                 .endsWith(" " + script + " up\n");
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"libgtk-3.test.0, GTK 3, libgtk-3-0", "libXtst.test.6, XTest, libxtst6"})
     @EnabledOnOs(OS.LINUX)
-    void namesMissingLibraryUnlessItIsOnLibraryPath() throws Exception {
-        Path start = script.resolveSibling("packaging/start.sh");
-        Files.writeString(start, Files.readString(start).replace("libXtst.so.6", "libmissing.so.6"));
-        Files.writeString(script.resolveSibling("packaging/target/run/current"), BUILD);
-        environment.put("DISPLAY", ":1");
+    void namesMissingLibraryUnlessItIsOnLibraryPath(String file, String name, String debianPackage) throws Exception {
+        supplyDesktop();
+        assertThat(run(script).out()).endsWith("\nio.e3fx.app.Main\n");
+        Files.delete(folder.resolve(file));
 
         CommandRun run = run(script);
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err())
-                .startsWith("e3fx: the app needs the XTest library")
-                .contains("libxtst6");
-
-        Files.createFile(folder.resolve("libmissing.so.6"));
-        environment.put("LD_LIBRARY_PATH", lib + ":" + folder);
-
-        assertThat(run(script).out()).endsWith("\nio.e3fx.app.Main\n");
+                .startsWith("e3fx: the app needs the " + name + " library")
+                .contains(debianPackage);
     }
 
     @Test
@@ -297,8 +292,21 @@ class StartScriptTest {
                 .endsWith("\nls\n");
     }
 
+    /** Renames the libraries that the script looks for, so that no test can pass because this machine has them. */
+    private static void copyStartScript(Path directory) throws IOException {
+        String text = Files.readString(Path.of("../packaging/start.sh"));
+        Files.writeString(directory.resolve("start.sh"), text.replaceAll("\\.so\\b", ".test"));
+    }
+
+    private void supplyDesktop() throws IOException {
+        environment.put("DISPLAY", ":1");
+        environment.put("LD_LIBRARY_PATH", lib + ":" + folder);
+        Files.createFile(folder.resolve("libgtk-3.test.0"));
+        Files.createFile(folder.resolve("libXtst.test.6"));
+    }
+
     private Path portableOnMac() throws IOException {
-        Files.copy(Path.of("../packaging/start.sh"), lib.resolve("start.sh"));
+        copyStartScript(lib);
         Files.writeString(lib.resolve("app/build-id"), BUILD + "\n");
         Files.delete(folder.resolve("jdk/bin/javac"));
         Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25\"\nOS_ARCH=\"aarch64\"\n");

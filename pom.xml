@@ -68,6 +68,10 @@
     <surefire.version>3.6.1</surefire.version>
     <testfx.version>4.0.18</testfx.version>
 
+    <!-- The prefix of every JDK tool that the build runs. If it is empty, the tool comes from the toolchain. See the profile running-jdk. -->
+    <jdk.bin/>
+    <toolchain.phase>validate</toolchain.phase>
+
     <!-- Where the packaged node and its libraries are. -->
     <e3fx.node.lib>${maven.multiModuleProjectDirectory}/node/target/lib</e3fx.node.lib>
     <!-- Where integration tests start members from, and the program that prepares that directory. -->
@@ -277,9 +281,11 @@
         <version>3.3.0</version>
         <executions>
           <execution>
-            <id>this-build-needs-a-JDK-25-or-newer-see-README</id>
+            <!-- Maven shows this ID if it finds no JDK. -->
+            <id>needs-JDK-25-or-newer-set-JAVA_HOME-if-not-found</id>
+            <phase>${toolchain.phase}</phase>
             <goals><goal>select-jdk-toolchain</goal></goals>
-            <!-- Selects a toolchain even if Maven runs on a matching JDK, so that java and jlink come from it, not from the PATH. -->
+            <!-- Without a toolchain, java and jlink would come from the PATH. -->
             <configuration><version>[25,)</version><useJdk>Never</useJdk></configuration>
           </execution>
         </executions>
@@ -309,6 +315,20 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Uses Maven's own JDK. The search for a toolchain fails if any installed JDK is broken, or prints a path that is not UTF-8. -->
+      <id>running-jdk</id>
+      <activation>
+        <jdk>[25,)</jdk>
+        <!-- A JRE lacks this file, which has the same name on all systems. -->
+        <file><exists>${java.home}/include/jni.h</exists></file>
+      </activation>
+      <properties>
+        <jdk.bin>${java.home}${file.separator}bin${file.separator}</jdk.bin>
+        <maven.compiler.executable>${jdk.bin}javac</maven.compiler.executable>
+        <toolchain.phase>none</toolchain.phase>
+      </properties>
+    </profile>
     <profile>
       <!-- Java encodes file names and arguments in the locale's charset, and the tests have non-ASCII ones. -->
       <id>utf-8</id>

@@ -27,9 +27,11 @@
             <phase>generate-resources</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${jdk.bin}java</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
                 <argument>-Djava.awt.headless=true</argument>
                 <argument>-classpath</argument><classpath/>
                 <argument>${project.basedir}/src/build/java/AppIcons.java</argument>

@@ -60,7 +60,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${maven.test.skip}</skip>
-              <executable>java</executable>
+              <executable>${jdk.bin}java</executable>
               <classpathScope>test</classpathScope>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>

@@ -75,7 +75,7 @@
             <phase>verify</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${jdk.bin}java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/build/java/SkippedTests.java</argument>
@@ -278,7 +278,7 @@
                 <phase>package</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>jlink</executable>
+                  <executable>${jdk.bin}jlink</executable>
                   <arguments>
                     <argument>--module-path</argument><argument>${project.build.directory}/javafx-modules</argument>
                     <argument>--add-modules</argument><argument>${image.modules}${image.systemModules}</argument>
@@ -294,7 +294,7 @@
                 <phase>package</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>jpackage</executable>
+                  <executable>${jdk.bin}jpackage</executable>
                   <arguments>
                     <argument>--type</argument><argument>app-image</argument>
                     <argument>--name</argument><argument>e3fx</argument>
@@ -348,7 +348,7 @@
       <properties>
         <image.system>mac</image.system>
         <image.caches>$HOME/Library/Caches/e3fx</image.caches>
-        <packages.program>jpackage</packages.program>
+        <packages.program>${jdk.bin}jpackage</packages.program>
         <packages.arguments>--type dmg --name e3fx --app-version ${project.version} --app-image "${project.build.directory}/image/e3fx.app" --dest "${project.build.directory}/packages"</packages.arguments>
       </properties>
     </profile>
@@ -360,7 +360,7 @@
         <image.caches>$LOCALAPPDATA/e3fx/cache</image.caches>
         <!-- Provides the system's certificate authorities. -->
         <image.systemModules>,jdk.crypto.mscapi</image.systemModules>
-        <packages.program>jpackage</packages.program>
+        <packages.program>${jdk.bin}jpackage</packages.program>
         <packages.arguments>--type msi --win-menu --win-dir-chooser --name e3fx --app-version ${project.version} --app-image "${project.build.directory}/image/e3fx" --dest "${project.build.directory}/packages"</packages.arguments>
       </properties>
     </profile>

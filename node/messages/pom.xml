@@ -33,6 +33,7 @@
           <compilerArgs combine.self="override">
             <arg>-Xlint:none</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
       </plugin>

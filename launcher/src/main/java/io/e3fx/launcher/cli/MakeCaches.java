@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.launcher.cluster.NodeCache;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.UserCaches;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -17,17 +18,21 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A standalone program that creates three AOT caches: for members, for the command line and for the app. It stores them
- * beside the jars or in the {@link UserCaches}.
+ * beside the jars or in the {@link UserCaches}. If the system property {@code e3fx.previous.build} names the directory
+ * of an earlier source build, the caches whose inputs are unchanged are copied from there instead.
  */
 public final class MakeCaches {
+    private static final String NODE = "node";
     private static final String COMMAND = "command";
     private static final String APP = "window";
     private static final Pattern APP_ONLY = Pattern.compile("(app|atlantafx|controlsfx|dbus|jna)-.*");
@@ -84,6 +89,7 @@ public final class MakeCaches {
         Folders.delete(scratch);
         Files.createDirectory(scratch);
         try {
+            Set<String> reused = reuseCaches();
             List<String> node = java(COMMAND);
             node.add("-Djava.io.tmpdir=" + scratch);
             // The child JVM sends the training requests to the members. Enable its C2 compiler only if --long was
@@ -91,24 +97,73 @@ public final class MakeCaches {
             node.addAll(List.of(
                     "-XX:TieredStopAtLevel=" + (nodeArguments.isEmpty() ? 1 : 4), MakeNodeCache.class.getName()));
             node.addAll(nodeArguments);
-            boolean hasNode = run("node", node);
-            boolean hasCommand = make(COMMAND, List.of(CommandTrainingRun.class.getName()));
-            return makeAppCache() && hasCommand && hasNode;
+            boolean hasNode = reused.contains(NODE) || run(NODE, node);
+            boolean hasCommand = reused.contains(COMMAND) || make(COMMAND, List.of(CommandTrainingRun.class.getName()));
+            boolean hasApp = reused.contains(APP) || makeAppCache();
+            return hasApp && hasCommand && hasNode;
         } finally {
             Folders.delete(scratch);
         }
     }
 
-    private boolean makeAppCache() throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of("-Dglass.platform=Headless", "-Dprism.order=sw"));
-        String javafx =
-                System.getProperty("e3fx.javafx", jars.resolveSibling("javafx").toString());
-        if (!javafx.isEmpty() && Files.isDirectory(Path.of(javafx))) {
-            arguments.add("--module-path=" + javafx);
+    /**
+     * Returns the programs whose caches were copied from the previous build. Must precede all training, because it
+     * changes the modification times of jars.
+     */
+    private Set<String> reuseCaches() throws InterruptedException {
+        String folder = System.getProperty("e3fx.previous.build", "");
+        Set<String> reused = new HashSet<>();
+        if (folder.isEmpty()) {
+            return reused;
         }
-        arguments.add("io.e3fx.app.AotTrainingRun");
-        arguments.add(Files.createDirectory(scratch.resolve("home")).toString());
-        return make(APP, arguments);
+        PreviousBuild previous =
+                new PreviousBuild(Path.of(folder, "lib"), jars.resolve("..").normalize());
+        for (String program : List.of(NODE, COMMAND, APP)) {
+            try {
+                if (reuse(previous, program)) {
+                    reused.add(program);
+                    Console.ofProcess().out().println("Reused the " + program + " cache");
+                }
+            } catch (IOException e) {
+                Console.ofProcess().err().println("e3fx: cannot reuse the " + program + " cache: " + e);
+            }
+        }
+        return reused;
+    }
+
+    private boolean reuse(PreviousBuild previous, String program) throws IOException, InterruptedException {
+        if (!previous.adoptTimesIfUnchanged(lib -> inputs(lib, program, OperatingSystem.current()))) {
+            return false;
+        }
+        boolean isNode = program.equals(NODE);
+        Path cache = isNode ? NodeCache.file(runtime.nodeLib(), runtime.javaHome()) : jars.resolve(program + ".aot");
+        Optional<Path> candidate = previous.find(cache);
+        // The name of the members' cache already identifies the runtime.
+        boolean isUsable = candidate.isPresent() && (isNode || isAccepted(program, candidate.get()));
+        if (isUsable) {
+            previous.copy(cache, scratch);
+        }
+        return isUsable;
+    }
+
+    /** Asks the JVM whether it can use a cache, which may be from another runtime. */
+    private boolean isAccepted(String program, Path cache) throws IOException, InterruptedException {
+        List<String> command = java(program);
+        command.addAll(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache, "--version"));
+        return succeeds(command);
+    }
+
+    private boolean makeAppCache() throws IOException, InterruptedException {
+        String home = Files.createDirectory(scratch.resolve("home")).toString();
+        // The app replays no profiles, so its training needs neither them nor the C2 compiler.
+        return make(
+                APP,
+                List.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-Dglass.platform=Headless",
+                        "-Dprism.order=sw",
+                        "io.e3fx.app.AotTrainingRun",
+                        home));
     }
 
     private boolean make(String program, List<String> arguments) throws IOException, InterruptedException {
@@ -127,13 +182,32 @@ public final class MakeCaches {
     }
 
     private List<String> java(String program) throws IOException {
-        return new ArrayList<>(List.of(
+        List<String> command = new ArrayList<>(List.of(
                 runtime.java().toString(),
                 "@" + jars.resolve(program + ".options"),
                 "-cp",
                 classPath(jars, program, OperatingSystem.current()),
                 "-De3fx.node.lib=" + runtime.nodeLib(),
                 "-De3fx.cache=" + System.getProperty("e3fx.cache", "")));
+        String javafx =
+                System.getProperty("e3fx.javafx", jars.resolveSibling("javafx").toString());
+        if (program.equals(APP) && !javafx.isEmpty() && Files.isDirectory(Path.of(javafx))) {
+            command.add("--module-path=" + javafx);
+        }
+        return command;
+    }
+
+    /** Returns the files of a source build on which a program's cache depends. */
+    static List<Path> inputs(Path lib, String program, OperatingSystem os) throws IOException {
+        if (program.equals(NODE)) {
+            return NodeCache.inputs(lib.resolve("node"));
+        }
+        List<Path> inputs = new ArrayList<>(jarsOf(lib.resolve("app"), program, os));
+        inputs.add(lib.resolve("app", program + ".options"));
+        if (program.equals(APP)) {
+            inputs.addAll(jarsOf(lib.resolve("javafx"), program, os));
+        }
+        return inputs;
     }
 
     /**
@@ -144,23 +218,35 @@ public final class MakeCaches {
         if (os.isWindows()) {
             return jars + "\\*";
         }
-        try (Stream<Path> files = Files.list(jars)) {
-            return files.filter(file -> program.equals(APP)
-                            || !APP_ONLY.matcher(file.getFileName().toString()).matches())
-                    .map(Path::toString)
-                    .filter(file -> file.endsWith(".jar"))
+        return jarsOf(jars, program, os).stream().map(Path::toString).collect(Collectors.joining(":"));
+    }
+
+    private static List<Path> jarsOf(Path folder, String program, OperatingSystem os) throws IOException {
+        boolean usesAll = program.equals(APP) || os.isWindows();
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".jar"))
+                    .filter(name -> usesAll || !APP_ONLY.matcher(name).matches())
                     .sorted()
-                    .collect(Collectors.joining(":"));
+                    .map(folder::resolve)
+                    .toList();
         }
     }
 
     private static boolean run(String program, List<String> command) throws IOException, InterruptedException {
+        if (succeeds(command)) {
+            return true;
+        }
+        Console.ofProcess().err().println("e3fx: the training for the " + program + " cache failed or timed out");
+        return false;
+    }
+
+    private static boolean succeeds(List<String> command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).inheritIO().start();
         if (process.waitFor(TIMEOUT) && process.exitValue() == 0) {
             return true;
         }
         killDescendants();
-        Console.ofProcess().err().println("e3fx: the training for the " + program + " cache failed or timed out");
         return false;
     }
 

@@ -107,11 +107,10 @@ public final class NodeCache {
      *
      * @throws IOException if the jars or the runtime's module image cannot be read
      */
-    static Path file(Path nodeLib, Path javaHome) throws IOException {
+    public static Path file(Path nodeLib, Path javaHome) throws IOException {
         MessageDigest digest = Digests.sha256();
         digest.update(System.getProperty("java.vm.version").getBytes(UTF_8));
-        List<Path> files = new ArrayList<>(jars(nodeLib));
-        files.add(nodeLib.resolve(NodeRuntime.JVM_OPTIONS));
+        List<Path> files = new ArrayList<>(inputs(nodeLib));
         files.add(javaHome.resolve("lib").resolve("modules"));
         for (Path file : files) {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
@@ -130,10 +129,12 @@ public final class NodeCache {
         return UserCaches.configuredFolder().orElse(nodeLib);
     }
 
-    private static List<Path> jars(Path nodeLib) throws IOException {
+    /** Returns the jars and the option file on which the cache depends, in a fixed order. */
+    public static List<Path> inputs(Path nodeLib) throws IOException {
         try (Stream<Path> files = Files.list(nodeLib)) {
-            return files.filter(file -> file.toString().endsWith(".jar"))
-                    .sorted()
+            Stream<Path> jars =
+                    files.filter(file -> file.toString().endsWith(".jar")).sorted();
+            return Stream.concat(jars, Stream.of(nodeLib.resolve(NodeRuntime.JVM_OPTIONS)))
                     .toList();
         }
     }

@@ -216,18 +216,40 @@ class StartScriptTest {
     }
 
     @Test
+    void offersPreviousBuildToTrainingUnlessAotIsOff() throws Exception {
+        Path previous = lib.toRealPath().getParent();
+        changeSources();
+
+        assertThat(rebuild()).endsWith("-De3fx.previous.build=" + previous, MakeCaches.class.getName());
+
+        environment.put("E3FX_AOT", "off");
+
+        assertThat(rebuild()).isEmpty();
+    }
+
+    @Test
+    void trainsWithSameModulePathUntilJavaFxChanges() throws Exception {
+        changeSources();
+        environment.put("JAVAFX", "old");
+        rebuild();
+        Path first = currentJavaFx();
+
+        assertThat(rebuild()).contains("-De3fx.javafx=" + first);
+
+        environment.put("JAVAFX", "new");
+        rebuild();
+
+        assertThat(currentJavaFx().resolve("base.jar")).hasContent("new");
+        assertThat(first.resolve("base.jar")).hasContent("old");
+    }
+
+    @Test
     @Needs(PS)
     void deletesOldBuildsUnlessEjectedClusterUsesThem() throws Exception {
         Path runs = script.resolveSibling("packaging/target/run");
         Path ejected = Files.createDirectories(runs.resolve("20250101000000-2"));
         Files.createFile(ejected.resolve("ejected"));
-        Path made = script.resolveSibling("packaging/target/e3fx/lib");
-        Path maven = Files.createDirectories(folder.resolve("maven"));
-        executable(Files.writeString(maven.resolve("mvn"), "#!/bin/sh\nmkdir -p \"$MADE\"/app \"$MADE\"/node\n"));
-        environment.put("MADE", made.toString());
-        environment.put("PATH", maven + ":" + System.getenv("PATH"));
-        Files.setLastModifiedTime(
-                script.resolveSibling("pom.xml"), FileTime.from(Instant.now().plusSeconds(60)));
+        changeSources();
 
         CommandRun run = run(script, "ls");
 
@@ -303,6 +325,35 @@ class StartScriptTest {
         environment.put("LD_LIBRARY_PATH", lib + ":" + folder);
         Files.createFile(folder.resolve("libgtk-3.test.0"));
         Files.createFile(folder.resolve("libXtst.test.6"));
+    }
+
+    /** Makes every following run rebuild, with a fake Maven. */
+    private void changeSources() throws IOException {
+        Path made = script.resolveSibling("packaging/target/e3fx/lib");
+        Path maven = Files.createDirectories(folder.resolve("maven"));
+        executable(Files.writeString(maven.resolve("mvn"), """
+                #!/bin/sh
+                mkdir -p "$MADE"/app "$MADE"/node "$MADE"/javafx
+                echo "$JAVAFX" >"$MADE"/javafx/base.jar
+                """));
+        environment.put("E3FX_AOT", "");
+        environment.put("MADE", made.toString());
+        environment.put("PATH", maven + ":" + System.getenv("PATH"));
+        Files.setLastModifiedTime(
+                script.resolveSibling("pom.xml"), FileTime.from(Instant.now().plusSeconds(60)));
+    }
+
+    /** Runs the script, and returns the arguments of the training, if any. */
+    private List<String> rebuild() throws IOException, InterruptedException {
+        CommandRun run = run(script, "ls");
+        assertThat(run.status()).as(run.err()).isZero();
+        return Files.readAllLines(script.resolveSibling("packaging/target/run/build.log"));
+    }
+
+    private Path currentJavaFx() throws IOException {
+        Path runs = script.resolveSibling("packaging/target/run");
+        return runs.resolve(Files.readString(runs.resolve("current")).strip(), "lib", "javafx")
+                .toRealPath();
     }
 
     private Path portableOnMac() throws IOException {

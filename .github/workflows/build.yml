@@ -49,6 +49,30 @@ jobs:
           name: test-reports
           path: "**/target/*-reports"
 
+  unit-test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      # The test phase is not enough, because some unit tests start members from the packaged jars.
+      - run: mvn --batch-mode --fail-at-end -DskipITs verify
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: test-reports-${{ runner.os }}
+          path: "**/target/*-reports"
+
   package:
     strategy:
       fail-fast: false

@@ -6,6 +6,7 @@ import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Keystrokes;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.node.v3.Alarm;
 import java.time.Duration;
@@ -93,7 +94,7 @@ class BannersWindowTest extends KitWindow {
         cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
         driver.advance(Duration.ofSeconds(1));
         driver.expect("one banner", () -> driver.count(".banner") == 1 && driver.shows("1 more"));
-        driver.press(KeyCode.ALT, KeyCode.DIGIT5);
+        driver.press(Keystrokes.shortcut("Alt+5"));
         driver.tabTo("#banners-more");
         driver.press(KeyCode.SPACE);
         driver.expect("the other notice", () -> driver.shows(ALARM) && driver.isUsable("#reclaim-space"));

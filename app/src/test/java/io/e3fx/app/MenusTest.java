@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Keystrokes;
 import io.e3fx.app.ui.Texts;
 import java.time.Duration;
 import java.util.List;
@@ -77,7 +78,7 @@ class MenusTest extends KitWindow {
         CheckMenuItem bookmark = (CheckMenuItem) driver.menuItem(SearchTool.BOOKMARK);
         driver.press(KeyCode.SHORTCUT, KeyCode.B);
         driver.expect("the check mark", bookmark::isSelected);
-        driver.press(KeyCode.ALT, KeyCode.LEFT);
+        driver.press(Keystrokes.shortcut("Alt+Left"));
         driver.expect("the key before", () -> driver.value().equals("other") && !bookmark.isSelected());
         driver.click("#go-forward");
         driver.expect("the key after", () -> driver.value().equals("second") && bookmark.isSelected());

@@ -9,6 +9,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Keystrokes;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.transport.Endpoint;
@@ -94,7 +95,7 @@ class V2WindowTest extends KitWindow {
 
         cluster.putV2("/app/greeting", "hello");
         driver.expect("the tree shows the directory", () -> shownInTree("app"));
-        driver.press(KeyCode.ALT, KeyCode.DIGIT1);
+        driver.press(Keystrokes.shortcut("Alt+1"));
         driver.expect("the tree has the focus", () -> driver.hasFocus("#key-tree"));
         driver.press(KeyCode.HOME);
         driver.press(KeyCode.DOWN);
@@ -111,7 +112,7 @@ class V2WindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.S);
         assertThat(getV2("/app/greeting")).contains("\"value\":\"good evening\"");
 
-        driver.press(KeyCode.ALT, KeyCode.DIGIT1);
+        driver.press(Keystrokes.shortcut("Alt+1"));
         driver.press(KeyCode.SHORTCUT, KeyCode.N);
         driver.expect("the dialog", () -> driver.hasFocus("#new-path"));
         driver.press(KeyCode.END);
@@ -122,7 +123,7 @@ class V2WindowTest extends KitWindow {
         assertThat(getV2("/app/second")).contains("\"value\":\"2\"");
         driver.expect("the key is selected", () -> isSelected("/app/second"));
 
-        driver.press(KeyCode.ALT, KeyCode.DIGIT1);
+        driver.press(Keystrokes.shortcut("Alt+1"));
         driver.press(KeyCode.DELETE);
         driver.expect("the confirmation", () -> driver.hasFocus("#dialog-cancel"));
         driver.tabTo("#dialog-action");
@@ -287,7 +288,7 @@ class V2WindowTest extends KitWindow {
         robot.push(KeyCode.SHORTCUT, KeyCode.A).write("second").push(KeyCode.SHORTCUT, KeyCode.S);
         assertThat(getV2("/keyboard/one")).contains("\"value\":\"second\"");
 
-        robot.push(KeyCode.ALT, KeyCode.DIGIT1).push(KeyCode.DELETE);
+        robot.push(Keystrokes.shortcut("Alt+1")).push(KeyCode.DELETE);
         driver.expect("the confirmation", () -> driver.hasFocus("#dialog-cancel"));
         assertThat(driver.shows("/keyboard/one")).isTrue();
         driver.tabTo("#dialog-action");

@@ -13,6 +13,7 @@ import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Keystrokes;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
@@ -233,7 +234,7 @@ class WindowBenchmark {
         System.out.printf("  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
 
         meter = StallMeter.start();
-        driver.press(KeyCode.ALT, KeyCode.DIGIT1);
+        driver.press(Keystrokes.shortcut("Alt+1"));
         for (KeyCode key : List.of(KeyCode.END, KeyCode.HOME, KeyCode.END)) {
             driver.press(key);
         }

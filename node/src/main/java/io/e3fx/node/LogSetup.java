@@ -100,5 +100,12 @@ final class LogSetup {
                 throw failure;
             }
         }
+
+        @Override
+        public void close() throws IOException {
+            for (OutputStream stream : streams) {
+                stream.close();
+            }
+        }
     }
 }

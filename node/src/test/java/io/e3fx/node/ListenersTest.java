@@ -9,6 +9,7 @@ import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
 import io.e3fx.node.api.http.grpc.GrpcClient;
 import io.e3fx.testkit.FreePorts;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -76,7 +77,7 @@ class ListenersTest {
     void unixListenerReplacesStaleSocketFileAndDeletesItOnClose(@TempDir Path folder) throws Exception {
         Path socket = folder.resolve("s");
         listen(socket).close();
-        String url = "unix://" + socket;
+        String url = unixUrl(socket);
 
         for (int start = 0; start < 2; start++) {
             try (StartedNode _ =
@@ -94,7 +95,7 @@ class ListenersTest {
         Path socket = folder.resolve("s");
         try (ServerSocketChannel _ = listen(socket)) {
             for (Path taken : List.of(file, socket)) {
-                assertThatThrownBy(() -> StartedNode.alone(folder, "--listen-client-urls=unix://" + taken))
+                assertThatThrownBy(() -> StartedNode.alone(folder, "--listen-client-urls=" + unixUrl(taken)))
                         .hasMessageStartingWith("listen unix " + taken + ": bind: ");
                 assertThat(taken).exists();
             }
@@ -108,6 +109,10 @@ class ListenersTest {
                     StatusRequest.getDefaultInstance(),
                     StatusResponse.getDefaultInstance());
         }
+    }
+
+    private static String unixUrl(Path socket) {
+        return "unix://" + socket.toString().replace(File.separatorChar, '/');
     }
 
     private static ServerSocketChannel listen(Path socket) throws IOException {

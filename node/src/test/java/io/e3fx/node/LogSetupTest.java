@@ -34,7 +34,7 @@ class LogSetupTest {
     void failingFileDoesNotAffectOtherOutputs() throws Exception {
         Path file = folder.resolve("file");
         Path full = Path.of("/dev/full");
-        assumeTrue(Files.exists(full));
+        assumeTrue(Files.exists(full), "needs /dev/full");
 
         try (var stream = LogSetup.stream(List.of(new LogOutput.File(full), new LogOutput.File(file)))) {
             stream.println("one");

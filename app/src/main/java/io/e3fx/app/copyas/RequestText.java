@@ -26,8 +26,9 @@ import java.util.stream.Stream;
  * @param user empty for anonymous requests
  * @param tls the TLS files; empty to use the program's defaults
  * @param ssh the host that the commands must run on, named in a leading comment; empty for this machine
+ * @param os this machine's system, which determines the shell
  */
-public record RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls, Optional<SshHost> ssh) {
+public record RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls, Optional<SshHost> ssh, OperatingSystem os) {
 
     /** The programs that a request can be formatted for. */
     public enum Program {
@@ -42,7 +43,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
 
     /** Creates a formatter for a cluster without an SSH tunnel. */
     public RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls) {
-        this(endpoint, user, tls, Optional.empty());
+        this(endpoint, user, tls, Optional.empty(), OperatingSystem.current());
     }
 
     /** Creates a formatter without credentials or TLS files. */
@@ -56,7 +57,12 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
                 endpoint,
                 access.credentials().map(Credentials::user),
                 access.tls().map(ConnectionSettings.Tls::files),
-                access.sshHost());
+                access.sshHost(), OperatingSystem.current());
+    }
+
+    /** Returns a formatter for the shell of the given system. */
+    public RequestText on(OperatingSystem system) {
+        return new RequestText(endpoint, user, tls, ssh, system);
     }
 
     /** Formats the request for the program; empty if the program has no equivalent command. */
@@ -178,7 +184,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     private String forTargetShell(String posix) {
         String files = tlsFiles("", "", "").isEmpty() ? "" : ", with the paths of the TLS files there";
         return ssh.map(host -> "# Run on the SSH host " + host + files + "\n" + posix)
-                .orElseGet(() -> NativeSyntax.of(posix, OperatingSystem.current()));
+                .orElseGet(() -> NativeSyntax.of(posix, os));
     }
 
     private String url(RawRequest request) {

@@ -24,12 +24,12 @@ final class QuickStartCommands {
 
     private QuickStartCommands() {}
 
-    static List<String> lines(ApiVersion api, Endpoint member) {
+    static List<String> lines(ApiVersion api, Endpoint member, OperatingSystem os) {
         return switch (api) {
-            case V2 -> v2(new RequestText(member));
+            case V2 -> v2(new RequestText(member).on(os));
             case V3 ->
                 v3(member).stream()
-                        .map(line -> NativeSyntax.of(line, OperatingSystem.current()))
+                        .map(line -> NativeSyntax.of(line, os))
                         .toList();
         };
     }

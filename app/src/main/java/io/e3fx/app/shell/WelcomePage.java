@@ -27,6 +27,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.Security;
+import io.e3fx.os.OperatingSystem;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -237,7 +238,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         firstSteps.getChildren().setAll(Nodes.label(context.texts().get("steps.title"), "section-title"));
         for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
             firstSteps.getChildren().add(Nodes.label(context.texts().get("steps." + api.name()), "steps-api"));
-            for (String line : QuickStartCommands.lines(api, address)) {
+            for (String line : QuickStartCommands.lines(api, address, OperatingSystem.current())) {
                 firstSteps.getChildren().add(command(line, copy));
             }
         }

@@ -17,6 +17,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.os.OperatingSystem;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,7 +150,7 @@ class CurlParserTest {
                 Bytes.of(value),
                 new Ttl.Seconds(5),
                 Guard.modRevision(7)));
-        String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
+        String line = new RequestText(Endpoint.parse("http://h:1")).on(OperatingSystem.LINUX).curl(request);
         assertThat(parse(line))
                 .isInstanceOfSatisfying(
                         Result.Parsed.class,
@@ -160,7 +161,7 @@ class CurlParserTest {
     void copiedV3CommandRoundTrips() {
         RawRequest request = V3.of(Write.create(Key.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
                 .orElseThrow();
-        String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
+        String line = new RequestText(Endpoint.parse("http://h:1")).on(OperatingSystem.LINUX).curl(request);
         assertThat(request(line)).isEqualTo(request);
         assertThat(request("curl h/v3/kv/range -d '{\"key\":\"YQ==\"}'").isRead())
                 .isTrue();

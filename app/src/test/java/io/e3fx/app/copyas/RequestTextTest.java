@@ -16,6 +16,7 @@ import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
+import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,19 +25,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestTextTest {
 
     private static final ApiRequests V3 = new ApiRequests(ApiVersion.V3);
-    private static final RequestText TEXT = new RequestText(Endpoint.parse("http://127.0.0.1:2379"));
+    private static final RequestText TEXT = new RequestText(Endpoint.parse("http://127.0.0.1:2379")).on(OperatingSystem.LINUX);
     private static final String CTL = "ETCDCTL_API=2 etcdctl --endpoints http://127.0.0.1:2379 ";
 
     @Test
     void skipsCertificateVerificationIfConnectionDoes() {
         TlsFiles unverified = new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF);
-        RequestText text = new RequestText(Endpoint.parse("https://h:2379"), Optional.of("u"), Optional.of(unverified));
+        RequestText text = new RequestText(Endpoint.parse("https://h:2379"), Optional.of("u"), Optional.of(unverified)).on(OperatingSystem.LINUX);
         RawRequest read = V3.read(TreePath.of("/a"));
 
         assertThat(text.curl(read)).contains("@- -k ", "' -k ");
@@ -45,6 +48,7 @@ class RequestTextTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     void loginPreservesSpecialCharactersInUserName() throws Exception {
         String script =
                 new ShellSteps(V3.read(TreePath.of("/a")), Optional.of("r&d/\\n%s")).gateway("echo", "post", "", "\"");
@@ -139,17 +143,17 @@ class RequestTextTest {
                 Endpoint.parse("https://h:2379"),
                 Optional.of("root"),
                 Optional.of(new TlsFiles(
-                        Optional.of(Path.of("/my ca.pem")),
-                        Optional.of(Path.of("/c.pem")),
-                        Optional.of(Path.of("/k.pem")))));
+                        Optional.of(Path.of("my ca.pem")),
+                        Optional.of(Path.of("c.pem")),
+                        Optional.of(Path.of("k.pem"))))).on(OperatingSystem.LINUX);
         RawRequest request = KeyRequests.read(TreePath.of("/a"));
-        assertThat(secured.curl(request)).endsWith(" -u root --cacert '/my ca.pem' --cert /c.pem --key /k.pem");
+        assertThat(secured.curl(request)).endsWith(" -u root --cacert 'my ca.pem' --cert c.pem --key k.pem");
         assertThat(secured.httpie(request))
-                .startsWith("http -a root --verify '/my ca.pem' --cert /c.pem --cert-key /k.pem GET");
+                .startsWith("http -a root --verify 'my ca.pem' --cert c.pem --cert-key k.pem GET");
         assertThat(secured.etcdctl(request))
                 .hasValueSatisfying(line -> assertThat(line)
-                        .contains("--username root --ca-file '/my ca.pem' --cert-file /c.pem"
-                                + " --key-file /k.pem get"));
+                        .contains("--username root --ca-file 'my ca.pem' --cert-file c.pem"
+                                + " --key-file k.pem get"));
     }
 
     @Test
@@ -278,6 +282,7 @@ class RequestTextTest {
                 "\\",
                 ""
             })
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     void quotesArbitraryValuesSafely(String value) throws Exception {
         RawRequest request = set("/k", value);
         assertThat(words(TEXT.etcdctl(request).orElseThrow().substring("ETCDCTL_API=2 ".length())))

@@ -195,8 +195,10 @@ public final class FxExtension extends ApplicationExtension implements Execution
         if (!IS_HEADLESS) {
             return super.push(combination);
         }
+        // JavaFX's shortcut key on macOS is META, which its headless robot does not treat as a modifier.
+        KeyCode shortcut = Shortcuts.IS_MAC ? KeyCode.COMMAND : KeyCode.CONTROL;
         List<KeyCode> keys = Stream.of(combination)
-                .map(key -> key == KeyCode.SHORTCUT ? Toolkit.getToolkit().getPlatformShortcutKey() : key)
+                .map(key -> key == KeyCode.SHORTCUT ? shortcut : key)
                 .toList();
         interact(() -> keys.forEach(new Robot()::keyPress));
         return interact(() -> keys.reversed().forEach(new Robot()::keyRelease));

@@ -1,10 +1,14 @@
 package io.e3fx.app.ui;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.InputMethodHighlight;
 import javafx.scene.input.InputMethodTextRun;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCodeCombination;
+import javafx.scene.input.KeyCombination.ModifierValue;
 import javafx.scene.input.KeyEvent;
 
 /** The events of a keyboard and an input method, including those that the robot cannot cause. */
@@ -25,6 +29,19 @@ public final class Keystrokes {
                 held.contains("Ctrl"),
                 held.contains("Alt"),
                 held.contains("Cmd"));
+    }
+
+    /** The keys that a robot presses on this system for a Linux shortcut such as {@code Alt+1}. */
+    public static KeyCode[] shortcut(String linuxKeys) {
+        var combination = (KeyCodeCombination) Shortcuts.of(linuxKeys);
+        Stream<KeyCode> modifiers = Stream.of(
+                        Map.entry(KeyCode.SHORTCUT, combination.getShortcut()),
+                        Map.entry(KeyCode.CONTROL, combination.getControl()),
+                        Map.entry(KeyCode.ALT, combination.getAlt()),
+                        Map.entry(KeyCode.SHIFT, combination.getShift()))
+                .filter(modifier -> modifier.getValue() == ModifierValue.DOWN)
+                .map(Map.Entry::getKey);
+        return Stream.concat(modifiers, Stream.of(combination.getCode())).toArray(KeyCode[]::new);
     }
 
     public static KeyEvent typed(String character) {

@@ -27,6 +27,7 @@ import io.e3fx.launcher.cli.members.FaultCommands;
 import io.e3fx.launcher.cli.members.LeadCommand;
 import io.e3fx.launcher.cli.members.LifecycleCommand;
 import io.e3fx.launcher.cli.members.MembershipCommands;
+import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.transfer.ExportCommand;
 import io.e3fx.launcher.cli.transfer.ImportCommand;
@@ -142,6 +143,7 @@ public final class Main {
                         .description("Show the version.")
                         .build());
         configure(line, console);
+        line.setColorScheme(AnsiColours.of(console, environment).helpScheme());
         ignoreEnumCase(line);
         return line;
     }

@@ -52,6 +52,19 @@ class CommandHelpTest {
                 .allSatisfy(paragraph -> assertThat(paragraph).endsWith("."));
     }
 
+    @Test
+    void redirectedHelpHasNoColoursEvenIfPicocliDetectsTerminal() {
+        System.setProperty("picocli.ansi", "true");
+        try {
+            for (String command : allCommands()) {
+                assertThat(CommandRun.of(Map.of(), command, "--help").out()).isNotEmpty().doesNotContain("\033");
+            }
+            assertThat(CommandRun.onTerminal(Map.of(), "", "--help").out()).contains("\033[");
+        } finally {
+            System.clearProperty("picocli.ansi");
+        }
+    }
+
     private static Stream<String> descriptions(CommandLine command) {
         CommandLine.Model.CommandSpec spec = command.getCommandSpec();
         Stream<String> own = Stream.concat(

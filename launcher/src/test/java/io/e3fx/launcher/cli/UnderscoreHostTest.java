@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,14 +23,9 @@ class UnderscoreHostTest {
             String port = ":" + member.endpoint().port();
             Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 " + HOST + "\n");
 
-            CommandRun run = CommandProcess.runWithin(
-                    List.of("env", "JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=" + hosts),
-                    folder,
-                    "ctl",
-                    "-C",
-                    member.endpoint().toString(),
-                    "get",
-                    "/a");
+            ProcessBuilder command = CommandProcess.builder(folder, "ctl", "-C", member.endpoint().toString(), "get", "/a");
+            command.command().add(1, "-Djdk.net.hosts.file=" + hosts);
+            CommandRun run = CommandProcess.run(command);
 
             assertThat(run.status()).as(run.out()).isZero();
             assertThat(run.out()).endsWith("b\n");

@@ -33,8 +33,10 @@ public final class UserFile {
     public static IOException failure(Path path, IOException e) {
         String line = switch (e) {
             case NoSuchFileException _ -> "open " + path + ": no such file or directory";
+            // Windows reports a directory as "access denied".
+            case IOException _ when Files.isDirectory(path) -> "read " + path + ": is a directory";
             case AccessDeniedException _ -> "open " + path + ": permission denied";
-            default -> "read " + path + ": " + (Files.isDirectory(path) ? "is a directory" : e.getMessage());
+            default -> "read " + path + ": " + e.getMessage();
         };
         return new IOException(line, e);
     }

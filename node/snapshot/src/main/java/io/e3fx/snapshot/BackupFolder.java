@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 
 /** Finds the snapshot in a folder, by the rule of {@link SnapshotChoice}. */
 final class BackupFolder {
@@ -37,18 +37,14 @@ final class BackupFolder {
         }
         var choice = new SnapshotChoice();
         List<String> archives = new ArrayList<>();
-        Set<Object> seen = new HashSet<>();
+        Map<Object, List<Path>> seen = new HashMap<>();
         for (Path file : files(folder)) {
             DatabaseFile.checkInterrupted();
-            Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-            if (!seen.add(Objects.requireNonNullElse(key, file.toRealPath()))) {
-                continue;
-            }
             String name = portable(folder.relativize(file));
             byte[] head = DatabaseFile.head(file);
-            if (SnapshotChoice.isCandidate(portable(file.toAbsolutePath().normalize()), head)) {
+            if (SnapshotChoice.isCandidate(portable(file.toAbsolutePath().normalize()), head) && isNew(file, seen)) {
                 var _ = choice.add(name, file);
-            } else if (Unpacking.isPacked(new String(head, ISO_8859_1))) {
+            } else if (Unpacking.isPacked(new String(head, ISO_8859_1)) && isNew(file, seen)) {
                 archives.add(name);
             }
         }
@@ -109,6 +105,19 @@ final class BackupFolder {
             }
         }
         return files.stream().sorted().toList();
+    }
+
+    /** Records the file, and returns false if it was seen under another name. Windows has no file keys. */
+    private static boolean isNew(Path file, Map<Object, List<Path>> seen) throws IOException {
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        Object key = Objects.requireNonNullElse(attributes.fileKey(), List.of(attributes.size(), attributes.creationTime()));
+        List<Path> similar = seen.computeIfAbsent(key, _ -> new ArrayList<>());
+        for (Path other : similar) {
+            if (Files.isSameFile(file, other)) {
+                return false;
+            }
+        }
+        return similar.add(file);
     }
 
     static String portable(Path path) {

@@ -338,8 +338,9 @@ class ConfigFileTest {
 
     @Test
     void reportsUnreadableFile() {
-        assertThat(rejectedFile(Path.of("/nosuch/x.yml")).line())
-                .contains("flags, open /nosuch/x.yml: no such file or directory.");
+        Path missing = folder.resolve("missing.yml");
+        assertThat(rejectedFile(missing).line())
+                .contains("flags, open " + missing + ": no such file or directory.");
         assertThat(rejectedFile(folder).line()).contains("flags, read " + folder + ": is a directory.");
     }
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.node.config.NodeUrl.Scheme;
 import java.net.UnixDomainSocketAddress;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,11 +83,18 @@ class NodeUrlTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/run/etcd.sock", "etcd.sock", "run/a:b", "localhost:2379"})
+    @ValueSource(strings = {"/run/etcd.sock", "etcd.sock"})
     void parsesEverythingAfterSchemeAsSocketPath(String path) throws Exception {
         NodeUrl url = NodeUrl.parse("unix://" + path);
 
         assertThat(url.address()).isEqualTo(UnixDomainSocketAddress.of(path));
         assertThat(url).hasToString("unix://" + path);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run/a:b", "localhost:2379"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs colons in file names")
+    void socketPathMayContainColon(String path) throws Exception {
+        parsesEverythingAfterSchemeAsSocketPath(path);
     }
 }

@@ -146,8 +146,9 @@ class PemTest {
 
     @Test
     void reportsUnreadableFile() throws Exception {
-        assertThatThrownBy(() -> Pem.certificates(Path.of("/nosuch/x.pem")))
-                .hasMessage("open /nosuch/x.pem: no such file or directory");
+        Path missing = folder.resolve("missing.pem");
+        assertThatThrownBy(() -> Pem.certificates(missing))
+                .hasMessage("open " + missing + ": no such file or directory");
         assertThatThrownBy(() -> Pem.privateKey(folder)).hasMessage("read " + folder + ": is a directory");
 
         Path big = folder.resolve("big.pem");

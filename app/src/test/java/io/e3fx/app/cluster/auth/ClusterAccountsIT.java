@@ -35,6 +35,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -177,6 +179,7 @@ class ClusterAccountsIT {
         "ETCD,V3,ETCDCTL"
     })
     @Needs({CURL, ETCDCTL})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     void requestsCopiedAsShellCommandsRecreateRole(Kind kind, ApiVersion api, Program program) throws Exception {
         ClusterAccounts accounts = start(kind, api);
         accounts.apply(List.of(

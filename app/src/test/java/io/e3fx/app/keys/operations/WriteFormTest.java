@@ -12,12 +12,13 @@ import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.os.OperatingSystem;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WriteFormTest {
 
-    private static final RequestText TEXT = new RequestText(Endpoint.parse("http://h:1"));
+    private static final RequestText TEXT = new RequestText(Endpoint.parse("http://h:1")).on(OperatingSystem.LINUX);
 
     @Test
     void mapsParametersToRequests() {

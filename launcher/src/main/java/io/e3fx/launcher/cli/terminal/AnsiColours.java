@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli.terminal;
 
 import java.util.Map;
+import picocli.CommandLine.Help;
 
 /**
  * Applies ANSI colours to text, if colours are enabled. Callers must keep their text understandable without colour.
@@ -37,6 +38,11 @@ public final class AnsiColours {
     public static AnsiColours of(Console console, Map<String, String> environment) {
         boolean forbidden = !environment.getOrDefault("NO_COLOR", "").isEmpty();
         return new AnsiColours(console.isTerminal() && !forbidden && !isDumb(environment));
+    }
+
+    /** The colours of help. On Windows, picocli alone would take TERM=xterm as proof of a terminal, even for a pipe. */
+    public Help.ColorScheme helpScheme() {
+        return Help.defaultColorScheme(coloured ? Help.Ansi.AUTO : Help.Ansi.OFF);
     }
 
     /** Returns whether the terminal supports cursor movement, so that lines can be redrawn. */

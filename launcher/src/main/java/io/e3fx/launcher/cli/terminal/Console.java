@@ -25,17 +25,17 @@ public final class Console {
     private final boolean ofProcess;
     private final boolean terminal;
 
-    /** Creates a console that is not a terminal. The output streams should use UTF-8. */
+    /** Creates a console that is not a terminal. */
     public Console(InputStream in, PrintStream out, PrintStream err) {
         this(in, out, err, false, false);
     }
 
     private Console(InputStream in, PrintStream out, PrintStream err, boolean ofProcess, boolean terminal) {
         this.in = in;
-        this.out = out;
-        this.err = err;
-        this.textOut = TerminalText.rendering(out);
-        this.textErr = TerminalText.rendering(err);
+        this.out = new LineFeedStream(out);
+        this.err = new LineFeedStream(err);
+        this.textOut = TerminalText.rendering(this.out);
+        this.textErr = TerminalText.rendering(this.err);
         this.ofProcess = ofProcess;
         this.terminal = terminal;
     }
@@ -49,8 +49,8 @@ public final class Console {
     public static Console ofProcess() {
         return new Console(
                 System.in,
-                new LineFeedStream(System.out),
-                new LineFeedStream(System.err),
+                System.out,
+                System.err,
                 true,
                 Optional.ofNullable(System.console())
                         .filter(java.io.Console::isTerminal)

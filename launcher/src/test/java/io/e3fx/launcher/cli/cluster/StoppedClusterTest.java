@@ -298,7 +298,7 @@ class StoppedClusterTest {
         assertThat(runResult.status()).isZero();
         assertThat(runResult.out())
                 .contains("\netcd3: ")
-                .contains("--data-dir '" + folder.toString().replace("'", "'\\''") + "/etcd3.etcd'")
+                .contains("--data-dir '" + folder.resolve("etcd3.etcd").toString().replace("'", "'\\''") + "'")
                 .doesNotContain("\netcd1: ");
         assertThat(run("eject", "-c", "demo", "--format", "word").err())
                 .startsWith("e3fx eject: Invalid value for option '--format'");

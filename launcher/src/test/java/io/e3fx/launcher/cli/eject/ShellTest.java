@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class ShellTest {
 
@@ -17,6 +19,7 @@ class ShellTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     void posixLineRoundTripsThroughShell() throws Exception {
         List<String> arguments = List.of("printf", "%s\\n", "a b", "it's \"so\"", "$HOME `x` \\ *", "", "ü;|&<>()#!~");
 

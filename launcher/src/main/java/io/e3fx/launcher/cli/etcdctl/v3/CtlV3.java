@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
+import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.os.NativeText;
 import io.e3fx.text.GoFormat;
@@ -97,7 +98,6 @@ public final class CtlV3 {
             List<String> arguments) {
         CtlV3 ctl = new CtlV3("etcdctl", console, environment, isPrefixedIn(arguments));
         ctl.connection = Optional.of(connection);
-        ctl.line.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
         return ctl.execute(arguments);
     }
 
@@ -317,6 +317,7 @@ public final class CtlV3 {
         ctl.setOut(new PrintWriter(console.rawOut(), true, StandardCharsets.UTF_8));
         ctl.setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8));
         GoTypes.registerBooleans(ctl);
+        ctl.setColorScheme(AnsiColours.of(console, environment).helpScheme());
         ctl.setExpandAtFiles(false);
         ctl.setOverwrittenOptionsAllowed(true);
         ctl.setExecutionStrategy(this::execute);

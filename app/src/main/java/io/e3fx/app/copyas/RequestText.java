@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * @param ssh the host that the commands must run on, named in a leading comment; empty for this machine
  * @param os this machine's system, which determines the shell
  */
-public record RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls, Optional<SshHost> ssh, OperatingSystem os) {
+public record RequestText(
+        Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls, Optional<SshHost> ssh, OperatingSystem os) {
 
     /** The programs that a request can be formatted for. */
     public enum Program {
@@ -57,7 +58,8 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
                 endpoint,
                 access.credentials().map(Credentials::user),
                 access.tls().map(ConnectionSettings.Tls::files),
-                access.sshHost(), OperatingSystem.current());
+                access.sshHost(),
+                OperatingSystem.current());
     }
 
     /** Returns a formatter for the shell of the given system. */

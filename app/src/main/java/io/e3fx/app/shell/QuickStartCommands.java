@@ -28,9 +28,7 @@ final class QuickStartCommands {
         return switch (api) {
             case V2 -> v2(new RequestText(member).on(os));
             case V3 ->
-                v3(member).stream()
-                        .map(line -> NativeSyntax.of(line, os))
-                        .toList();
+                v3(member).stream().map(line -> NativeSyntax.of(line, os)).toList();
         };
     }
 

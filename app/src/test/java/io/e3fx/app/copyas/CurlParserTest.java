@@ -150,7 +150,9 @@ class CurlParserTest {
                 Bytes.of(value),
                 new Ttl.Seconds(5),
                 Guard.modRevision(7)));
-        String line = new RequestText(Endpoint.parse("http://h:1")).on(OperatingSystem.LINUX).curl(request);
+        String line = new RequestText(Endpoint.parse("http://h:1"))
+                .on(OperatingSystem.LINUX)
+                .curl(request);
         assertThat(parse(line))
                 .isInstanceOfSatisfying(
                         Result.Parsed.class,
@@ -161,7 +163,9 @@ class CurlParserTest {
     void copiedV3CommandRoundTrips() {
         RawRequest request = V3.of(Write.create(Key.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
                 .orElseThrow();
-        String line = new RequestText(Endpoint.parse("http://h:1")).on(OperatingSystem.LINUX).curl(request);
+        String line = new RequestText(Endpoint.parse("http://h:1"))
+                .on(OperatingSystem.LINUX)
+                .curl(request);
         assertThat(request(line)).isEqualTo(request);
         assertThat(request("curl h/v3/kv/range -d '{\"key\":\"YQ==\"}'").isRead())
                 .isTrue();

@@ -33,13 +33,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestTextTest {
 
     private static final ApiRequests V3 = new ApiRequests(ApiVersion.V3);
-    private static final RequestText TEXT = new RequestText(Endpoint.parse("http://127.0.0.1:2379")).on(OperatingSystem.LINUX);
+    private static final RequestText TEXT =
+            new RequestText(Endpoint.parse("http://127.0.0.1:2379")).on(OperatingSystem.LINUX);
     private static final String CTL = "ETCDCTL_API=2 etcdctl --endpoints http://127.0.0.1:2379 ";
 
     @Test
     void skipsCertificateVerificationIfConnectionDoes() {
         TlsFiles unverified = new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF);
-        RequestText text = new RequestText(Endpoint.parse("https://h:2379"), Optional.of("u"), Optional.of(unverified)).on(OperatingSystem.LINUX);
+        RequestText text = new RequestText(Endpoint.parse("https://h:2379"), Optional.of("u"), Optional.of(unverified))
+                .on(OperatingSystem.LINUX);
         RawRequest read = V3.read(TreePath.of("/a"));
 
         assertThat(text.curl(read)).contains("@- -k ", "' -k ");
@@ -140,20 +142,20 @@ class RequestTextTest {
     @Test
     void includesUserAndTlsFilesButNoPassword() {
         RequestText secured = new RequestText(
-                Endpoint.parse("https://h:2379"),
-                Optional.of("root"),
-                Optional.of(new TlsFiles(
-                        Optional.of(Path.of("my ca.pem")),
-                        Optional.of(Path.of("c.pem")),
-                        Optional.of(Path.of("k.pem"))))).on(OperatingSystem.LINUX);
+                        Endpoint.parse("https://h:2379"),
+                        Optional.of("root"),
+                        Optional.of(new TlsFiles(
+                                Optional.of(Path.of("my ca.pem")),
+                                Optional.of(Path.of("c.pem")),
+                                Optional.of(Path.of("k.pem")))))
+                .on(OperatingSystem.LINUX);
         RawRequest request = KeyRequests.read(TreePath.of("/a"));
         assertThat(secured.curl(request)).endsWith(" -u root --cacert 'my ca.pem' --cert c.pem --key k.pem");
         assertThat(secured.httpie(request))
                 .startsWith("http -a root --verify 'my ca.pem' --cert c.pem --cert-key k.pem GET");
         assertThat(secured.etcdctl(request))
                 .hasValueSatisfying(line -> assertThat(line)
-                        .contains("--username root --ca-file 'my ca.pem' --cert-file c.pem"
-                                + " --key-file k.pem get"));
+                        .contains("--username root --ca-file 'my ca.pem' --cert-file c.pem" + " --key-file k.pem get"));
     }
 
     @Test

@@ -57,7 +57,9 @@ class CommandHelpTest {
         System.setProperty("picocli.ansi", "true");
         try {
             for (String command : allCommands()) {
-                assertThat(CommandRun.of(Map.of(), command, "--help").out()).isNotEmpty().doesNotContain("\033");
+                assertThat(CommandRun.of(Map.of(), command, "--help").out())
+                        .isNotEmpty()
+                        .doesNotContain("\033");
             }
             assertThat(CommandRun.onTerminal(Map.of(), "", "--help").out()).contains("\033[");
         } finally {

@@ -23,7 +23,8 @@ class UnderscoreHostTest {
             String port = ":" + member.endpoint().port();
             Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 " + HOST + "\n");
 
-            ProcessBuilder command = CommandProcess.builder(folder, "ctl", "-C", member.endpoint().toString(), "get", "/a");
+            ProcessBuilder command = CommandProcess.builder(
+                    folder, "ctl", "-C", member.endpoint().toString(), "get", "/a");
             command.command().add(1, "-Djdk.net.hosts.file=" + hosts);
             CommandRun run = CommandProcess.run(command);
 

@@ -110,7 +110,8 @@ final class BackupFolder {
     /** Records the file, and returns false if it was seen under another name. Windows has no file keys. */
     private static boolean isNew(Path file, Map<Object, List<Path>> seen) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-        Object key = Objects.requireNonNullElse(attributes.fileKey(), List.of(attributes.size(), attributes.creationTime()));
+        Object key =
+                Objects.requireNonNullElse(attributes.fileKey(), List.of(attributes.size(), attributes.creationTime()));
         List<Path> similar = seen.computeIfAbsent(key, _ -> new ArrayList<>());
         for (Path other : similar) {
             if (Files.isSameFile(file, other)) {

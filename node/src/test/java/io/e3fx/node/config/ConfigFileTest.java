@@ -273,7 +273,7 @@ class ConfigFileTest {
                 .isEqualTo("x");
         var byFlag = catchThrowableOfType(
                 ConfigException.class, () -> Invocation.of(List.of("--config-file=/nosuch"), variables));
-        assertThat(byFlag.line()).contains("open /nosuch: no such file or directory");
+        assertThat(byFlag.line()).contains("open " + Path.of("/nosuch") + ": no such file or directory");
     }
 
     @Test
@@ -339,8 +339,7 @@ class ConfigFileTest {
     @Test
     void reportsUnreadableFile() {
         Path missing = folder.resolve("missing.yml");
-        assertThat(rejectedFile(missing).line())
-                .contains("flags, open " + missing + ": no such file or directory.");
+        assertThat(rejectedFile(missing).line()).contains("flags, open " + missing + ": no such file or directory.");
         assertThat(rejectedFile(folder).line()).contains("flags, read " + folder + ": is a directory.");
     }
 

@@ -298,7 +298,8 @@ class StoppedClusterTest {
         assertThat(runResult.status()).isZero();
         assertThat(runResult.out())
                 .contains("\netcd3: ")
-                .contains("--data-dir '" + folder.resolve("etcd3.etcd").toString().replace("'", "'\\''") + "'")
+                .contains(
+                        "--data-dir '" + folder.resolve("etcd3.etcd").toString().replace("'", "'\\''") + "'")
                 .doesNotContain("\netcd1: ");
         assertThat(run("eject", "-c", "demo", "--format", "word").err())
                 .startsWith("e3fx eject: Invalid value for option '--format'");

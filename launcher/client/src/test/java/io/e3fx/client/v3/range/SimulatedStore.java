@@ -1,7 +1,10 @@
 package io.e3fx.client.v3.range;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.transport.Endpoint;
@@ -23,22 +26,29 @@ import io.e3fx.messages.TxnResponse;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
-/** Serves reads as etcd 3.5 does, and records what they cost it. Equal values share their memory. */
+/**
+ * Serves reads as etcd 3.5 does, and records what they cost it. Values are empty, and padding in an unknown field gives
+ * each key-value its size. The client pages by that size, but does not copy the padding, which amounts to gigabytes.
+ */
 final class SimulatedStore implements V3Transport {
 
-    private static final Comparator<KeyValue> ORDER = Comparator.comparing(KeyValue::getKey, ByteRange.ORDER);
+    /** The sort key has one character per byte of the key. Strings compare much faster than byte strings. */
+    private record Row(String sortKey, KeyValue pair) {}
+
     private static final ResponseHeader HEADER =
             ResponseHeader.newBuilder().setRevision(2).build();
 
     private static final Duration ROUND_TRIP = Duration.ofMillis(150);
+    private static final int PADDING_FIELD = 15;
 
-    private final List<KeyValue> pairs = new ArrayList<>();
+    private final List<Row> rows = new ArrayList<>();
+    private String[] sortKeys = {};
     private long databaseBytes;
     private long loadedBytes;
     private Optional<Scheduler> slowLink = Optional.empty();
@@ -48,16 +58,21 @@ final class SimulatedStore implements V3Transport {
     long walkedKeys;
 
     SimulatedStore add(int count, IntFunction<String> name, int valueBytes) {
-        ByteString value = ByteString.copyFrom(new byte[valueBytes]);
+        UnknownFieldSet.Field bytes = UnknownFieldSet.Field.newBuilder()
+                .addLengthDelimited(ByteString.copyFrom(new byte[valueBytes]))
+                .build();
+        UnknownFieldSet padding =
+                UnknownFieldSet.newBuilder().addField(PADDING_FIELD, bytes).build();
         for (int i = 0; i < count; i++) {
             KeyValue pair = KeyValue.newBuilder()
                     .setKey(ByteString.copyFromUtf8(name.apply(i)))
-                    .setValue(value)
+                    .setUnknownFields(padding)
                     .build();
-            pairs.add(pair);
+            rows.add(new Row(pair.getKey().toString(ISO_8859_1), pair));
             databaseBytes += pair.getSerializedSize() * 5L / 4 + 33;
         }
-        pairs.sort(ORDER);
+        rows.sort(Comparator.comparing(Row::sortKey));
+        sortKeys = rows.stream().map(Row::sortKey).toArray(String[]::new);
         return this;
     }
 
@@ -74,7 +89,7 @@ final class SimulatedStore implements V3Transport {
     }
 
     List<ByteString> names() {
-        return pairs.stream().map(KeyValue::getKey).toList();
+        return rows.stream().map(row -> row.pair().getKey()).toList();
     }
 
     V3Tree keys() {
@@ -133,23 +148,23 @@ final class SimulatedStore implements V3Transport {
 
     private RangeResponse range(RangeRequest request) {
         ByteRange range = ByteRange.of(request.getKey(), request.getRangeEnd());
-        List<KeyValue> found =
-                pairs.subList(index(range.from()), range.end().isEmpty() ? pairs.size() : index(range.end()));
+        List<Row> found =
+                rows.subList(index(range.from()), range.end().isEmpty() ? rows.size() : index(range.end()));
         walkedKeys += found.size();
         long limit = request.getCountOnly() ? 0 : request.getLimit() > 0 ? request.getLimit() : found.size();
         RangeResponse.Builder response =
                 RangeResponse.newBuilder().setHeader(HEADER).setCount(found.size());
-        found.stream().limit(limit).forEach(pair -> {
+        for (int i = 0; i < Math.min(limit, found.size()); i++) {
+            KeyValue pair = found.get(i).pair();
             loadedBytes += pair.getSerializedSize();
             response.addKvs(
-                    request.getKeysOnly() ? pair.toBuilder().clearValue().build() : pair);
-        });
+                    request.getKeysOnly() ? KeyValue.newBuilder().setKey(pair.getKey()).build() : pair);
+        }
         return response.setMore(limit < found.size()).build();
     }
 
     private int index(ByteString key) {
-        int found = Collections.binarySearch(
-                pairs, KeyValue.newBuilder().setKey(key).build(), ORDER);
+        int found = Arrays.binarySearch(sortKeys, key.toString(ISO_8859_1));
         return found < 0 ? -found - 1 : found;
     }
 

@@ -8,16 +8,18 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
+import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.syntax.elements.GivenClassesConjunction;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
 import io.e3fx.client.v2.V2Client;
@@ -25,11 +27,24 @@ import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.testkit.MainClasses;
 import io.e3fx.testkit.PackageTable;
+import io.e3fx.testkit.SocketRules;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 
-@AnalyzeClasses(packages = "io.e3fx.app", importOptions = ImportOption.DoNotIncludeTests.class)
+/** Checks the app's rules and those that span modules. They share one import of the classes, which is the slow part. */
+@AnalyzeClasses(packages = "io.e3fx", importOptions = {MainClasses.class, ArchitectureTest.ClientSide.class}, cacheMode = CacheMode.PER_CLASS)
 class ArchitectureTest {
+
+    private static final Pattern USES_TIME_OR_THREADS =
+            Pattern.compile("java.*\\.(Thread\\.(sleep|of|startVirtual)|System\\.(nanoTime|currentTime)|Instant\\.now"
+                    + "|InstantSource\\.system|Executors\\.newVirtual|Gatherers\\.mapConcurrent)");
+
+    @ArchTest
+    static final ArchTests model = ArchTests.in(ModelRules.class);
+
+    @ArchTest
+    static final ArchTests sockets = ArchTests.in(SocketRules.class);
 
     @ArchTest
     static final ArchRule packagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.app", """
@@ -98,8 +113,8 @@ class ArchitectureTest {
             slices().matching("io.e3fx.app.(**)").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule onlySessionDependsOnApiSpecificClients = noClasses()
-            .that()
+    static final ArchRule onlySessionDependsOnApiSpecificClients = noAppClasses()
+            .and()
             .resideOutsideOfPackage("..session..")
             .should()
             .dependOnClassesThat()
@@ -110,8 +125,8 @@ class ArchitectureTest {
      * through commands and links.
      */
     @ArchTest
-    static final ArchRule shellNamesFeaturesOnlyInTools = noClasses()
-            .that()
+    static final ArchRule shellNamesFeaturesOnlyInTools = noAppClasses()
+            .and()
             .resideInAPackage("..shell..")
             .and()
             .doNotHaveSimpleName("Tools")
@@ -127,24 +142,24 @@ class ArchitectureTest {
                     "..app.local.logs");
 
     @ArchTest
-    static final ArchRule sessionDoesNotUseJavaFx = noClasses()
-            .that()
+    static final ArchRule sessionDoesNotUseJavaFx = noAppClasses()
+            .and()
             .resideInAPackage("..session..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("javafx..");
 
     @ArchTest
-    static final ArchRule formatsArePure = noClasses()
-            .that()
+    static final ArchRule formatsArePure = noAppClasses()
+            .and()
             .resideInAnyPackage("..format..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("javafx..");
 
     @ArchTest
-    static final ArchRule viewModelsDoNotUseSceneGraph = noClasses()
-            .that()
+    static final ArchRule viewModelsDoNotUseSceneGraph = noAppClasses()
+            .and()
             .haveSimpleNameEndingWith("ViewModel")
             .should()
             .dependOnClassesThat()
@@ -152,8 +167,8 @@ class ArchitectureTest {
 
     @ArchTest
     static void pureCoresDoNotUseJavaFx(JavaClasses classes) {
-        noClasses()
-                .that()
+        noAppClasses()
+                .and()
                 .belongToAnyOf(named(
                         "keys.tree.KeyTree",
                         "ui.text.Rows",
@@ -189,23 +204,23 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static final ArchRule onlyTheSessionTalksToTheCluster = noClasses()
-            .that()
+    static final ArchRule onlyTheSessionTalksToTheCluster = noAppClasses()
+            .and()
             .resideOutsideOfPackage("..session..")
             .should()
             .dependOnClassesThat()
             .areAssignableTo(V2Client.class);
 
     @ArchTest
-    static final ArchRule keyWritesGoThroughJournal = noClasses()
-            .that()
+    static final ArchRule keyWritesGoThroughJournal = noAppClasses()
+            .and()
             .doNotHaveSimpleName("ClusterViewModel")
             .should()
             .callMethod(KeyspaceSession.class, "keys");
 
     @ArchTest
-    static final ArchRule featuresUseTheInterfaceOfASession = noClasses()
-            .that()
+    static final ArchRule featuresUseTheInterfaceOfASession = noAppClasses()
+            .and()
             .resideOutsideOfPackage("..session..")
             .should()
             .dependOnClassesThat()
@@ -216,8 +231,8 @@ class ArchitectureTest {
      * user selects an API. {@code copyas} formats commands for each API, and {@code diagnostics} reports it.
      */
     @ArchTest
-    static final ArchRule featuresCheckTraitsInsteadOfTheApi = noClasses()
-            .that()
+    static final ArchRule featuresCheckTraitsInsteadOfTheApi = noAppClasses()
+            .and()
             .resideOutsideOfPackages("..session..", "..connect", "..shell..", "..copyas..", "..diagnostics")
             .should()
             .dependOnClassesThat()
@@ -226,8 +241,8 @@ class ArchitectureTest {
             .callMethod(ConnectionSettings.class, "api");
 
     @ArchTest
-    static final ArchRule oneClassOpensConnections = noClasses()
-            .that()
+    static final ArchRule oneClassOpensConnections = noAppClasses()
+            .and()
             .doNotHaveFullyQualifiedName("io.e3fx.app.session.connection.Clients")
             .should()
             .callConstructorWhere(target(owner(assignableTo(ClusterClient.class))))
@@ -236,16 +251,16 @@ class ArchitectureTest {
             .belongToAnyOf(ClusterClients.class);
 
     @ArchTest
-    static final ArchRule onlyLocalStartsProcesses = noClasses()
-            .that()
+    static final ArchRule onlyLocalStartsProcesses = noAppClasses()
+            .and()
             .resideOutsideOfPackage("..local")
             .should()
             .dependOnClassesThat()
             .areAssignableTo(LocalCluster.class);
 
     @ArchTest
-    static final ArchRule onlyUiHandsWorkToTheFxThread = noClasses()
-            .that()
+    static final ArchRule onlyUiHandsWorkToTheFxThread = noAppClasses()
+            .and()
             .resideOutsideOfPackage("..ui")
             .should()
             .callMethod(Platform.class, "runLater", Runnable.class);
@@ -256,28 +271,37 @@ class ArchitectureTest {
      * time.
      */
     @ArchTest
-    static void timeAndThreadsComeFromTheScheduler(JavaClasses app) {
-        ArchRule rule = noClasses()
-                .that()
-                .resideOutsideOfPackage("..ssh..")
-                .and()
-                .haveNameNotMatching(".*\\.(Scheduler|Wiring|LocalClusterControl|TimedPattern)(\\$.*)?")
-                .should()
-                .accessTargetWhere(
-                        DescribedPredicate.describe(
-                                "it reads the system's time or starts a thread",
-                                access -> access.getTarget()
-                                        .getFullName()
-                                        .matches(
-                                                "java.*\\.(Thread\\.(sleep|of|startVirtual)|System\\.(nanoTime|currentTime)|Instant\\.now"
-                                                        + "|InstantSource\\.system|Executors\\.newVirtual|Gatherers\\.mapConcurrent).*")));
-        rule.check(app);
-        rule.check(new ClassFileImporter().withImportOption(new MainClasses()).importPackagesOf(EtcdException.class));
-    }
+    static final ArchRule timeAndThreadsComeFromTheScheduler = noClasses()
+            .that()
+            .resideInAnyPackage("io.e3fx.app..", "io.e3fx.client..")
+            .and()
+            .resideOutsideOfPackage("..ssh..")
+            .and()
+            .haveNameNotMatching(".*\\.(Scheduler|Wiring|LocalClusterControl|TimedPattern)(\\$.*)?")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "it reads the system's time or starts a thread",
+                    access -> USES_TIME_OR_THREADS.matcher(access.getTarget().getFullName()).lookingAt()));
 
     @ArchTest
     static final ArchRule stylingUsesOnlyStyleSheets =
-            noClasses().should().callMethod(javafx.scene.Node.class, "setStyle", String.class);
+            noAppClasses().should().callMethod(javafx.scene.Node.class, "setStyle", String.class);
+
+    /** Excludes the member, which has its own test, and the generated protobuf messages. */
+    static final class ClientSide implements ImportOption {
+        @Override
+        public boolean includes(Location location) {
+            String uri = location.asURI().toString();
+            // The path of a jar in Maven's repository contains "io/e3fx" too.
+            String name = uri.substring(Math.max(0, uri.lastIndexOf("/io/e3fx/")));
+            boolean isGenerated = name.startsWith("/io/e3fx/messages/") && !name.contains("Json");
+            return !isGenerated && !name.startsWith("/io/e3fx/node/");
+        }
+    }
+
+    private static GivenClassesConjunction noAppClasses() {
+        return noClasses().that().resideInAPackage("io.e3fx.app..");
+    }
 
     /** Loads classes by name, because some are not public. A name that no longer exists fails the test. */
     private static Class<?>[] named(String... names) {

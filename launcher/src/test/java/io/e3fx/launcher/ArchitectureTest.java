@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -18,7 +19,7 @@ import io.e3fx.testkit.PackageTable;
 /** Enforces the dependency rules between this module's packages. */
 @AnalyzeClasses(
         packages = {"io.e3fx.launcher", "io.e3fx.client"},
-        importOptions = MainClasses.class)
+        importOptions = MainClasses.class, cacheMode = CacheMode.PER_CLASS)
 class ArchitectureTest {
 
     @ArchTest

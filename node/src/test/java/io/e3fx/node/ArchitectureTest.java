@@ -12,9 +12,12 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
+import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
 import io.e3fx.node.recovery.RecoveryMain;
 import io.e3fx.testkit.PackageTable;
+import io.e3fx.testkit.SocketRules;
 import java.io.ByteArrayOutputStream;
 import java.time.Clock;
 import java.time.Instant;
@@ -22,9 +25,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Checks the package dependency rules in docs/architecture.md. */
-@AnalyzeClasses(packages = "io.e3fx.node", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.e3fx.node", importOptions = ImportOption.DoNotIncludeTests.class, cacheMode = CacheMode.PER_CLASS)
 class ArchitectureTest {
     private static final String ROOT = "io.e3fx.node";
+
+    @ArchTest
+    static final ArchTests sockets = ArchTests.in(SocketRules.class);
 
     @ArchTest
     static final ArchRule configUsesTlsOnly = onlyUses("config", "tls");

@@ -1,22 +1,18 @@
-package io.e3fx.app;
+package io.e3fx.testkit;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.e3fx.app.ssh.ProcessTunnel;
 import io.e3fx.os.Sockets;
-import io.e3fx.testkit.MainClasses;
 import java.net.Proxy;
 import java.net.Socket;
 import java.util.regex.Pattern;
 
 /** Keeps Java's proxy settings away from the connections of all modules. */
-@AnalyzeClasses(packages = "io.e3fx", importOptions = MainClasses.class)
-class SocketArchitectureTest {
+public final class SocketRules {
 
     private static final Pattern USES_PROXY_SETTINGS = Pattern.compile("""
             java.net.Socket.<init>\\((?!java.net.Proxy)
@@ -37,7 +33,10 @@ class SocketArchitectureTest {
     @ArchTest
     static final ArchRule onlyTunnelsSelectAProxy = noClasses()
             .that()
-            .doNotBelongToAnyOf(Sockets.class, ProcessTunnel.class)
+            .doNotBelongToAnyOf(Sockets.class)
+.and().haveNameNotMatching("io.e3fx.app.ssh.ProcessTunnel(\\$.*)?")
             .should()
             .callConstructor(Socket.class, Proxy.class);
+
+    private SocketRules() {}
 }

@@ -8,11 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
-import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Versioned;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
@@ -31,14 +29,9 @@ import io.e3fx.client.v2.V2Names;
 import io.e3fx.client.v2.V2Node;
 import io.e3fx.client.v2.V2Response;
 import io.e3fx.keyspace.destination.tree.TreeSource;
-import io.e3fx.testkit.MainClasses;
 
 /** Rules about the data model that span the client, the keyspace module, the command line and the app. */
-@AnalyzeClasses(
-        packages = {"io.e3fx.app", "io.e3fx.keyspace", "io.e3fx.launcher"},
-        packagesOf = EtcdException.class,
-        importOptions = MainClasses.class)
-class ModelArchitectureTest {
+class ModelRules {
     @ArchTest
     static final ArchRule v2WritesStayInV2Packages = noClasses()
             .that()

@@ -33,7 +33,10 @@ import java.util.stream.Stream;
 import javafx.application.Platform;
 
 /** Checks the app's rules and those that span modules. They share one import of the classes, which is the slow part. */
-@AnalyzeClasses(packages = "io.e3fx", importOptions = {MainClasses.class, ArchitectureTest.ClientSide.class}, cacheMode = CacheMode.PER_CLASS)
+@AnalyzeClasses(
+        packages = "io.e3fx",
+        importOptions = {MainClasses.class, ArchitectureTest.ClientSide.class},
+        cacheMode = CacheMode.PER_CLASS)
 class ArchitectureTest {
 
     private static final Pattern USES_TIME_OR_THREADS =
@@ -281,7 +284,9 @@ class ArchitectureTest {
             .should()
             .accessTargetWhere(DescribedPredicate.describe(
                     "it reads the system's time or starts a thread",
-                    access -> USES_TIME_OR_THREADS.matcher(access.getTarget().getFullName()).lookingAt()));
+                    access -> USES_TIME_OR_THREADS
+                            .matcher(access.getTarget().getFullName())
+                            .lookingAt()));
 
     @ArchTest
     static final ArchRule stylingUsesOnlyStyleSheets =

@@ -19,7 +19,8 @@ import io.e3fx.testkit.PackageTable;
 /** Enforces the dependency rules between this module's packages. */
 @AnalyzeClasses(
         packages = {"io.e3fx.launcher", "io.e3fx.client"},
-        importOptions = MainClasses.class, cacheMode = CacheMode.PER_CLASS)
+        importOptions = MainClasses.class,
+        cacheMode = CacheMode.PER_CLASS)
 class ArchitectureTest {
 
     @ArchTest

@@ -25,7 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Checks the package dependency rules in docs/architecture.md. */
-@AnalyzeClasses(packages = "io.e3fx.node", importOptions = ImportOption.DoNotIncludeTests.class, cacheMode = CacheMode.PER_CLASS)
+@AnalyzeClasses(
+        packages = "io.e3fx.node",
+        importOptions = ImportOption.DoNotIncludeTests.class,
+        cacheMode = CacheMode.PER_CLASS)
 class ArchitectureTest {
     private static final String ROOT = "io.e3fx.node";
 

@@ -34,7 +34,8 @@ public final class SocketRules {
     static final ArchRule onlyTunnelsSelectAProxy = noClasses()
             .that()
             .doNotBelongToAnyOf(Sockets.class)
-.and().haveNameNotMatching("io.e3fx.app.ssh.ProcessTunnel(\\$.*)?")
+            .and()
+            .haveNameNotMatching("io.e3fx.app.ssh.ProcessTunnel(\\$.*)?")
             .should()
             .callConstructor(Socket.class, Proxy.class);
 

@@ -34,7 +34,7 @@ class ReplayTest {
         }
 
         assertThat(replayed).isEqualTo(live);
-        assertThat(snapshot(replayed)).containsExactly(snapshot(live));
+        assertThat(snapshot(replayed)).isEqualTo(snapshot(live));
         assertThat(live.v2().store().etcdIndex()).isGreaterThan(150);
     }
 
@@ -49,7 +49,7 @@ class ReplayTest {
             State.BatchTransition actual = restore(before).state().apply(batch);
 
             assertThat(actual).as("seed %d, batch %d", seed, batch.sequence()).isEqualTo(expected);
-            assertThat(snapshot(actual.next())).containsExactly(snapshot(expected.next()));
+            assertThat(snapshot(actual.next())).isEqualTo(snapshot(expected.next()));
             live = expected.next();
             restored = actual.next();
         }
@@ -69,7 +69,7 @@ class ReplayTest {
             often = often.apply(earlier.get(random.nextInt(earlier.size()))).next();
         }
 
-        assertThat(snapshot(often)).containsExactly(snapshot(once));
+        assertThat(snapshot(often)).isEqualTo(snapshot(once));
     }
 
     /** Replays enough batches to make the store truncate its v2 event history and reject writes for lack of space. */
@@ -96,7 +96,7 @@ class ReplayTest {
         assertThat(history.oldestIndex()).isGreaterThan(1);
         assertThat(history.events()).hasSizeLessThan(EventHistory.CAPACITY);
         assertThat(noSpace).isPositive();
-        assertThat(snapshot(restored)).containsExactly(snapshot(live));
+        assertThat(snapshot(restored)).isEqualTo(snapshot(live));
     }
 
     private static boolean isForLackOfSpace(Object outcome) {

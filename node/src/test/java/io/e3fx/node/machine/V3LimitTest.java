@@ -93,12 +93,12 @@ class V3LimitTest {
 
     @Test
     void readsSnapshotOnlyIfV3StoreFitsInHeap() throws Exception {
-        State state = done(withCapacity(1L << 40), put("a", 100 << 20));
+        State state = done(withCapacity(1L << 40), put("a", 3 << 19));
         State raised = state.apply(new Command.RaiseFormat(DataFormat.TWO, NOW)).next();
         byte[] snapshot = snapshot(raised);
 
         assertThat(restore(snapshot).state()).isEqualTo(raised);
-        assertThatThrownBy(() -> AppliedCodec.read(new ByteArrayInputStream(snapshot), new Heap(64L << 20)))
+        assertThatThrownBy(() -> AppliedCodec.read(new ByteArrayInputStream(snapshot), new Heap(1 << 20)))
                 .isInstanceOf(InsufficientHeapException.class);
     }
 

@@ -423,12 +423,14 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     public static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        long startNanos = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
+            long waitedNanos = System.nanoTime() - startNanos;
+            if (waitedNanos > TIMEOUT.toNanos()) {
                 throw new AssertionError("did not come true: " + what);
             }
-            LockSupport.parkNanos(1_000_000); // Leave CPU time for the members.
+            // Poll less often as the wait grows, to leave CPU time for the members.
+            LockSupport.parkNanos(Math.clamp(waitedNanos / 100, 1_000_000, 10_000_000));
         }
     }
 

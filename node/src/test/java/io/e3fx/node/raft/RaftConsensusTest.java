@@ -149,11 +149,10 @@ class RaftConsensusTest {
     void writeTimesOutWithoutQuorum() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             MemberId onlyRunning = cluster.ids().getFirst();
-            cluster.start(onlyRunning);
+            CompletableFuture<Applied> read = cluster.start(onlyRunning).readBarrier();
             assertThatThrownBy(() -> cluster.set(onlyRunning, "/a", "1"))
                     .hasCauseInstanceOf(NotCommittedException.class);
-            assertThatThrownBy(() -> cluster.member(onlyRunning).readBarrier().get(30, TimeUnit.SECONDS))
-                    .hasCauseInstanceOf(NotCommittedException.class);
+            assertThatThrownBy(() -> read.get(30, TimeUnit.SECONDS)).hasCauseInstanceOf(NotCommittedException.class);
         }
     }
 

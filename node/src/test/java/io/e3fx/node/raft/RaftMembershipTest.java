@@ -429,7 +429,7 @@ class RaftMembershipTest {
             RaftCluster.await("the member exits", () -> cluster.removed.contains(initialMember));
             cluster.stop(initialMember);
             for (int i = 0; i < 200; i++) {
-                cluster.set(third, "/k" + i, "v".repeat(3000));
+                cluster.set(third, "/k" + i % 7, "v".repeat(3000));
             }
             cluster.stop(second);
             cluster.stop(third);

@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Applies random commands to both the store and {@link NaiveKeyspace}, and checks after each command that they agree.
@@ -50,8 +52,15 @@ class V2StoreModelTest {
         }
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void holdsForMoreSeeds(long seed) {
+        matchesReferenceModelOnRandomCommands(seed);
+    }
+
     private static LongStream seeds() {
-        return LongStream.of(1, 2, Long.getLong("e3fx.seed", 3));
+        return LongStream.of(Long.getLong("e3fx.seed", 3));
     }
 
     private void expire(String what) {

@@ -8,8 +8,10 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Applies random requests to both the store and {@link NaiveStore}, and checks after each request that they agree. The
@@ -75,8 +77,16 @@ class V3StoreModelTest {
         assertThat(store.keyspace().log()).hasSize(1);
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void holdsForMoreSeeds(long seed) {
+        matchesReferenceModelOnRandomRequests(seed);
+        storeHoldsOnlyLiveKeysAfterCompactedHistoryIsFreed(seed);
+    }
+
     private static LongStream seeds() {
-        return LongStream.of(1, 2, Long.getLong("e3fx.seed", 3));
+        return LongStream.of(Long.getLong("e3fx.seed", 3));
     }
 
     private static NavigableMap<Long, List<ByteString>> leases(V3Store store) {

@@ -225,10 +225,10 @@ final class V2WatchWireTest {
     @Test
     void dropsStalledClientWithoutAffectingOthers() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true&stream=true").head();
-        String value = "x".repeat(1 << 20);
+        String value = "x".repeat(1 << 17);
 
         int sent = 0;
-        while (node.hub().watchers() > 0 && sent < 500) {
+        while (node.hub().watchers() > 0 && sent < 4_000) {
             set("a", value);
             sent++;
         }

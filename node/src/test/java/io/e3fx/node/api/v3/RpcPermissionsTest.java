@@ -213,7 +213,7 @@ class RpcPermissionsTest {
                 lessor,
                 V3Limits.DEFAULT,
                 WatchSettings.DEFAULT,
-                AuthSettings.DEFAULT)
+                V3Server.CHEAP_HASHES)
                 .stream();
     }
 

@@ -27,6 +27,10 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 
 /** An in-memory member that serves the v3 API, with a connected client. */
 final class V3Server implements AutoCloseable {
+    /** The defaults, but with the minimum bcrypt cost. */
+    static final AuthSettings CHEAP_HASHES =
+            new AuthSettings(AuthSettings.DEFAULT.simpleTokenTtl(), 4, Optional.empty());
+
     private final ServedMethods served = new ServedMethods();
     private final Lessor lessor;
     private final ApiServer server;
@@ -51,7 +55,7 @@ final class V3Server implements AutoCloseable {
                         lessor,
                         V3Limits.DEFAULT,
                         watching,
-                        AuthSettings.DEFAULT));
+                        CHEAP_HASHES));
         server.start();
         client = new GrpcClient(server.ports().getFirst());
     }

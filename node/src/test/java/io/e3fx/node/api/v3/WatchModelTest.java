@@ -18,8 +18,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests watches against a model. Random requests, often many per log entry, change and compact the store while clients
@@ -68,8 +70,15 @@ class WatchModelTest {
         assertThat(compacted).isPositive();
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void holdsForMoreSeeds(long seed) {
+        noEventIsLostDuplicatedOrReordered(seed);
+    }
+
     private static LongStream seeds() {
-        return LongStream.of(1, 2, Long.getLong("e3fx.seed", 3));
+        return LongStream.of(Long.getLong("e3fx.seed", 3));
     }
 
     private void write(RandomRequests requests, int count) {

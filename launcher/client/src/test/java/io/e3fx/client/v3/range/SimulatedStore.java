@@ -148,8 +148,7 @@ final class SimulatedStore implements V3Transport {
 
     private RangeResponse range(RangeRequest request) {
         ByteRange range = ByteRange.of(request.getKey(), request.getRangeEnd());
-        List<Row> found =
-                rows.subList(index(range.from()), range.end().isEmpty() ? rows.size() : index(range.end()));
+        List<Row> found = rows.subList(index(range.from()), range.end().isEmpty() ? rows.size() : index(range.end()));
         walkedKeys += found.size();
         long limit = request.getCountOnly() ? 0 : request.getLimit() > 0 ? request.getLimit() : found.size();
         RangeResponse.Builder response =
@@ -158,7 +157,9 @@ final class SimulatedStore implements V3Transport {
             KeyValue pair = found.get(i).pair();
             loadedBytes += pair.getSerializedSize();
             response.addKvs(
-                    request.getKeysOnly() ? KeyValue.newBuilder().setKey(pair.getKey()).build() : pair);
+                    request.getKeysOnly()
+                            ? KeyValue.newBuilder().setKey(pair.getKey()).build()
+                            : pair);
         }
         return response.setMore(limit < found.size()).build();
     }

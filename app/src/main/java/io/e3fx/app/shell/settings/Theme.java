@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -102,9 +103,13 @@ public final class Theme implements AutoCloseable {
 
     /** Applies the style sheets to a scene, even before its window is shown. */
     public void applyTo(Scene scene) {
-        scene.getStylesheets().setAll(common, isDark() ? DARK : LIGHT);
+        List<String> sheets = new ArrayList<>(List.of(common, isDark() ? DARK : LIGHT));
         if (!Platform.isSupported(ConditionalFeature.TRANSPARENT_WINDOW)) {
-            scene.getStylesheets().add(OPAQUE);
+            sheets.add(OPAQUE);
+        }
+        // Setting the same sheets again would make JavaFX match every node against every rule again.
+        if (!scene.getStylesheets().equals(sheets)) {
+            scene.getStylesheets().setAll(sheets);
         }
     }
 
@@ -114,8 +119,10 @@ public final class Theme implements AutoCloseable {
     }
 
     private void apply() {
-        Application.setUserAgentStylesheet(
-                isDark() ? new PrimerDark().getUserAgentStylesheet() : new PrimerLight().getUserAgentStylesheet());
+        String base = isDark() ? new PrimerDark().getUserAgentStylesheet() : new PrimerLight().getUserAgentStylesheet();
+        if (!base.equals(Application.getUserAgentStylesheet())) {
+            Application.setUserAgentStylesheet(base);
+        }
         List.copyOf(Window.getWindows()).forEach(this::applyTo);
     }
 

@@ -84,8 +84,10 @@
     <!-- Lint takes longer than all compilation together. .ci/check and .ci/run enable it. -->
     <lint.skip>true</lint.skip>
     <test.argLine/>
-    <!-- Test JVMs exit before the optimizing JIT compiler pays off. -->
-    <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvmArgs>
+    <!-- Test JVMs exit before the optimizing JIT compiler pays off. The sizes avoid full collections. Only Linux has the option for huge pages. -->
+    <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:InitialRAMPercentage=4 -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvmArgs>
+    <!-- Many tests provoke errors, so their output goes to files. FailedTestOutput names the file of a test that fails. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <test.commonArgs>-Duser.language=en -Duser.country=US --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} ${test.jvmArgs}</test.commonArgs>
     <!-- Variables that would lead a test to the user's own cluster or proxy, or add a line to the output of each JVM. -->
     <test.userVariables>E3FX_CLUSTER,E3FX_CONTROL_TOKEN,E3FX_CONTROL_URL,E3FX_EXPORTED,E3FX_LISTEN_ENDPOINTS,ETCDCTL_API,ETCDCTL_CACERT,ETCDCTL_CA_FILE,ETCDCTL_CERT,ETCDCTL_CERT_FILE,ETCDCTL_COMMAND_TIMEOUT,ETCDCTL_DIAL_TIMEOUT,ETCDCTL_ENDPOINT,ETCDCTL_ENDPOINTS,ETCDCTL_KEY,ETCDCTL_KEY_FILE,ETCDCTL_PASSWORD,ETCDCTL_USER,ETCDCTL_USERNAME,ETCDCTL_WRITE_OUT,ALL_PROXY,HTTPS_PROXY,HTTP_PROXY,all_proxy,http_proxy,https_proxy,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.userVariables>
@@ -169,6 +171,7 @@
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -215,8 +218,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <!-- Forked, because Maven may run on an older JDK. Error Prone runs in the module .ci/lint. -->
-            <fork>true</fork>
+            <!-- Maven forks javac only for a toolchain; its own javac stays warm. Error Prone runs in the module .ci/lint. -->
             <meminitial>768m</meminitial>
             <proc>none</proc>
             <showWarnings>true</showWarnings>
@@ -226,6 +228,9 @@
               <!-- javac exits before the optimizing JIT compiler pays off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+              <arg>-J-XX:+UseTransparentHugePages</arg>
+              <arg>-J-Xlog:pagesize=off</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -244,6 +249,8 @@
             <environmentVariables><E3FX_HOME>${project.build.directory}/test-home</E3FX_HOME></environmentVariables>
             <systemPropertyVariables>
               <e3fx.node.lib>${e3fx.node.lib}</e3fx.node.lib>
+              <e3fx.test.reports>${project.build.directory}/surefire-reports</e3fx.test.reports>
+              <e3fx.test.redirected>${maven.test.redirectTestOutputToFile}</e3fx.test.redirected>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -264,6 +271,8 @@
             <runOrder>${it.runOrder},filesystem</runOrder>
             <systemPropertyVariables>
               <e3fx.node.lib>${it.node.lib}</e3fx.node.lib>
+              <e3fx.test.reports>${project.build.directory}/failsafe-reports</e3fx.test.reports>
+              <e3fx.test.redirected>${maven.test.redirectTestOutputToFile}</e3fx.test.redirected>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -405,6 +414,7 @@
       <id>bench</id>
       <properties>
         <test.jvmArgs/>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.forks>1</test.forks>
         <!-- Members run with the shipped JVM options. -->
         <it.node.lib>${e3fx.node.lib}</it.node.lib>

@@ -8,6 +8,8 @@
   <properties>
     <test.argLine>-Dglass.platform=Headless -Dprism.order=sw</test.argLine>
     <test.forks>1</test.forks>
+    <!-- These tests are short and log nothing. -->
+    <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
   </properties>
 
   <dependencies>

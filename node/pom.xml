@@ -91,7 +91,7 @@
             <configuration>
               <!-- Maven resolves this jar even with -Dmaven.test.skip, so it must exist, if only empty. -->
               <skip>false</skip>
-              <includes><include>io/e3fx/testkit/**</include><include>io/e3fx/node/**/InMemory*</include></includes>
+              <includes><include>io/e3fx/testkit/**</include><include>io/e3fx/node/**/InMemory*</include><include>META-INF/services/org.junit.*</include></includes>
               <excludes><exclude>**/*Test.class</exclude><exclude>**/*Test$*.class</exclude></excludes>
             </configuration>
           </execution>

@@ -7,6 +7,8 @@
 
   <properties>
     <test.forks>1</test.forks>
+    <!-- These tests are short and log nothing. -->
+    <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
   </properties>
 
   <dependencies>

@@ -9,6 +9,8 @@
     <test.forks>1</test.forks>
     <!-- The memory cap of SnapshotFuzzTest. -->
     <test.argLine>-Xmx96m</test.argLine>
+    <!-- These tests are short and log nothing. -->
+    <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
   </properties>
 
   <dependencies>

@@ -16,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,13 +86,28 @@ class AwkwardClustersTest {
         }
     }
 
-    static Stream<Arguments> cells() {
+    static Stream<Arguments> sampledCells() {
+        return cells(AwkwardClustersTest::isSampled);
+    }
+
+    static Stream<Arguments> remainingCells() {
+        return cells((feature, cluster) -> !isSampled(feature, cluster));
+    }
+
+    /** Selects every third cluster for each feature. Adding a feature does not change the selection of the others. */
+    private static boolean isSampled(Feature feature, AwkwardCluster cluster) {
+        return Math.floorMod(feature.name().hashCode(), 3) == cluster.ordinal() % 3;
+    }
+
+    private static Stream<Arguments> cells(BiPredicate<Feature, AwkwardCluster> isSelected) {
         return FEATURES.stream()
-                .flatMap(feature -> Stream.of(AwkwardCluster.values()).map(cluster -> Arguments.of(feature, cluster)));
+                .flatMap(feature -> Stream.of(AwkwardCluster.values())
+                        .filter(cluster -> isSelected.test(feature, cluster))
+                        .map(cluster -> Arguments.of(feature, cluster)));
     }
 
     @ParameterizedTest(name = "{0} on {1}")
-    @MethodSource("cells")
+    @MethodSource("sampledCells")
     void featureIsCorrectOrReportsFailure(Feature feature, AwkwardCluster cluster, @TempDir Path folder) {
         try (Cell cell = new Cell(cluster, folder)) {
             feature.check().accept(cell);
@@ -98,6 +115,13 @@ class AwkwardClustersTest {
             // Name the feature and the cluster, because Surefire identifies a test case only by its index.
             throw new AssertionError(feature + " on " + cluster, failure);
         }
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0} on {1}")
+    @MethodSource("remainingCells")
+    void featureIsCorrectOnRemainingClusters(Feature feature, AwkwardCluster cluster, @TempDir Path folder) {
+        featureIsCorrectOrReportsFailure(feature, cluster, folder);
     }
 
     @ParameterizedTest(name = "{0}")

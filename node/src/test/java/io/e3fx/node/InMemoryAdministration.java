@@ -15,7 +15,8 @@ import java.util.concurrent.CompletableFuture;
 public final class InMemoryAdministration implements Administration {
     public static final MemberId FOLLOWER = new MemberId(0xabc);
 
-    public static final Snapshot SNAPSHOT = new Snapshot(5, Path.of("m1.etcd", "a \"b\".snap"));
+    /** The backslash needs an escape in JSON, and is valid in a path on every system. */
+    public static final Snapshot SNAPSHOT = new Snapshot(5, Path.of("m1.etcd\\a.snap"));
 
     private final Consensus consensus;
     private volatile Optional<Exception> failure = Optional.empty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.node.faults.ClientFault.Kind;
 import io.e3fx.node.faults.ClientFaults.Traffic;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,16 +13,29 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 final class CountedFaultsTest {
     private static final Duration LONG = Duration.ofHours(1);
     private static final ClientFault LOSE = new ClientFault(Kind.LOSE_RESPONSES, "/a", Duration.ZERO);
 
-    @TempDir
+    /** Windows cannot delete the mapped file until it is garbage-collected, so {@code mvn clean} does that. */
+    @TempDir(factory = InBuildFolder.class, cleanup = CleanupMode.NEVER)
     private Path folder;
 
     private final ClientFaults faults = new ClientFaults();
+
+    static final class InBuildFolder implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            return Files.createTempDirectory(Files.createDirectories(Path.of("target")), "countdowns");
+        }
+    }
 
     @Test
     void membersShareOneCountUnderConcurrentRequests() throws IOException {

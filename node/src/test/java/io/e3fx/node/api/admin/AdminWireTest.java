@@ -169,7 +169,7 @@ final class AdminWireTest extends WireTest {
     void takesSnapshotAndReturnsItsIndex() throws IOException {
         Response response = client.send("POST", SNAPSHOT, TOKEN).response();
         assertThat(response.status()).isEqualTo(200);
-        assertThat(response.body()).isEqualTo("{\"raftIndex\":5,\"file\":\"m1.etcd/a \\\"b\\\".snap\"}");
+        assertThat(response.body()).isEqualTo("{\"raftIndex\":5,\"file\":\"m1.etcd\\\\a.snap\"}");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,19 +29,27 @@ class OversizedFilesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             x.json       | {"a":"       | x          | "}
-            x.json       | {"           | x          | ":1}
             x.yaml       | 'a: '        | x          | ~
-            x.yaml       | 'a: >~'      | ' xxxxxx~' | ~
             x.env        | a=           | x          | ~
-            x.env        | a="          | xxxxxxx~   | "
             x.properties | a=           | x          | ~
-            x.properties | a=           | xxxxxx\\~  | ~
             x.csv        | key,value~a, | x          | ~
-            x.csv        | key,value~a," | xxxxxxx~  | "
             """)
     void rejectsOversizedEntry(String name, String start, String part, String end) {
         String text = start + part.repeat((MAX_ENTRY_BYTES + (1 << 20)) / part.length()) + end;
         assertThatThrownBy(() -> count(name, text.replace('~', '\n'))).hasMessage("ENTRY_TOO_LARGE");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            x.json       | {"           | x          | ":1}
+            x.yaml       | 'a: >~'      | ' xxxxxx~' | ~
+            x.env        | a="          | xxxxxxx~   | "
+            x.properties | a=           | xxxxxx\\~  | ~
+            x.csv        | key,value~a," | xxxxxxx~  | "
+            """)
+    void rejectsOversizedNameOrMultilineValue(String name, String start, String part, String end) {
+        rejectsOversizedEntry(name, start, part, end);
     }
 
     @Test

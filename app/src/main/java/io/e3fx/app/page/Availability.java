@@ -4,6 +4,7 @@ import io.e3fx.app.session.KeySource;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
+import io.e3fx.client.EtcdDefect;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.ObservedCluster;
@@ -158,6 +159,14 @@ public final class Availability {
 
     public boolean isOutOfSpace() {
         return obstacles.get().contains(Obstacle.NOSPACE);
+    }
+
+    /** Whether the database is full, and a member runs a release that then rejects every transaction. */
+    public boolean mayRejectGuardedDeletes() {
+        return isOutOfSpace()
+                && members.getValue().members().stream()
+                        .flatMap(member -> member.status().stream())
+                        .anyMatch(status -> !EtcdDefect.FULL_DATABASE_REJECTS_TXN.isFixedIn(status.version()));
     }
 
     /** Returns the member that a write of this size would take past its quota, as of the last poll. */

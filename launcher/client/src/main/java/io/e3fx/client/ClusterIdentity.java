@@ -33,6 +33,7 @@ public final class ClusterIdentity {
     /** A member reported a lower index than the cluster had reported before. */
     public record Rollback(long fromIndex, long toIndex) {}
 
+    private final MemberVersions versions = new MemberVersions();
     private final String directory;
     private final Scheduler clock;
     private final SequencedMap<Endpoint, Rollback> rollbacks = new LinkedHashMap<>();
@@ -115,6 +116,11 @@ public final class ClusterIdentity {
     /** Records that an endpoint did not respond, so it must be verified again before the next write. */
     public void lost(Endpoint member) {
         verifiedNanos.remove(member);
+    }
+
+    /** The members' versions. All clients of the connection share them, so a poll keeps them current for the reads. */
+    public MemberVersions versions() {
+        return versions;
     }
 
     /**

@@ -68,6 +68,12 @@ public final class EndpointRotation {
         return List.copyOf(endpoints);
     }
 
+    /** The endpoint that the next request tries first. */
+    public Endpoint current() {
+        List<Endpoint> known = endpoints;
+        return known.get(Math.max(0, known.indexOf(preferred)));
+    }
+
     /** The endpoints, in the order given. */
     public List<Endpoint> endpoints() {
         return endpoints;

@@ -13,11 +13,14 @@ import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.TxnResponse;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.v3.Alarm;
 import java.io.UncheckedIOException;
 import java.util.List;
 
 /** The etcd release whose gRPC responses a test cluster emulates. */
 public enum EtcdRelease {
+    /** Like {@link #V3_5}, but reports 3.5.0, and rejects every transaction during a NOSPACE alarm. */
+    V3_5_0,
     /**
      * Emulates etcd 3.5. The responses equal an e3fx member's, except that Status lacks the quota field that etcd 3.6
      * added.
@@ -36,7 +39,19 @@ public enum EtcdRelease {
                 : status.code();
     }
 
+    boolean rejectsAsFull(SentRequest request) {
+        return this == V3_5_0
+                && request.method().equals("Txn")
+                && request.member().cluster().state().v3().spaceQuota().alarms().stream()
+                        .anyMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE);
+    }
+
     Message response(SentRequest request, Message response) {
+        if (this == V3_5_0) {
+            return response instanceof StatusResponse status
+                    ? status.toBuilder().clearDbSizeQuota().setVersion("3.5.0").build()
+                    : response;
+        }
         if (this == V3_5) {
             return response instanceof StatusResponse status
                     ? status.toBuilder().clearDbSizeQuota().build()

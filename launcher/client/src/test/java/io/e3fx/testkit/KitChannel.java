@@ -6,6 +6,7 @@ import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.HttpChannel;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.grpc.InMemoryCall;
 import io.e3fx.node.api.http.server.InMemoryServer;
 import java.io.IOException;
@@ -165,6 +166,10 @@ final class KitChannel implements HttpChannel, GrpcChannel {
             roundtrip = begin(first, responses);
             call = server.call(path, start.metadata(), this::respond, this::end);
             roundtrip.toMember(() -> {
+                if (version.rejectsAsFull(first)) {
+                    end(new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"));
+                    return;
+                }
                 if (first.method().startsWith("Hash")) {
                     // Make the virtual clock wait for the call, because a member computes hashes on a separate thread.
                     kit.clock().track(executed);

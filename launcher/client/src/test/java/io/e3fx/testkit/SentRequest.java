@@ -3,6 +3,7 @@ package io.e3fx.testkit;
 import com.google.protobuf.Message;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.PutRequest;
+import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +33,13 @@ public record SentRequest(TestMember member, String method, String target, Strin
     /** Whether the request only reads keys; a watch does not count. */
     public boolean isRead() {
         return !isWrite() && (Set.of("Range", "Txn").contains(method) || (isV2Keys() && !target.contains("wait=true")));
+    }
+
+    /** Whether etcd serves the request as a read-only transaction: both branches consist of ranges. */
+    public boolean isReadOnlyTxn() {
+        return message.orElse(null) instanceof TxnRequest txn
+                && Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                        .allMatch(RequestOp::hasRequestRange);
     }
 
     private boolean isV2Keys() {

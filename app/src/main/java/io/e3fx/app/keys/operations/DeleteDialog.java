@@ -16,6 +16,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.UnguardedDeletes;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.plan.DeleteCount;
@@ -32,7 +33,9 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
 /** Confirms a delete, showing the names and the number of the affected keys. */
@@ -46,7 +49,10 @@ final class DeleteDialog extends RequestDialog {
         OptionalLong revision() throws EtcdException, InterruptedException;
 
         /** Runs the confirmed plan as a task, and closes it. */
-        void deleteAll(Plan plan);
+        void deleteAll(Plan plan, boolean isUnguarded);
+
+        /** Whether the cluster may be too full to accept a guarded delete. */
+        boolean mayRejectGuards();
 
         /**
          * Whether the cluster is out of space. Such a cluster accepts deletes, but rejects the puts that would undo
@@ -63,6 +69,8 @@ final class DeleteDialog extends RequestDialog {
     private final PageContext context;
     private final Actions actions;
     private final Label message = Nodes.paragraph("", "dialog-sentence");
+    private final CheckBox unguarded = new CheckBox();
+    private final VBox unguardedOffer;
     private final Latest counting;
     private OptionalLong revision = OptionalLong.empty();
     private Plan plan;
@@ -92,7 +100,20 @@ final class DeleteDialog extends RequestDialog {
         if (isOneKey() || plan.deletesPrefixes()) {
             append(paths(nodes.stream().map(KeyNode::path).toList(), texts));
         }
-        append(message);
+        unguarded.setId("delete-unguarded");
+        unguarded.setText(texts.get("delete.unguarded"));
+        unguardedOffer =
+                Nodes.column("field", unguarded, Nodes.paragraph(texts.get("delete.unguarded.meaning"), "remark"));
+        Nodes.show(unguardedOffer, actions.mayRejectGuards());
+        // The usual sentence promises what only the guard can keep.
+        Label unguardedMessage =
+                message(texts.join(texts.get("delete.unguarded.sentence"), texts.get("delete.noSpace")));
+        scope().add(unguarded.selectedProperty().subscribe(isSelected -> {
+            Nodes.show(message, !isSelected);
+            Nodes.show(unguardedMessage, isSelected);
+        }));
+        unguarded.disableProperty().bind(action().disableProperty());
+        append(message, unguardedMessage, unguardedOffer);
         if (isOneKey()) {
             String condition = texts.get(
                     "delete.key.sentence", Texts.number(nodes.getFirst().modRevision()));
@@ -109,12 +130,13 @@ final class DeleteDialog extends RequestDialog {
         if (!isOneKey()) {
             owned = Optional.empty();
             close();
-            actions.deleteAll(plan);
+            actions.deleteAll(plan, unguarded.isSelected());
             return;
         }
         action().setDisable(true);
         Write removal = plan.deletes().getFirst();
-        context.background().write(() -> access.write(removal), this::showResult);
+        KeyAccess keys = unguarded.isSelected() ? new UnguardedDeletes(access) : access;
+        context.background().write(() -> keys.write(removal), this::showResult);
     }
 
     private static String name(List<KeyNode> nodes) {
@@ -246,6 +268,11 @@ final class DeleteDialog extends RequestDialog {
                                         .get(
                                                 "problem.notFound",
                                                 nodes.getFirst().path()));
+            case WriteOutcome.Rejected(var failure)
+            when failure.is(EtcdException.Reason.NO_SPACE) -> {
+                Nodes.show(unguardedOffer, true);
+                showError(context.texts().get("delete.full"));
+            }
             case WriteOutcome.Rejected notDone ->
                 showError(context.failureMessages().apply(notDone.failure()));
             case WriteOutcome.Unknown(var problem) ->

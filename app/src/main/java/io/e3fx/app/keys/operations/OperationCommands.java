@@ -175,12 +175,19 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                     }
 
                     @Override
-                    public void deleteAll(Plan plan) {
+                    public boolean mayRejectGuards() {
+                        return page.availability().mayRejectGuardedDeletes();
+                    }
+
+                    @Override
+                    public void deleteAll(Plan plan, boolean isUnguarded) {
                         TreePath first = nodes.getFirst().path();
+                        Function<KeyAccess, Job> work = applying(plan, /* ignoresQuota= */ false);
                         run(
                                 new TaskLabel(
                                         Activity.DELETE, nodes.size() == 1 ? first.toString() : first + ", \u2026"),
-                                plan,
+                                plan.tally(),
+                                task -> work.apply(isUnguarded ? task.withUnguardedDeletes() : task),
                                 () -> cluster.keys().reveal(first.parent()));
                     }
                 })
@@ -287,14 +294,15 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Runs a job as a task and records all its changes as one journal entry. */
-    public void run(TaskLabel label, KeyTally planned, Function<KeyAccess, Job> work, Runnable whenAllDone) {
+    public void run(
+            TaskLabel label, KeyTally planned, Function<? super JournaledKeys, Job> work, Runnable whenAllDone) {
         if (page.safeguard().mayWrite()) {
             page.safeguard()
                     .confirmIfProduction(texts.confirmation(label, planned), () -> start(label, work, whenAllDone));
         }
     }
 
-    private void start(TaskLabel label, Function<KeyAccess, Job> work, Runnable whenAllDone) {
+    private void start(TaskLabel label, Function<? super JournaledKeys, Job> work, Runnable whenAllDone) {
         JournaledKeys keys = access.asOneEntry(label);
         boolean isStarted = tasks.start(
                 label,

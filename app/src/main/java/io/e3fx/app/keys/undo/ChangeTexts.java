@@ -3,6 +3,7 @@ package io.e3fx.app.keys.undo;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.icons.Icon;
@@ -108,6 +109,8 @@ public final class ChangeTexts {
     /** Explains why a key was left unchanged. */
     public String describeFailure(TaskFailure failure) {
         return switch (failure) {
+            case TaskFailure.Unsuccessful(var _, WriteOutcome.Rejected(var cause), var wanted)
+            when wanted.isEmpty() && cause.is(EtcdException.Reason.NO_SPACE) -> texts.get("delete.full");
             case TaskFailure.Unsuccessful write -> describe(write.outcome());
             case TaskFailure.Added _ -> texts.get("taskFailure.added");
             case TaskFailure.LogFailed failed -> texts.get("taskFailure.log." + failed.cause(), failed.details());

@@ -1,8 +1,8 @@
 package io.e3fx.app.session.members;
 
+import io.e3fx.client.EtcdDefect;
 import io.e3fx.client.maintenance.Maintenance.Status;
 import io.e3fx.client.members.ObservedCluster;
-import java.util.Arrays;
 
 /**
  * Knows which servers list a learner as a voter once its peer URLs have changed, although Raft still treats it as a
@@ -16,19 +16,8 @@ final class LearnerDefect {
         return isE3fx(cluster)
                 || cluster.members().stream()
                         .allMatch(member -> member.status()
-                                .filter(status -> isFixedIn(status.version()))
+                                .filter(status -> EtcdDefect.UPDATE_PROMOTES_LEARNER.isFixedIn(status.version()))
                                 .isPresent());
-    }
-
-    /** The fix is in 3.5.31, 3.6.12 and 3.7.0, and in no 3.4 release. A version with a suffix is not known to have it. */
-    private static boolean isFixedIn(String version) {
-        if (!version.matches("\\d{1,4}(\\.\\d{1,4}){2}")) {
-            return false;
-        }
-        int[] parts =
-                Arrays.stream(version.split("\\.")).mapToInt(Integer::parseInt).toArray();
-        int[] firstFixed = version.startsWith("3.5.") ? new int[] {3, 5, 31} : new int[] {3, 6, 12};
-        return Arrays.compare(parts, firstFixed) >= 0;
     }
 
     /**

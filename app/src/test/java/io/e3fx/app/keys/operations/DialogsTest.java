@@ -261,7 +261,12 @@ class DialogsTest {
         }
 
         @Override
-        public void deleteAll(Plan plan) {}
+        public boolean mayRejectGuards() {
+            return false;
+        }
+
+        @Override
+        public void deleteAll(Plan plan, boolean isUnguarded) {}
     }
 
     private ConnectionSettings access() {

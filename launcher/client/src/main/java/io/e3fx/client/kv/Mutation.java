@@ -7,8 +7,11 @@ import java.util.Map;
 /**
  * The guarded writes of one operation, divided into groups. If the API has transactions, each group is applied
  * atomically. A conflict in one group does not block the others. Immutable.
+ *
+ * @param allowsUnguardedDeletes whether the user accepts that deletes are sent without a transaction if a full database
+ *     rejects it. Their guards are then checked by a read, so a write between that read and the delete is lost
  */
-public record Mutation(List<Group> groups) {
+public record Mutation(List<Group> groups, boolean allowsUnguardedDeletes) {
 
     /**
      * The maximum number of operations for which a single transaction is attempted. A larger mutation is split from the
@@ -21,6 +24,10 @@ public record Mutation(List<Group> groups) {
 
     public Mutation {
         groups = List.copyOf(groups);
+    }
+
+    public Mutation(List<Group> groups) {
+        this(groups, false);
     }
 
     /** A mutation of one write. */

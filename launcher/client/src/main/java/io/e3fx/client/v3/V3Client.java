@@ -1,6 +1,7 @@
 package io.e3fx.client.v3;
 
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.EtcdDefect;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
@@ -198,7 +199,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
      *
      * <p>The request is a transaction that contains an empty nested transaction. etcd sends it through Raft, because
      * only transactions that consist of ranges count as reads. It names no key, so it needs no permission. It takes no
-     * space, so it works during a NOSPACE alarm.
+     * space, so it works during a NOSPACE alarm, except with {@link EtcdDefect#FULL_DATABASE_REJECTS_TXN}.
      */
     public void commitNoOp() throws EtcdException, InterruptedException {
         RequestOp empty = RequestOp.newBuilder()

@@ -16,6 +16,7 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.ForwardingReads;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.UnguardedDeletes;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.keyspace.run.PassRun;
@@ -129,6 +130,11 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
     public BulkReads<KeyAccess> inBulk() {
         BulkReads<KeyAccess> bulk = keys.inBulk();
         return bulk.through(new JournaledKeys(this, bulk.keys(), target));
+    }
+
+    /** Returns a view of these keys that {@linkplain Mutation#allowsUnguardedDeletes allows unguarded deletes}. */
+    public JournaledKeys withUnguardedDeletes() {
+        return new JournaledKeys(this, new UnguardedDeletes(keys), target);
     }
 
     /** Returns a view of these keys that records all its writes as one journal entry. */

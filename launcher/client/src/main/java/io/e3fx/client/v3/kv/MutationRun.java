@@ -105,6 +105,9 @@ final class MutationRun {
     private int roundTxns = 1;
     private boolean isAborted;
 
+    /** Whether a full database has rejected guarded deletes, so that each is now sent as a call of its own. */
+    private boolean isUnguarded;
+
     MutationRun(
             V3Calls calls, Mutation mutation, Retries retries, BooleanSupplier isStopped, Mutation.Listener listener) {
         this.calls = mutation.groups().size() > 1 ? calls.withPriority(Priority.TASK) : calls;
@@ -181,7 +184,9 @@ final class MutationRun {
             TxnRequest probe = TxnRequest.newBuilder()
                     .addAllFailure(Collections.nCopies((int) ops, read))
                     .build();
-            var _ = calls.call(V3Method.READING_TXN, probe);
+            if (calls.tryReadOnlyTxn(probe).isEmpty()) {
+                useDefaultLimits();
+            }
         } catch (EtcdException _) {
             useDefaultLimits();
         }
@@ -227,7 +232,7 @@ final class MutationRun {
         long ops = 0;
         long bytes = 0;
         long grants = 0;
-        while (!pending.isEmpty() && batch.size() < maxGroups) {
+        while (!pending.isEmpty() && batch.size() < (isUnguarded ? 1 : maxGroups)) {
             List<Write> writes = writes(pending.getFirst());
             Optional<RejectedException> leaseGone = writes.stream()
                     .flatMap(write -> leases.failure(write).stream())
@@ -288,11 +293,25 @@ final class MutationRun {
             }
         }
         // Report all results first, because finding the cause of a failure may take long.
+        boolean wasGuarded = !isUnguarded;
         for (int i = 0; i < batches.size(); i++) {
-            if (sent.get(i) instanceof Sent.Failed(EtcdException failure)) {
+            if (!(sent.get(i) instanceof Sent.Failed(EtcdException failure))) {
+                continue;
+            }
+            if (wasGuarded && failure.is(Reason.NO_SPACE) && mayDropGuards()) {
+                isUnguarded = true;
+                putBack(batches.get(i).groups());
+            } else {
                 handleFailure(batches.get(i).groups(), failure);
             }
         }
+    }
+
+    private boolean mayDropGuards() {
+        return mutation.allowsUnguardedDeletes()
+                && mutation.groups().stream()
+                        .allMatch(group -> group.writes().size() == 1
+                                && group.writes().getFirst().isDelete());
     }
 
     private Mutation.Attempt attempt(Batch batch) {
@@ -341,7 +360,7 @@ final class MutationRun {
         AtomicBoolean wasLost = new AtomicBoolean();
         Retries.Call<Transaction.Result> send = () -> {
             try {
-                return transaction.send();
+                return isUnguarded ? transaction.sendUnguarded() : transaction.send();
             } catch (OutcomeUnknownException unknown) {
                 wasLost.set(true);
                 leases.markUsed(parts);
@@ -358,7 +377,7 @@ final class MutationRun {
                     send,
                     transaction::hasChanged,
                     () -> transaction.find(sinceRevision),
-                    parts.stream().allMatch(part -> part.write().isGuarded()));
+                    !isUnguarded && parts.stream().allMatch(part -> part.write().isGuarded()));
             return new Sent.Resolved(result, wasLost.get());
         } catch (EtcdException failure) {
             return new Sent.Failed(failure);

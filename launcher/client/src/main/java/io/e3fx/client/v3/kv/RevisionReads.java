@@ -13,14 +13,11 @@ import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.RangeBatches;
 import io.e3fx.client.v3.rpc.V3Calls;
-import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
-import io.e3fx.messages.RequestOp;
-import io.e3fx.messages.ResponseOp;
-import io.e3fx.messages.TxnRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +45,7 @@ final class RevisionReads {
         this.retries = retries;
     }
 
-    /** Reads ranges, each at its own revision, in as few transactions as the cluster accepts. */
+    /** Reads ranges, each at its own revision, in as few batches as the cluster accepts. */
     static List<RangeResponse> all(V3Calls calls, List<RangeRequest> requests)
             throws EtcdException, InterruptedException {
         List<RangeResponse> responses = new ArrayList<>();
@@ -56,12 +53,8 @@ final class RevisionReads {
         while (responses.size() < requests.size()) {
             List<RangeRequest> next =
                     requests.subList(responses.size(), Math.min(requests.size(), responses.size() + maxOps));
-            TxnRequest.Builder txn = TxnRequest.newBuilder();
-            next.forEach(request -> txn.addSuccess(RequestOp.newBuilder().setRequestRange(request)));
             try {
-                calls.call(V3Method.READING_TXN, txn.build()).value().getResponsesList().stream()
-                        .map(ResponseOp::getResponseRange)
-                        .forEach(responses::add);
+                responses.addAll(RangeBatches.read(calls, List.of(next)));
             } catch (RejectedException rejected) {
                 if (next.size() == 1 || !MutationRun.exceedsLimits(rejected)) {
                     throw rejected;

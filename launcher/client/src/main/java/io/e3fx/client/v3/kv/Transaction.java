@@ -6,6 +6,7 @@ import io.e3fx.client.Reply;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.messages.DeleteRangeResponse;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
@@ -65,6 +67,39 @@ final class Transaction {
             }
         }
         return new Result(isApplied, found, reply.value().getHeader().getRevision());
+    }
+
+    /**
+     * Sends the only part, a delete, as a DeleteRange call, after checking its guard with a read. A directory with an own
+     * key would take two revisions, which {@link #find} could not recognize. It is reported as not applied, so that its
+     * keys are deleted one by one.
+     */
+    Result sendUnguarded() throws EtcdException, InterruptedException {
+        TxnPart part = parts.getFirst();
+        if (part.write() instanceof Write.DeletePrefix tree) {
+            if (part.operations().size() > 1 || hasNewerKey(part, tree.maxRevision())) {
+                return new Result(false, List.of(SOME_KEYS), 0);
+            }
+        } else {
+            Optional<KeyValue> current =
+                    first(calls.call(V3Method.RANGE, at(part, 0).build()).value());
+            if (!part.holds(current)) {
+                return new Result(false, List.of(current), 0);
+            }
+        }
+        DeleteRangeResponse response = calls.call(
+                        V3Method.DELETE_RANGE, part.operations().getFirst().getRequestDeleteRange())
+                .value();
+        ResponseOp deleted =
+                ResponseOp.newBuilder().setResponseDeleteRange(response).build();
+        return new Result(
+                response.getDeleted() > 0,
+                List.of(previous(part, List.of(deleted).iterator())),
+                response.getHeader().getRevision());
+    }
+
+    private boolean hasNewerKey(TxnPart tree, OptionalLong maxRevision) throws EtcdException, InterruptedException {
+        return maxRevision.isPresent() && !isEmpty(tree, range(0).setMinModRevision(maxRevision.getAsLong() + 1));
     }
 
     /**

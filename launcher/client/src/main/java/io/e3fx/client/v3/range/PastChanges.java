@@ -11,13 +11,12 @@ import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.RangeBatches;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
-import io.e3fx.messages.RequestOp;
-import io.e3fx.messages.ResponseOp;
-import io.e3fx.messages.TxnRequest;
+import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.WatchResponse;
 import java.io.EOFException;
 import java.io.IOException;
@@ -246,21 +245,20 @@ public final class PastChanges {
      */
     private OptionalLong lastDeletion(ByteRange key) throws EtcdException, InterruptedException {
         for (long top = newest - 1; top >= seen; top -= MAX_TXN_OPS) {
-            TxnRequest.Builder txn = TxnRequest.newBuilder();
+            List<RangeRequest> counts = new ArrayList<>();
             for (long revision = top; revision >= seen && revision > top - MAX_TXN_OPS; revision--) {
-                txn.addSuccess(RequestOp.newBuilder()
-                        .setRequestRange(request(key, revision).setCountOnly(true)));
+                counts.add(request(key, revision).setCountOnly(true).build());
             }
-            List<ResponseOp> found;
+            List<RangeResponse> found;
             try {
-                found = calls.call(V3Method.READING_TXN, txn.build()).value().getResponsesList();
+                found = RangeBatches.read(calls, List.of(counts));
             } catch (RejectedException _) {
                 // Give up: either a requested revision is compacted, or the transaction exceeds the server's
                 // --max-txn-ops.
                 return OptionalLong.empty();
             }
             for (int i = 0; i < found.size(); i++) {
-                if (found.get(i).getResponseRange().getCount() > 0) {
+                if (found.get(i).getCount() > 0) {
                     return OptionalLong.of(top - i + 1);
                 }
             }

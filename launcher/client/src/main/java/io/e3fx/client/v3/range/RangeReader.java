@@ -3,18 +3,15 @@ package io.e3fx.client.v3.range;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcResponse;
+import io.e3fx.client.v3.rpc.RangeBatches;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
-import io.e3fx.messages.RequestOp;
-import io.e3fx.messages.TxnRequest;
-import io.e3fx.messages.TxnResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -171,7 +168,7 @@ public final class RangeReader {
                 .distinct()
                 .mapToObj(index -> RangeRequest.newBuilder().setKey(keys.get(index)))
                 .toList();
-        size.measured(keys.size(), pairs(transactions(samples)));
+        size.measured(keys.size(), pairs(inBatches(samples)));
         unsampled = List.of();
     }
 
@@ -210,7 +207,7 @@ public final class RangeReader {
     }
 
     /**
-     * Reads single keys, or counts ranges, in transactions. As many keys as would make a page are read concurrently.
+     * Reads single keys, or counts ranges, in batches. As many keys as would make a page are read concurrently.
      * The responses are in the order of the requests.
      */
     public List<RangeResponse> readAll(List<RangeRequest.Builder> requests) throws EtcdException, InterruptedException {
@@ -226,13 +223,13 @@ public final class RangeReader {
             throws EtcdException, InterruptedException {
         List<RangeRequest.Builder> rest = requests.subList(from, requests.size());
         if (rest.getFirst().getCountOnly()) {
-            return transactions(rest.subList(0, Math.min(maxTxnOps, rest.size())));
+            return inBatches(rest.subList(0, Math.min(maxTxnOps, rest.size())));
         }
         if (from > 0 && rest.size() > DEFAULT_MAX_TXN_OPS) {
             measureDatabase();
         }
         List<RangeRequest.Builder> page = firstPage(rest, from == 0 ? PageSize.FIRST_KEYS : rest.size());
-        List<RangeResponse> found = transactions(page);
+        List<RangeResponse> found = inBatches(page);
         List<KeyValue> pairs = pairs(found);
         size.passed(page.stream().map(RangeRequest.Builder::getKey).toList());
         size.measured(pairs.size(), pairs);
@@ -253,35 +250,31 @@ public final class RangeReader {
 
     /** Sends the counts or the samples of a survey. */
     List<RangeResponse> probe(List<RangeRequest.Builder> requests) throws EtcdException, InterruptedException {
-        return transactions(calls.inBulk(), requests, PageSize.FIRST_KEYS);
+        return inBatches(calls.inBulk(), requests, PageSize.FIRST_KEYS);
     }
 
-    private List<RangeResponse> transactions(List<RangeRequest.Builder> requests)
+    private List<RangeResponse> inBatches(List<RangeRequest.Builder> requests)
             throws EtcdException, InterruptedException {
-        return transactions(calls, requests, size.mayOverflow() ? PageSize.FIRST_KEYS : Long.MAX_VALUE);
+        return inBatches(calls, requests, size.mayOverflow() ? PageSize.FIRST_KEYS : Long.MAX_VALUE);
     }
 
-    /** Sends the requests concurrently, in as few transactions of at most {@code maxValues} as the cluster accepts. */
-    private List<RangeResponse> transactions(V3Calls through, List<RangeRequest.Builder> requests, long maxValues)
+    /** Sends the requests concurrently, in as few batches of at most {@code maxValues} as the cluster accepts. */
+    private List<RangeResponse> inBatches(V3Calls through, List<RangeRequest.Builder> requests, long maxValues)
             throws EtcdException, InterruptedException {
         List<RangeResponse> responses = new ArrayList<>();
         while (responses.size() < requests.size()) {
             // The first response fixes the revision for the others.
-            List<TxnRequest> txns = pack(requests.subList(responses.size(), requests.size()), maxValues).stream()
-                    .limit(revision == 0 ? 1 : Long.MAX_VALUE)
-                    .map(TxnRequest.Builder::build)
-                    .toList();
-            int ops = txns.stream().mapToInt(TxnRequest::getSuccessCount).max().orElseThrow();
-            V3Calls sender =
-                    (txns.size() > 1 ? through.orPriority(Priority.TASK) : through).expecting(ops * size.bytesPerKey());
+            List<List<RangeRequest>> batches =
+                    pack(requests.subList(responses.size(), requests.size()), maxValues).stream()
+                            .limit(revision == 0 ? 1 : Long.MAX_VALUE)
+                            .toList();
+            int ops = batches.stream().mapToInt(List::size).max().orElseThrow();
+            V3Calls sender = (batches.size() > 1 ? through.orPriority(Priority.TASK) : through)
+                    .expecting(ops * size.bytesPerKey());
             try {
-                for (TxnResponse response : InFlight.map(
-                        calls.scheduler(),
-                        txns,
-                        txn -> sender.call(V3Method.READING_TXN, txn).value())) {
-                    revision = revision == 0 ? response.getHeader().getRevision() : revision;
-                    response.getResponsesList().forEach(op -> responses.add(op.getResponseRange()));
-                }
+                List<RangeResponse> found = RangeBatches.read(sender, batches);
+                revision = revision == 0 ? found.getFirst().getHeader().getRevision() : revision;
+                responses.addAll(found);
             } catch (RejectedException rejected) {
                 String message = rejected.error().message();
                 if (ops > 1
@@ -295,19 +288,19 @@ public final class RangeReader {
         return responses;
     }
 
-    private List<TxnRequest.Builder> pack(List<RangeRequest.Builder> requests, long maxValues) {
-        List<TxnRequest.Builder> txns = new ArrayList<>();
+    private List<List<RangeRequest>> pack(List<RangeRequest.Builder> requests, long maxValues) {
+        List<List<RangeRequest>> batches = new ArrayList<>();
         long values = 0;
         for (RangeRequest.Builder request : requests) {
             long more = request.getCountOnly() ? 0 : Math.max(1, request.getLimit());
-            if (txns.isEmpty() || txns.getLast().getSuccessCount() == maxTxnOps || values + more > maxValues) {
-                txns.add(TxnRequest.newBuilder());
+            if (batches.isEmpty() || batches.getLast().size() == maxTxnOps || values + more > maxValues) {
+                batches.add(new ArrayList<>());
                 values = 0;
             }
             values += more;
-            txns.getLast().addSuccess(RequestOp.newBuilder().setRequestRange(request.setRevision(revision)));
+            batches.getLast().add(request.setRevision(revision).build());
         }
-        return txns;
+        return batches;
     }
 
     /**

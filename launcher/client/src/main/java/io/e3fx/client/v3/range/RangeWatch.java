@@ -2,6 +2,7 @@ package io.e3fx.client.v3.range;
 
 import io.e3fx.client.Attempt;
 import io.e3fx.client.EndpointRotation;
+import io.e3fx.client.EtcdDefect;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
@@ -21,12 +22,9 @@ import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** An open watch of ranges. One thread reads it, and any thread may close it. */
 public final class RangeWatch implements AutoCloseable {
@@ -37,14 +35,6 @@ public final class RangeWatch implements AutoCloseable {
     private static final int BATCH_REVISIONS = 1000;
 
     static final long PROGRESS_WATCH_ID = -1;
-
-    private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})\\.(\\d{1,9})");
-
-    /**
-     * The first etcd version that never sends a progress notification ahead of the pending events of an unsynced
-     * watcher.
-     */
-    private static final int[] ORDERED_PROGRESS_VERSION = {3, 5, 13};
 
     /**
      * A range, and the first revision to watch it from.
@@ -201,15 +191,10 @@ public final class RangeWatch implements AutoCloseable {
     /** Whether a progress notification of this member means that all earlier events were sent. */
     public static boolean hasOrderedProgress(V3Calls calls) throws EtcdException, InterruptedException {
         try {
-            Matcher version = VERSION.matcher(calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance())
-                    .value()
-                    .getVersion());
-            if (!version.lookingAt()) {
-                return false;
-            }
-            int[] parts = new int[ORDERED_PROGRESS_VERSION.length];
-            Arrays.setAll(parts, i -> Integer.parseInt(version.group(i + 1)));
-            return Arrays.compare(parts, ORDERED_PROGRESS_VERSION) >= 0;
+            return EtcdDefect.UNORDERED_PROGRESS.isFixedIn(
+                    calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance())
+                            .value()
+                            .getVersion());
         } catch (RejectedException _) {
             // The Status call may require the root role. The version is then unknown, so assume that progress
             // notifications can overtake events.

@@ -5,13 +5,17 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EndpointRotation;
+import io.e3fx.client.EtcdDefect;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.MemberVersions;
 import io.e3fx.client.OtherClusterException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
+import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.RequestBudget;
@@ -20,9 +24,12 @@ import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.transport.Routing;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.StatusRequest;
+import io.e3fx.messages.StatusResponse;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.messages.TxnResponse;
 import io.e3fx.messages.WatchResponse;
 import java.io.IOException;
 import java.util.List;
@@ -43,6 +50,7 @@ public final class V3Calls {
     private final ReadableKeys readableKeys;
     private final DatabaseSize database;
     private final Learners learners;
+    private final MemberVersions versions;
     private final long pinnedRevision;
     private final boolean isSerializable;
     private final Demand demand;
@@ -64,7 +72,8 @@ public final class V3Calls {
                 new Login(options.credentials(), transport, options.scheduler()),
                 new ReadableKeys(),
                 new DatabaseSize(),
-                new Learners());
+                new Learners(),
+                options.cluster().map(ClusterIdentity::versions).orElseGet(MemberVersions::new));
     }
 
     private V3Calls(
@@ -74,7 +83,8 @@ public final class V3Calls {
             Login login,
             ReadableKeys readableKeys,
             DatabaseSize database,
-            Learners learners) {
+            Learners learners,
+            MemberVersions versions) {
         this.transport = transport;
         this.options = options;
         this.rotation = new EndpointRotation(endpoints, options.writeRule());
@@ -82,6 +92,7 @@ public final class V3Calls {
         this.readableKeys = readableKeys;
         this.database = database;
         this.learners = learners;
+        this.versions = versions;
         this.pinnedRevision = 0;
         this.isSerializable = false;
         this.demand = Demand.IMMEDIATE;
@@ -95,6 +106,7 @@ public final class V3Calls {
         this.readableKeys = origin.readableKeys;
         this.database = origin.database;
         this.learners = origin.learners;
+        this.versions = origin.versions;
         this.pinnedRevision = pinnedRevision;
         this.isSerializable = isSerializable;
         this.demand = demand;
@@ -151,7 +163,8 @@ public final class V3Calls {
 
     /** Returns a view that calls only the given member. */
     public V3Calls via(Endpoint endpoint) {
-        V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys, database, learners);
+        V3Calls member =
+                new V3Calls(List.of(endpoint), options, transport, login, readableKeys, database, learners, versions);
         return new V3Calls(member, transport, pinnedRevision, isSerializable, demand);
     }
 
@@ -166,7 +179,14 @@ public final class V3Calls {
      */
     public V3Calls withLongTimeouts(Endpoint member) {
         return new V3Calls(
-                List.of(member), options, transport.withLongTimeouts(), login, readableKeys, database, learners);
+                List.of(member),
+                options,
+                transport.withLongTimeouts(),
+                login,
+                readableKeys,
+                database,
+                learners,
+                versions);
     }
 
     public Scheduler scheduler() {
@@ -215,6 +235,58 @@ public final class V3Calls {
                 return at(endpoint, rpc, request, permit);
             }
         });
+    }
+
+    /**
+     * Sends a transaction that only reads, if the member is known to survive that.
+     *
+     * @return empty, with the transaction unsent, for a member that may have {@link EtcdDefect#READ_ONLY_TXN_PANICS}
+     */
+    public Optional<TxnResponse> tryReadOnlyTxn(TxnRequest txn) throws EtcdException, InterruptedException {
+        Message request = isSerializable ? serializable(txn) : txn;
+        return rotation.execute(true, endpoint -> {
+            long bytes = request.getSerializedSize() + demand.responseBytes();
+            try (Permit permit = options.budget().acquire(endpoint, demand.priority(), bytes)) {
+                if (!isFixedAt(endpoint, EtcdDefect.READ_ONLY_TXN_PANICS)) {
+                    return Optional.empty();
+                }
+                return Optional.of(
+                        at(endpoint, V3Method.TXN.asRead(), request, permit).value());
+            }
+        });
+    }
+
+    private boolean isFixedAt(Endpoint endpoint, EtcdDefect defect)
+            throws IOException, EtcdException, InterruptedException {
+        if (versions.needsStatus(endpoint)) {
+            try {
+                var _ = at(endpoint, V3Method.STATUS, StatusRequest.getDefaultInstance());
+            } catch (RejectedException | UnexpectedReplyException _) {
+                versions.withheld(endpoint);
+            }
+        }
+        return versions.isFixedAt(endpoint, defect);
+    }
+
+    /**
+     * Sends the ranges of one batch as concurrent calls. Background work runs one request at a time, so there the batch
+     * counts as one, and a slow link does not cost it a round trip per range.
+     */
+    List<RangeResponse> rangesTogether(List<RangeRequest> ranges) throws EtcdException, InterruptedException {
+        if (demand.priority() != Priority.BACKGROUND) {
+            V3Calls each = ranges.size() > 1 ? inBulk() : this;
+            return each.expecting(demand.responseBytes() / ranges.size()).callEach(ranges);
+        }
+        try (Permit permit =
+                options.budget().acquire(rotation.current(), Priority.BACKGROUND, demand.responseBytes())) {
+            permit.sending();
+            return withPriority(Priority.IMMEDIATE).callEach(ranges);
+        }
+    }
+
+    private List<RangeResponse> callEach(List<RangeRequest> ranges) throws EtcdException, InterruptedException {
+        return InFlight.map(
+                scheduler(), ranges, range -> call(V3Method.RANGE, range).value());
     }
 
     /** Makes a read serializable. For a transaction, this requires marking each of its ranges. */
@@ -287,6 +359,11 @@ public final class V3Calls {
                 check(reply, isNew ? newestIndex : 0);
             }
             learners.record(endpoint, response);
+            if (response instanceof StatusResponse status) {
+                versions.reported(endpoint, status.getHeader().getMemberId(), status.getVersion());
+            } else if (response instanceof RangeResponse || response instanceof TxnResponse) {
+                versions.responded(endpoint, rpc.header().apply(response).getMemberId());
+            }
             // A write that was committed proves what a quorum check does, so the next write needs no such check.
             boolean isCommitted = rpc.equals(V3Method.TXN) || rpc.equals(V3Method.GRANT) || rpc.equals(V3Method.REVOKE);
             if (isCommitted && hasSameId && reply.etcdIndex().orElse(0) >= newestIndex) {
@@ -328,6 +405,7 @@ public final class V3Calls {
             throw e;
         } catch (IOException e) {
             options.cluster().ifPresent(ours -> ours.lost(endpoint));
+            versions.lost(endpoint);
             if (e instanceof NoResponseException) {
                 login.renewAfterTimeout(learners.voterFor(endpoint));
             }

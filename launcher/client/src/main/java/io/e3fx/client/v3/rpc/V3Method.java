@@ -58,9 +58,6 @@ public record V3Method<A extends Message>(
     public static final V3Method<TxnResponse> TXN =
             write("KV/Txn", "kv/txn", TxnResponse.parser(), TxnResponse::getHeader);
 
-    /** A transaction that changes nothing. */
-    public static final V3Method<TxnResponse> READING_TXN = TXN.asRead();
-
     public static final V3Method<WatchResponse> WATCH =
             read("Watch/Watch", "watch", WatchResponse.parser(), WatchResponse::getHeader);
 

@@ -181,6 +181,16 @@ class PagingTest {
     }
 
     @Test
+    void aSurveyWithoutTransactionsStillSharesRoundTrips() throws Exception {
+        SimulatedStore store =
+                new SimulatedStore().add(20_000, numbered("/k/"), SMALL).withUnknownSize();
+        long withTransactions = store.roundTrips(Scan.withValues(Bytes.EMPTY));
+
+        assertThat(store.withVersion("3.5.0").roundTrips(Scan.withValues(Bytes.EMPTY)))
+                .isLessThan(2 * withTransactions);
+    }
+
+    @Test
     void aLongScanDoesNotWalkTheWholeIndexForEachPage() throws Exception {
         SimulatedStore store = new SimulatedStore().add(600_000, numbered("/k/"), SMALL);
 

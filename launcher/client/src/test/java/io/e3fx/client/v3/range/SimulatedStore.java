@@ -51,6 +51,7 @@ final class SimulatedStore implements V3Transport {
     private String[] sortKeys = {};
     private long databaseBytes;
     private long loadedBytes;
+    private String version = "3.5.30";
     private Optional<Scheduler> slowLink = Optional.empty();
 
     int requests;
@@ -85,6 +86,11 @@ final class SimulatedStore implements V3Transport {
     /** Makes the database's size unknown, as it is for a user who may not read it. */
     SimulatedStore withUnknownSize() {
         databaseBytes = 0;
+        return this;
+    }
+
+    SimulatedStore withVersion(String reported) {
+        version = reported;
         return this;
     }
 
@@ -139,7 +145,10 @@ final class SimulatedStore implements V3Transport {
                                 .toList())
                         .build();
             case StatusRequest _ ->
-                StatusResponse.newBuilder().setDbSizeInUse(databaseBytes).build();
+                StatusResponse.newBuilder()
+                        .setVersion(version)
+                        .setDbSizeInUse(databaseBytes)
+                        .build();
             default -> throw new UnsupportedOperationException(rpc.path());
         };
         maxLoadedBytes = Math.max(maxLoadedBytes, loadedBytes);

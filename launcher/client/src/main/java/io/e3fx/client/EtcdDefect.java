@@ -1,0 +1,48 @@
+package io.e3fx.client;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The defects of etcd releases that e3fx works around, each with the first patch release of 3.4, 3.5 and 3.6 without it. */
+public enum EtcdDefect {
+    /** The member panics if a read-only transaction is cancelled (etcd issue 14110, pull requests 14899 and 14900). */
+    READ_ONLY_TXN_PANICS(23, 7, 0),
+    /** A database over its quota rejects even a transaction that only reads or deletes (pull requests 14254 and 14884). */
+    FULL_DATABASE_REJECTS_TXN(20, 7, 0),
+    /** A requested progress notification can overtake the pending events of a watch, or never arrive. */
+    UNORDERED_PROGRESS(Integer.MAX_VALUE, 13, 0),
+    /** A learner is listed as a voter once its peer URLs have changed (pull request 21737). */
+    UPDATE_PROMOTES_LEARNER(Integer.MAX_VALUE, 31, 12);
+
+    private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
+
+    private final int patchOf34;
+    private final int patchOf35;
+    private final int patchOf36;
+
+    EtcdDefect(int patchOf34, int patchOf35, int patchOf36) {
+        this.patchOf34 = patchOf34;
+        this.patchOf35 = patchOf35;
+        this.patchOf36 = patchOf36;
+    }
+
+    /** Whether a server that reports this version is known to have the fix. A pre-release or an empty version is not. */
+    public boolean isFixedIn(String version) {
+        Matcher release = RELEASE.matcher(version);
+        if (!release.matches()) {
+            return false;
+        }
+        int major = Integer.parseInt(release.group(1));
+        int minor = Integer.parseInt(release.group(2));
+        int patch = Integer.parseInt(release.group(3));
+        if (major != 3) {
+            return major > 3;
+        }
+        return switch (minor) {
+            case 4 -> patch >= patchOf34;
+            case 5 -> patch >= patchOf35;
+            case 6 -> patch >= patchOf36;
+            default -> minor > 6;
+        };
+    }
+}

@@ -35,12 +35,6 @@ public final class ClusterLeases {
     /** Up to this many leases, reading each one costs less than scanning a keyspace of unknown size. */
     static final int MAX_READ_TO_SEARCH = 256;
 
-    /** The maximum delay before retrying a renewal that got no response. */
-    private static final Duration RETRY = Duration.ofSeconds(1);
-
-    /** How often a lease is renewed within one TTL, so that it survives a lost renewal. */
-    private static final int RENEWALS = 3;
-
     /**
      * The leases that exist, of those that were requested.
      *
@@ -205,24 +199,9 @@ public final class ClusterLeases {
         return other;
     }
 
-    /** Renews a lease until it has expired or was revoked. Retries while the cluster is unreachable. */
+    /** See {@link LeaseAccess#keepAlive}. */
     public void keepAlive(long id) throws EtcdException, InterruptedException {
-        Duration pause = RETRY;
-        while (true) {
-            try {
-                Duration ttl = Polling.read(() -> polls.renew(id));
-                if (ttl.isZero()) {
-                    return;
-                }
-                pause = ttl.dividedBy(RENEWALS);
-            } catch (EtcdException failure) {
-                if (!failure.isTransient() && !failure.is(Reason.OUTCOME_UNKNOWN)) {
-                    throw failure;
-                }
-                pause = pause.compareTo(RETRY) < 0 ? pause : RETRY;
-            }
-            scheduler.sleep(pause);
-        }
+        polls.keepAlive(id);
     }
 
     /** Reads the TTLs that a read at an earlier revision does not return. Omits leases that no longer exist. */

@@ -1,5 +1,8 @@
 package io.e3fx.app.session;
 
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestMember;
+import java.util.concurrent.Future;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -22,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterLeasesTest {
 
-    private final FakeLeases cluster = new FakeLeases();
+    private static final Duration TTL = Duration.ofSeconds(10);
 
     @ParameterizedTest
     @CsvSource({"V3_5, 3", "V3_5, 300", "V3_7, 3", "V3_7, 300"})
@@ -68,10 +71,57 @@ class ClusterLeasesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"kill", "freeze", "isolate"})
+    void keepAliveOutlastsFailedMemberAndStopsWhenLeaseIsGone(String fault) throws Exception {
+        try (TestKit kit = new TestKit()) {
+            TestCluster etcd = kit.cluster(3);
+            etcd.changeLeader(etcd.members().getLast());
+            long id = etcd.grantLease(TTL);
+            try (V3Client client = new V3Client(etcd.endpoints(), kit.options());
+                    V3Client other = new V3Client(etcd.endpoints().reversed(), kit.options())) {
+                Future<?> renewals = keepAlive(kit, client, id);
+                TestMember first = etcd.members().getFirst();
+                switch (fault) {
+                    case "kill" -> first.kill();
+                    case "freeze" -> first.freeze();
+                    default -> first.isolate();
+                }
+                kit.clock().advance(TTL.multipliedBy(6));
+                assertThat(other.leases().read(id)).isPresent();
+                assertThat(renewals).isNotDone();
+
+                other.leases().revoke(id);
+                kit.clock().advance(TTL);
+                assertThat(renewals.state()).isEqualTo(Future.State.SUCCESS);
+            }
+        }
+    }
+
     @Test
-    @Timeout(20)
-    void keepAliveSurvivesOutageAndStopsWhenLeaseIsGone() throws Exception {
-        cluster.loseResponses(1);
-        assertThatCode(() -> cluster.leases().keepAlive(7)).doesNotThrowAnyException();
+    void keepAliveResumesAfterOutageLongerThanTtl() throws Exception {
+        try (TestKit kit = new TestKit()) {
+            TestCluster etcd = kit.cluster(1);
+            long id = etcd.grantLease(TTL);
+            try (V3Client client = new V3Client(etcd.endpoints(), kit.options())) {
+                Future<?> renewals = keepAlive(kit, client, id);
+                etcd.members().getFirst().kill();
+                kit.clock().advance(TTL.multipliedBy(3));
+                assertThat(renewals).isNotDone();
+
+                etcd.members().getFirst().start();
+                kit.clock().advance(TTL.multipliedBy(3));
+                assertThat(client.leases().read(id)).isPresent();
+            }
+        }
+    }
+
+    private static Future<?> keepAlive(TestKit kit, V3Client client, long id) {
+        Future<?> renewals = kit.clock().submit(() -> {
+            new ClusterLeases(client.leases(), client.leases(), kit.clock()).keepAlive(id);
+            return id;
+        });
+        kit.clock().settle();
+        return renewals;
     }
 }

@@ -31,12 +31,10 @@ public final class FakeLeases implements LeaseAccess {
     private final TreeMap<Long, Lease> leases = new TreeMap<>();
     private int lostResponses;
     private boolean isOld;
-
-    public ClusterLeases leases() {
-        return leases(Scheduler.SYSTEM);
-    }
+    private volatile Scheduler clock = Scheduler.SYSTEM;
 
     public ClusterLeases leases(Scheduler clock) {
+        this.clock = clock;
         return new ClusterLeases(this, this, clock);
     }
 
@@ -112,6 +110,17 @@ public final class FakeLeases implements LeaseAccess {
     public synchronized Duration renew(long id) throws EtcdException {
         respond();
         return Optional.ofNullable(leases.get(id)).map(Lease::grantedTtl).orElse(Duration.ZERO);
+    }
+
+    @Override
+    public void keepAlive(long id) throws InterruptedException {
+        while (exists(id)) {
+            clock.sleep(Duration.ofSeconds(20));
+        }
+    }
+
+    private synchronized boolean exists(long id) {
+        return leases.containsKey(id);
     }
 
     @Override

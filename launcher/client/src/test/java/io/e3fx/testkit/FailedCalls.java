@@ -1,5 +1,6 @@
 package io.e3fx.testkit;
 
+import java.net.SocketTimeoutException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.transport.Endpoint;
@@ -21,36 +22,55 @@ public final class FailedCalls {
             + "(Unknown|FailedPrecondition|ResourceExhausted|Internal|Unavailable|DataLoss|DeadlineExceeded)"
             + "\",grpc_method=\"(\\w+)\".* [1-9].*");
 
-    /** A slow machine can cause an election or a timeout in any test, and calls then fail for every client. */
-    private static final Pattern DISTURBED =
-            Pattern.compile("etcd_server_(has_leader 0|leader_changes_seen_total (?![01]$).*"
-                    + "|(proposals_failed|read_indexes_failed|slow_read_indexes)_total [1-9].*)");
+    /** A metric that shows a disturbance, and the failures that it causes for every client. All are regular expressions. */
+    private record Disturbance(String metric, String codes, String methods) {
+        boolean explains(String code, String method) {
+            return code.matches(codes) && method.matches(methods);
+        }
+    }
+
+    private static final String TIMEOUT = "Unavailable|DeadlineExceeded";
+
+    /** A slow machine can cause an election or a timeout in any test. */
+    private static final List<Disturbance> DISTURBANCES = List.of(
+            new Disturbance("etcd_server_(has_leader 0|leader_changes_seen_total (?![01]$).*)", TIMEOUT + "|Unknown", ".*"),
+            new Disturbance("etcd_server_proposals_failed_total [1-9].*", TIMEOUT, "(?!Watch|LeaseKeepAlive).*"),
+            new Disturbance("etcd_server_(read_indexes_failed|slow_read_indexes)_total [1-9].*", TIMEOUT, "Range|Txn|MemberList|Authenticate"));
 
     private FailedCalls() {}
 
-    /** Does nothing if a member is down or the cluster was disturbed. The endpoints must not use TLS. */
+    /** Does nothing if a member is down. The endpoints must not use TLS. */
     public static void assertNone(List<Endpoint> members) {
         List<String> metrics = new ArrayList<>();
         try {
             for (Endpoint member : members) {
                 metrics.addAll(read(member));
             }
+        } catch (SocketTimeoutException e) {
+            throw new AssertionError("a running member did not send its metrics", e);
         } catch (IOException _) {
             return;
         }
-        if (metrics.stream().noneMatch(DISTURBED.asMatchPredicate())) {
-            assertThat(metrics.stream().filter(FailedCalls::isUnexpected))
-                    .as("calls that a healthy etcd has counted as failed")
-                    .isEmpty();
-        }
+        assertThat(unexpected(metrics)).as("calls that etcd has counted as failed").isEmpty();
     }
 
-    private static boolean isUnexpected(String metric) {
+    /** Returns the counters of failed calls that neither a test nor a disturbance explains. */
+    static List<String> unexpected(List<String> metrics) {
+        List<Disturbance> seen = DISTURBANCES.stream()
+                .filter(each -> metrics.stream().anyMatch(Pattern.compile(each.metric()).asMatchPredicate()))
+                .toList();
+        return metrics.stream().filter(metric -> isUnexpected(metric, seen)).toList();
+    }
+
+    private static boolean isUnexpected(String metric, List<Disturbance> seen) {
         Matcher failed = FAILED.matcher(metric);
         if (!failed.matches()) {
             return false;
         }
         String method = failed.group(2);
+        if (seen.stream().anyMatch(each -> each.explains(failed.group(1), method))) {
+            return false;
+        }
         // Tests have these operations rejected or cancelled on purpose, which counts with etcdctl too.
         if (method.matches("Member(Add|Remove|Promote|Update)|MoveLeader|Snapshot")) {
             return false;

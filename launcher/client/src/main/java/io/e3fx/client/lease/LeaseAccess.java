@@ -57,6 +57,9 @@ public interface LeaseAccess {
     /** Renews a lease and returns its full TTL; zero if the lease does not exist. */
     Duration renew(long id) throws EtcdException, InterruptedException;
 
+    /** Renews a lease until it has expired or was revoked. Retries while the cluster is unreachable. */
+    void keepAlive(long id) throws EtcdException, InterruptedException;
+
     /** Revokes a lease and deletes its keys. Does nothing if the lease no longer exists. */
     void revoke(long id) throws EtcdException, InterruptedException;
 }

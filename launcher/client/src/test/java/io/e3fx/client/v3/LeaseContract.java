@@ -64,6 +64,7 @@ interface LeaseContract extends ContractPart {
             assertThat(leases.ids()).containsExactly(id);
             assertRejected(() -> leases.grant(Duration.ofSeconds(60)), Reason.READ_ONLY);
             assertRejected(() -> leases.renew(id), Reason.READ_ONLY);
+            assertRejected(() -> leases.keepAlive(id), Reason.READ_ONLY);
             assertRejected(() -> leases.revoke(id), Reason.READ_ONLY);
             assertThat(leases.read(id)).isPresent();
         }

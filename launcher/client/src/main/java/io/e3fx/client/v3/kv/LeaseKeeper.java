@@ -33,15 +33,37 @@ public final class LeaseKeeper {
         }
     }
 
+    private enum Mode {
+        /** As in etcd's client: any failure is retried, but only for a TTL. A renewal fails over as a read does. */
+        WITHIN_TTL,
+        /** An outage of any length is waited for. A renewal is a write, so the connection's safeguards apply. */
+        UNTIL_GONE
+    }
+
     private final V3Calls calls;
     private final Scheduler clock;
     private final long id;
+    private final Mode mode;
     private volatile Optional<Renewal> last = Optional.empty();
 
     public LeaseKeeper(V3Calls calls, long id) {
+        this(calls, id, Mode.WITHIN_TTL);
+    }
+
+    private LeaseKeeper(V3Calls calls, long id, Mode mode) {
+        this.mode = mode;
         this.calls = calls;
         this.clock = calls.scheduler();
         this.id = id;
+    }
+
+    /** Renews a lease until the cluster reports it gone. It can outlast a long outage, because a new leader restarts all TTLs. */
+    static void keepUntilGone(V3Calls calls, long id) throws EtcdException, InterruptedException {
+        LeaseKeeper keeper = new LeaseKeeper(calls, id, Mode.UNTIL_GONE);
+        long ttlSeconds;
+        do {
+            ttlSeconds = keeper.next().getTTL();
+        } while (ttlSeconds > 0);
     }
 
     /**
@@ -101,8 +123,8 @@ public final class LeaseKeeper {
         private Retries.Call<Renewal> send() {
             long sentNanos = clock.nanoTime();
             try {
-                // A repeated renewal is harmless, so the request may fail over.
-                Renewal renewal = new Renewal(V3LeaseAccess.renew(calls, V3Method.KEEP_ALIVE.asRead(), id), sentNanos);
+                var method = mode == Mode.WITHIN_TTL ? V3Method.KEEP_ALIVE.asRead() : V3Method.KEEP_ALIVE;
+                Renewal renewal = new Renewal(V3LeaseAccess.renew(calls, method, id), sentNanos);
                 return () -> renewal;
             } catch (EtcdException | InterruptedException | RuntimeException failure) {
                 return () -> {
@@ -112,7 +134,12 @@ public final class LeaseKeeper {
         }
 
         boolean recover(EtcdException failure, Duration pause) throws InterruptedException {
-            if (!remaining().isPositive()) {
+            // A repeated renewal is harmless, so an unknown outcome needs no read.
+            boolean retries = switch (mode) {
+                case WITHIN_TTL -> remaining().isPositive();
+                case UNTIL_GONE -> Reconnector.isRecoverable(failure) || failure.is(EtcdException.Reason.OUTCOME_UNKNOWN);
+            };
+            if (!retries) {
                 return false;
             }
             if (failure instanceof RejectedException rejected) {

@@ -148,6 +148,11 @@ public final class V3LeaseAccess implements LeaseAccess {
     }
 
     @Override
+    public void keepAlive(long id) throws EtcdException, InterruptedException {
+        LeaseKeeper.keepUntilGone(calls, id);
+    }
+
+    @Override
     public Duration renew(long id) throws EtcdException, InterruptedException {
         return Duration.ofSeconds(renew(calls, V3Method.KEEP_ALIVE, id).getTTL());
     }

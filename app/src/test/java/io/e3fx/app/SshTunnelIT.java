@@ -368,7 +368,8 @@ class SshTunnelIT {
                 key.toString(),
                 "",
                 TlsFiles.Check.ON,
-                location);
+                location,
+                "");
         return new ConnectForm(secure.url(), "", "", files, "", "", Set.of(), '/', "locked", "", "");
     }
 

@@ -52,6 +52,7 @@ final class ConnectFields extends VBox {
     private final PathField certificate;
     private final PathField key;
     private final PasswordField keyPassword = new PasswordField();
+    private final TextField serverName = new TextField();
     private final CheckBox skipTlsVerify = new CheckBox();
     private final TextField ssh = new TextField();
     private final TextField command = new TextField();
@@ -113,7 +114,10 @@ final class ConnectFields extends VBox {
                 RequestDialog.field(ui.text("ca"), ca),
                 RequestDialog.field(ui.text("certificate"), certificate),
                 RequestDialog.field(ui.text("key"), key),
-                row(ui.field("key.password", keyPassword), ui.field("metrics", metrics)),
+                row(
+                        ui.field("key.password", keyPassword),
+                        ui.field("server.name", serverName),
+                        ui.field("metrics", metrics)),
                 ui.named("unchecked", skipTlsVerify),
                 ui.field("command", command),
                 ui.field("mapping", mapping),
@@ -232,6 +236,8 @@ final class ConnectFields extends VBox {
                 certificate.textField(),
                 ConnectionOption.KEY,
                 key.textField(),
+                ConnectionOption.SERVER_NAME,
+                serverName,
                 ConnectionOption.USER,
                 user,
                 ConnectionOption.PASSWORD,
@@ -272,6 +278,7 @@ final class ConnectFields extends VBox {
         key.textField().setText(form.files().key());
         keyPassword.setText(form.files().password());
         skipTlsVerify.setSelected(form.files().check() == TlsFiles.Check.OFF);
+        serverName.setText(form.files().serverName());
         mapping.setText(form.mapping());
         start.setText(form.start());
         separator.setValue(form.separator());
@@ -298,7 +305,8 @@ final class ConnectFields extends VBox {
                                 key.textField().getText(),
                                 keyPassword.getText(),
                                 skipTlsVerify.isSelected() ? TlsFiles.Check.OFF : TlsFiles.Check.ON,
-                                location.getValue()),
+                                location.getValue(),
+                                serverName.getText()),
                         mapping.getText(),
                         start.getText(),
                         cautions.entrySet().stream()

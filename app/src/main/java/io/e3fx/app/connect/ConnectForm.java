@@ -56,7 +56,14 @@ public record ConnectForm(
         command = command.strip();
         metrics = metrics.strip();
         if (ssh.isEmpty()) {
-            files = new Files(files.ca(), files.certificate(), files.key(), files.password(), files.check());
+            files = new Files(
+                    files.ca(),
+                    files.certificate(),
+                    files.key(),
+                    files.password(),
+                    files.check(),
+                    Location.LOCAL,
+                    files.serverName());
         }
     }
 
@@ -81,12 +88,23 @@ public record ConnectForm(
      * @param key a PEM file with the client's private key
      * @param password the password of the private key
      * @param check whether the server's certificate is verified
+     * @param serverName the name that the server's certificate must have, instead of the URL's host
      */
     public record Files(
-            String ca, String certificate, String key, String password, TlsFiles.Check check, Location location) {
+            String ca,
+            String certificate,
+            String key,
+            String password,
+            TlsFiles.Check check,
+            Location location,
+            String serverName) {
+
+        public Files {
+            serverName = serverName.strip();
+        }
 
         public Files(String ca, String certificate, String key, String password, TlsFiles.Check check) {
-            this(ca, certificate, key, password, check, Location.LOCAL);
+            this(ca, certificate, key, password, check, Location.LOCAL, "");
         }
 
         public static Files none() {
@@ -95,7 +113,13 @@ public record ConnectForm(
 
         static Files of(TlsFiles files, Location location) {
             return new Files(
-                    text(files.trustedCa()), text(files.certificate()), text(files.key()), "", files.check(), location);
+                    text(files.trustedCa()),
+                    text(files.certificate()),
+                    text(files.key()),
+                    "",
+                    files.check(),
+                    location,
+                    files.serverName().orElse(""));
         }
 
         private static String text(Optional<Path> file) {
@@ -160,7 +184,14 @@ public record ConnectForm(
                 addresses,
                 user,
                 userPassword,
-                new Files(files.ca(), files.certificate(), files.key(), keyPassword, files.check(), files.location()),
+                new Files(
+                        files.ca(),
+                        files.certificate(),
+                        files.key(),
+                        keyPassword,
+                        files.check(),
+                        files.location(),
+                        files.serverName()),
                 mapping,
                 start,
                 cautions,
@@ -286,7 +317,13 @@ public record ConnectForm(
     }
 
     private TlsFiles tlsFiles(TlsFiles.Source source) {
-        return new TlsFiles(path(files.ca()), path(files.certificate()), path(files.key()), files.check(), source);
+        return new TlsFiles(
+                path(files.ca()),
+                path(files.certificate()),
+                path(files.key()),
+                files.check(),
+                Optional.of(files.serverName()).filter(name -> !name.isEmpty()),
+                source);
     }
 
     private String tunnelSuffix() throws InvalidFieldException {

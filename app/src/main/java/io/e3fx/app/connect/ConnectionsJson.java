@@ -38,6 +38,7 @@ public final class ConnectionsJson {
             "ca",
             "certificate",
             "key",
+            "serverName",
             "mapping",
             "start",
             "ssh",
@@ -156,6 +157,7 @@ public final class ConnectionsJson {
                 .with("ca", nonEmpty(form.files().ca()))
                 .with("certificate", nonEmpty(form.files().certificate()))
                 .with("key", nonEmpty(form.files().key()))
+                .with("serverName", nonEmpty(form.files().serverName()))
                 .with("check", form.files().check())
                 .with("mapping", nonEmpty(form.mapping()))
                 .with("start", nonEmpty(form.start()))
@@ -207,7 +209,8 @@ public final class ConnectionsJson {
                                 "",
                                 value(TlsFiles.Check.values(), json.text("check"))
                                         .orElse(TlsFiles.Check.ON),
-                                location),
+                                location,
+                                json.text("serverName")),
                         json.text("mapping"),
                         json.text("start"),
                         cautions,

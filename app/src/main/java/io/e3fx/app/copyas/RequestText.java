@@ -83,7 +83,11 @@ public record RequestText(
     private String curlCommand(RawRequest plain) {
         RawRequest request = Secrets.masked(plain);
         List<String> words = new ArrayList<>(List.of("curl", "-L"));
-        words.add(url(request));
+        String origin = serverName()
+                .map(name ->
+                        "https://" + (name.matches("[^\\[]*:.*") ? "[" + name + "]" : name) + ":" + endpoint.port())
+                .orElse(endpoint.toString());
+        words.add(origin + request.target());
         switch (request.method()) {
             case "GET" -> {}
             case "HEAD" -> words.add("-I");
@@ -97,13 +101,16 @@ public record RequestText(
             }
         });
         List<String> files = with(tlsFiles("--cacert", "--cert", "--key"), ifUnverified("-k"));
+        if (serverName().isPresent()) {
+            files = with(files, List.of("--connect-to", "::" + endpoint.host() + ":" + endpoint.port()));
+        }
         if (isV3(request)) {
             words.addAll(files);
             return steps(request)
                     .gateway(
                             line(words),
                             line(with(List.of("curl", "-sL", "-d", "@-"), files)),
-                            endpoint + "/v3",
+                            origin + "/v3",
                             "-H \"Authorization: ");
         }
         user.ifPresent(name -> words.addAll(List.of("-u", name)));
@@ -166,6 +173,11 @@ public record RequestText(
             user.ifPresent(name -> words.addAll(List.of("--user", name)));
             words.addAll(tlsFiles("--cacert", "--cert", "--key"));
             words.addAll(ifUnverified("--insecure-skip-tls-verify"));
+            serverName().ifPresent(name -> {
+                // etcd's own etcdctl has no such option.
+                words.addFirst("e3fx");
+                words.addAll(List.of("--tls-server-name", name));
+            });
             return EtcdctlV3Command.of(request)
                     .map(command -> steps(request).etcdctl("ETCDCTL_API=3 " + line(words), command));
         }
@@ -209,6 +221,10 @@ public record RequestText(
             addFile(words, key, files.key());
         });
         return words;
+    }
+
+    private Optional<String> serverName() {
+        return endpoint.isSecure() ? tls.flatMap(TlsFiles::serverName) : Optional.empty();
     }
 
     private List<String> ifUnverified(String option) {

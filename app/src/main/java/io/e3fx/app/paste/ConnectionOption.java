@@ -13,6 +13,7 @@ public enum ConnectionOption {
     USER("user|username|u"),
     PASSWORD("password"),
     SKIP_VERIFY("insecure-skip-tls-verify"),
+    SERVER_NAME("tls-server-name"),
     API("api"),
     DISCOVERY("discovery-srv|d|D");
 

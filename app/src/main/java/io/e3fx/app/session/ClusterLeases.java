@@ -1,6 +1,5 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.connection.Polling;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;

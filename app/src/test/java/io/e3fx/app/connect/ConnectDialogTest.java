@@ -301,7 +301,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
             robot.lookup("#connection-save").queryButton().fire();
         });
 
-        var files = new ConnectForm.Files("/ca", "", "", "", TlsFiles.Check.ON, ConnectForm.Location.SSH);
+        var files = new ConnectForm.Files("/ca", "", "", "", TlsFiles.Check.ON, ConnectForm.Location.SSH, "");
         assertThat(saved.getFirst().form())
                 .isEqualTo(new ConnectForm(
                         "https://127.0.0.1:1", "me", "pw", files, "", "", Set.of(), '/', "node", "", ""));

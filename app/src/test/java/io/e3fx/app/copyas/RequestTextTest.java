@@ -140,6 +140,21 @@ class RequestTextTest {
     }
 
     @Test
+    void curlVerifiesTheServerName() {
+        var files = new TlsFiles(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                TlsFiles.Check.ON,
+                Optional.of("etcd.svc"),
+                TlsFiles.Source.LOCAL);
+        var named = new RequestText(Endpoint.parse("https://127.0.0.1:12379"), Optional.empty(), Optional.of(files));
+
+        assertThat(named.curl(RawRequest.of("GET", "/version")))
+                .contains("https://etcd.svc:12379/version", "--connect-to", "::127.0.0.1:12379");
+    }
+
+    @Test
     void includesUserAndTlsFilesButNoPassword() {
         RequestText secured = new RequestText(
                         Endpoint.parse("https://h:2379"),

@@ -1,10 +1,6 @@
 package io.e3fx.app.session;
 
-import io.e3fx.testkit.SentRequest;
-import io.e3fx.testkit.TestMember;
-import java.util.concurrent.Future;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
@@ -13,13 +9,14 @@ import io.e3fx.testkit.EtcdRelease;
 import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.TestMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,12 +1,12 @@
 package io.e3fx.testkit;
 
-import java.net.SocketTimeoutException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;
+import java.net.SocketTimeoutException;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -33,9 +33,13 @@ public final class FailedCalls {
 
     /** A slow machine can cause an election or a timeout in any test. */
     private static final List<Disturbance> DISTURBANCES = List.of(
-            new Disturbance("etcd_server_(has_leader 0|leader_changes_seen_total (?![01]$).*)", TIMEOUT + "|Unknown", ".*"),
+            new Disturbance(
+                    "etcd_server_(has_leader 0|leader_changes_seen_total (?![01]$).*)", TIMEOUT + "|Unknown", ".*"),
             new Disturbance("etcd_server_proposals_failed_total [1-9].*", TIMEOUT, "(?!Watch|LeaseKeepAlive).*"),
-            new Disturbance("etcd_server_(read_indexes_failed|slow_read_indexes)_total [1-9].*", TIMEOUT, "Range|Txn|MemberList|Authenticate"));
+            new Disturbance(
+                    "etcd_server_(read_indexes_failed|slow_read_indexes)_total [1-9].*",
+                    TIMEOUT,
+                    "Range|Txn|MemberList|Authenticate"));
 
     private FailedCalls() {}
 
@@ -51,13 +55,16 @@ public final class FailedCalls {
         } catch (IOException _) {
             return;
         }
-        assertThat(unexpected(metrics)).as("calls that etcd has counted as failed").isEmpty();
+        assertThat(unexpected(metrics))
+                .as("calls that etcd has counted as failed")
+                .isEmpty();
     }
 
     /** Returns the counters of failed calls that neither a test nor a disturbance explains. */
     static List<String> unexpected(List<String> metrics) {
         List<Disturbance> seen = DISTURBANCES.stream()
-                .filter(each -> metrics.stream().anyMatch(Pattern.compile(each.metric()).asMatchPredicate()))
+                .filter(each ->
+                        metrics.stream().anyMatch(Pattern.compile(each.metric()).asMatchPredicate()))
                 .toList();
         return metrics.stream().filter(metric -> isUnexpected(metric, seen)).toList();
     }

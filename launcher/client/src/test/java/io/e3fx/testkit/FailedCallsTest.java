@@ -23,6 +23,7 @@ class FailedCallsTest {
     void disturbanceExcusesOnlyTheFailuresThatItCauses(String metric, String code, String method, int reported) {
         String failed = "grpc_server_handled_total{grpc_code=\"%s\",grpc_method=\"%s\"} 1".formatted(code, method);
 
-        assertThat(FailedCalls.unexpected(List.of("etcd_server_" + metric, failed))).hasSize(reported);
+        assertThat(FailedCalls.unexpected(List.of("etcd_server_" + metric, failed)))
+                .hasSize(reported);
     }
 }

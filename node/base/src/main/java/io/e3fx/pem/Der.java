@@ -7,11 +7,11 @@ import java.nio.ByteBuffer;
 
 /** DER encoding, and conversion of PKCS #1 and SEC 1 keys to PKCS #8, the only form that Java reads. */
 final class Der {
-    private static final int INTEGER = 0x02;
+    static final int INTEGER = 0x02;
     private static final int BITS = 0x03;
-    private static final int OCTETS = 0x04;
-    private static final int OBJECT_ID = 0x06;
-    private static final int SEQUENCE = 0x30;
+    static final int OCTETS = 0x04;
+    static final int OBJECT_ID = 0x06;
+    static final int SEQUENCE = 0x30;
     private static final int CURVE = 0xa0;
     private static final int PUBLIC_KEY = 0xa1;
 
@@ -97,7 +97,7 @@ final class Der {
     }
 
     /** Returns the content of the next element. */
-    private static byte[] read(ByteBuffer in, int tag) {
+    static byte[] read(ByteBuffer in, int tag) {
         int found = in.get() & 0xff;
         int first = in.get() & 0xff;
         if (found != tag || first > 0x83) {

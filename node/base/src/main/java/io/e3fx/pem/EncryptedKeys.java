@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKey;
@@ -22,12 +23,12 @@ final class EncryptedKeys {
 
     /** Decrypts an encrypted PKCS #8 key and returns it as plain PKCS #8. */
     static byte[] pkcs8(byte[] der, String password) throws IOException, GeneralSecurityException {
+        Optional<byte[]> plain = Pbes2.decrypt(der, password);
+        if (plain.isPresent()) {
+            return plain.get();
+        }
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(der);
-        // Find the cipher name. For older schemes it is the algorithm name ("PBEWith..."); for PBES2 it is in the
-        // algorithm parameters.
-        String name = info.getAlgName().startsWith("PBEWith")
-                ? info.getAlgName()
-                : info.getAlgParameters().toString();
+        String name = info.getAlgName();
         SecretKey key = SecretKeyFactory.getInstance(name).generateSecret(new PBEKeySpec(password.toCharArray()));
         Cipher cipher = Cipher.getInstance(name);
         cipher.init(Cipher.DECRYPT_MODE, key, info.getAlgParameters());

@@ -119,7 +119,7 @@ public final class Pem {
             Block block = key.get();
             boolean isEncrypted = block.cipher().isPresent() || block.label().startsWith("ENCRYPTED ");
             if (isEncrypted && password.isEmpty()) {
-                throw invalid(path, "tls: the private key is encrypted; " + remedy);
+                throw new PasswordRequiredException("tls: the private key is encrypted; " + remedy + " (" + path + ")");
             }
             return key(path, block.label(), isEncrypted ? decrypted(path, block, password) : content(path, block));
         }

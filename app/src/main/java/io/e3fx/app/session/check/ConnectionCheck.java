@@ -30,6 +30,7 @@ import io.e3fx.os.SystemError;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Checks a connection step by step, and reports which step fails and why. Blocks, so it must not run on the FX thread;
@@ -70,6 +72,9 @@ public final class ConnectionCheck {
 
     /** The address that is being checked. */
     private Endpoint endpoint;
+
+    /** How long the TCP step took. Each later step may wait as long for a name's silent addresses. */
+    private Duration connectTime = Duration.ZERO;
 
     /**
      * Creates a check that tries the addresses in turn until etcd responds.
@@ -159,20 +164,26 @@ public final class ConnectionCheck {
         begin();
         String host = TlsHandshake.host(endpoint);
         try {
-            InetAddress address = InetAddress.getByName(host);
-            passed(CheckStep.DNS, address.getHostAddress());
-            return Optional.of(address.getHostAddress());
+            List<String> addresses = Stream.of(InetAddress.getAllByName(host))
+                    .map(InetAddress::getHostAddress)
+                    .toList();
+            passed(CheckStep.DNS, String.join(", ", addresses));
+            return Optional.of(addresses.getFirst());
         } catch (UnknownHostException _) {
             failed(CheckStep.DNS, new ConnectionFinding.UnknownHost(host));
             return Optional.empty();
         }
     }
 
-    private boolean connect(String address) throws InterruptedException {
+    private boolean connect(String firstAddress) throws InterruptedException {
         begin();
-        String authority = address + ":" + endpoint.port();
-        try (var _ = probe.handshake().connect(endpoint)) {
-            return passed(CheckStep.TCP, authority);
+        String authority = firstAddress + ":" + endpoint.port();
+        try (Socket socket = probe.handshake().connect(endpoint)) {
+            connectTime = elapsed();
+            boolean isDirect = probe.handshake().dialer().isEmpty();
+            return passed(
+                    CheckStep.TCP,
+                    isDirect ? socket.getInetAddress().getHostAddress() + ":" + endpoint.port() : authority);
         } catch (IOException failure) {
             return failed(CheckStep.TCP, connectFinding(authority, failure));
         }
@@ -330,7 +341,7 @@ public final class ConnectionCheck {
     }
 
     private ClientLimits limits() {
-        return ClientLimits.defaults().withTimeouts(STEP_LIMIT, STEP_LIMIT);
+        return ClientLimits.defaults().withTimeouts(STEP_LIMIT, STEP_LIMIT.plusSeconds(connectTime.toSeconds()));
     }
 
     /**

@@ -76,7 +76,7 @@ public record ConnectionSettings(
          */
         public static Tls read(TlsFiles files, String password) throws IOException {
             TlsContext context = files.context(password);
-            return new Tls(files, context, files.commonName(password), context.clientChain());
+            return new Tls(files, context, context.commonName(), context.clientChain());
         }
     }
 

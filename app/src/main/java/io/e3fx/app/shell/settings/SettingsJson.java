@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Converts settings to and from JSON. Missing fields get their defaults, and unknown fields are ignored. Pure. */
 final class SettingsJson {
 
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
 
     private SettingsJson() {}
 
@@ -83,16 +83,24 @@ final class SettingsJson {
     }
 
     /**
-     * Returns the format version to write: 3 if a connection uses a field that format 3 added, and otherwise 2. Writing
-     * 3 protects those fields, because older releases never overwrite a file in a newer format.
+     * Returns the oldest format that has all the fields in use. That protects those fields, because older releases
+     * never overwrite a file in a newer format.
      */
     private static int version(KnownClusters clusters) {
-        boolean hasNewFields = Stream.concat(clusters.connections().stream(), clusters.open().stream())
-                .map(Connection::form)
-                .anyMatch(form -> !form.command().isEmpty()
-                        || !form.metrics().isEmpty()
-                        || form.files().location() != ConnectForm.Location.LOCAL);
-        return hasNewFields ? VERSION : 2;
+        return Stream.concat(clusters.connections().stream(), clusters.open().stream())
+                .mapToInt(connection -> version(connection.form()))
+                .max()
+                .orElse(2);
+    }
+
+    private static int version(ConnectForm form) {
+        if (!form.files().serverName().isEmpty()) {
+            return 4;
+        }
+        boolean needsFormat3 = !form.command().isEmpty()
+                || !form.metrics().isEmpty()
+                || form.files().location() != ConnectForm.Location.LOCAL;
+        return needsFormat3 ? 3 : 2;
     }
 
     private static List<JsonObject> json(List<Connection> connections) {

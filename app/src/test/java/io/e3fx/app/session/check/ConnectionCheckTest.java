@@ -164,6 +164,28 @@ class ConnectionCheckTest {
     }
 
     @Test
+    void acceptsCertificateForTheServerName() throws Exception {
+        KeyStore keys = keyStore("dns:etcd.example.org", -1, 10);
+        start(secure(keys, false));
+        serve(Map.of());
+        Optional<Path> ca = trusting(keys).tls().orElseThrow().files().trustedCa();
+        var files = new TlsFiles(
+                ca,
+                Optional.empty(),
+                Optional.empty(),
+                TlsFiles.Check.ON,
+                Optional.of("etcd.example.org"),
+                TlsFiles.Source.LOCAL);
+        var named = new ConnectionSettings(
+                List.of(endpoint("https")),
+                Optional.empty(),
+                Optional.of(ConnectionSettings.Tls.read(files, "")),
+                AddressMap.NONE);
+
+        assertThat(check(named).failure()).isEmpty();
+    }
+
+    @Test
     void reportsExpiredCertificateWithDate() throws Exception {
         KeyStore keys = keyStore("ip:127.0.0.1", -20, 10);
         start(secure(keys, false));

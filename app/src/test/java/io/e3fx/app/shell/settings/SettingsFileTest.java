@@ -83,7 +83,7 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"format-1/all-fields", "format-2", "release-1.1.0"})
+    @ValueSource(strings = {"format-1/all-fields", "format-2", "release-1.1.0", "release-1.2.0"})
     void loadsRecordedSettingsAndConnectionsWithoutLosingFields(String recording, @TempDir Path recorded)
             throws Exception {
         RecordedFiles.copy(recording, recorded);
@@ -102,6 +102,22 @@ class SettingsFileTest {
         assertThat(ConnectionsJson.parse(Files.readString(recorded.resolve("connections.json"))))
                 .hasSize(3)
                 .isEqualTo(settings.clusters().connections());
+    }
+
+    @Test
+    void serverNameMigratesRecordedSettingsToFormat4(@TempDir Path recorded) throws Exception {
+        RecordedFiles.copy("release-1.2.0", recorded);
+        Path json = recorded.resolve("settings.json");
+        String named = Files.readString(json).replace("\"check\":", "\"serverName\":\"etcd.svc\",\"check\":");
+        Settings settings = SettingsJson.parse(named);
+
+        new SettingsFile(recorded).save(settings);
+
+        assertThat(JsonObject.parse(Files.readString(json)).fields())
+                .containsAllEntriesOf(JsonObject.parse(named.replace("\"version\":3", "\"version\":4"))
+                        .fields());
+        List<Connection> connections = settings.clusters().connections();
+        assertThat(ConnectionsJson.parse(ConnectionsJson.render(connections))).isEqualTo(connections);
     }
 
     @Test
@@ -166,7 +182,7 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"version\":4}", "{\"version\":4,\"appearance\":\"SEPIA\"}"})
+    @ValueSource(strings = {"{\"version\":5}", "{\"version\":5,\"appearance\":\"SEPIA\"}"})
     void settingsOfANewerFormatAreNeverOverwrittenOrRenamed(String text) throws IOException {
         SettingsFile file = new SettingsFile(folder);
         file.save(Settings.defaults());
@@ -181,7 +197,7 @@ class SettingsFileTest {
 
     @Test
     void readsProductionAddressesEvenIfFileFormatIsNewer() throws IOException {
-        Files.writeString(folder.resolve("settings.json"), "{\"version\":4,\"production\":[\"a\"]}");
+        Files.writeString(folder.resolve("settings.json"), "{\"version\":5,\"production\":[\"a\"]}");
         assertThat(new SettingsFile(folder)
                         .load()
                         .settings()
@@ -192,8 +208,15 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"connections,user,2", "connections,command,3", "connections,tlsFiles,3", "open,metrics,3"})
-    void writesFormat3OnlyIfFormat2WouldLoseAField(String list, String field, int version) throws IOException {
+    @CsvSource({
+        "connections,user,2",
+        "connections,command,3",
+        "connections,tlsFiles,3",
+        "open,metrics,3",
+        "connections,serverName,4",
+        "open,serverName,4"
+    })
+    void writesOldestFormatThatLosesNoField(String list, String field, int version) throws IOException {
         Settings settings = SettingsJson.parse("{'version':2,'%s':[{'addresses':'a:1','ssh':'h','%s':'sudo'}]}"
                 .formatted(list, field)
                 .replace('\'', '"'));

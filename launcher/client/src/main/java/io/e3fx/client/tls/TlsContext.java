@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLContextSpi;
@@ -27,20 +29,47 @@ public final class TlsContext extends SSLContext {
     private final KeyManager[] keys;
     private final X509ExtendedTrustManager verifier;
     private final List<X509Certificate> own;
+    private final Optional<String> serverName;
 
     /** {@code own} is the client certificate followed by its chain, or empty. */
-    TlsContext(KeyManager[] keys, X509ExtendedTrustManager verifier, List<X509Certificate> own)
+    TlsContext(
+            KeyManager[] keys,
+            X509ExtendedTrustManager verifier,
+            List<X509Certificate> own,
+            Optional<String> serverName)
             throws GeneralSecurityException {
         SSLContext context = create(keys, new ServerTrust(verifier, _ -> {}));
-        super(new Delegate(context), context.getProvider(), context.getProtocol());
+        super(new Delegate(context, serverName), context.getProvider(), context.getProtocol());
         this.keys = keys;
         this.verifier = verifier;
         this.own = own;
+        this.serverName = serverName;
     }
 
     /** Returns the context of the options, if it was read from {@link TlsFiles}. */
     public static Optional<TlsContext> of(ClientOptions options) {
         return options.tls().filter(TlsContext.class::isInstance).map(TlsContext.class::cast);
+    }
+
+    /** Returns the name that replaces a server's host in the handshake. Engines use it; a socket must be created with it. */
+    Optional<String> serverName() {
+        return serverName;
+    }
+
+    /** Returns the common name of the client certificate; empty if there is none. */
+    public Optional<String> commonName() {
+        if (own.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return new LdapName(own.getFirst().getSubjectX500Principal().getName())
+                    .getRdns().stream()
+                            .filter(part -> part.getType().equalsIgnoreCase("CN"))
+                            .map(part -> part.getValue().toString())
+                            .reduce((_, last) -> last);
+        } catch (InvalidNameException e) {
+            throw new IllegalStateException("the JDK has formatted an invalid name", e);
+        }
     }
 
     /** Returns the client certificate with its CAs; empty if none is configured. */
@@ -75,8 +104,10 @@ public final class TlsContext extends SSLContext {
 
     private static final class Delegate extends SSLContextSpi {
         private final SSLContext context;
+        private final Optional<String> serverName;
 
-        Delegate(SSLContext context) {
+        Delegate(SSLContext context, Optional<String> serverName) {
+            this.serverName = serverName;
             this.context = context;
         }
 
@@ -112,7 +143,8 @@ public final class TlsContext extends SSLContext {
 
         @Override
         protected SSLEngine engineCreateSSLEngine(String host, int port) {
-            return context.createSSLEngine(host, port);
+            // Setting only SNI would not do: the JDK then also accepts a certificate for the host.
+            return context.createSSLEngine(serverName.orElse(host), port);
         }
     }
 }

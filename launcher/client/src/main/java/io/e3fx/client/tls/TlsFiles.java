@@ -3,10 +3,12 @@ package io.e3fx.client.tls;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.os.OperatingSystem;
+import io.e3fx.pem.PasswordRequiredException;
 import io.e3fx.pem.Pem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -22,10 +24,9 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -38,9 +39,15 @@ import javax.net.ssl.X509TrustManager;
  * @param certificate the client certificate followed by its chain in PEM, or a PKCS #12 file that includes the key
  * @param key the private key in PEM; absent if it is in the certificate file
  * @param check whether the server's certificate is verified
+ * @param serverName the name that every server's certificate must have; absent for the host of its URL
  */
 public record TlsFiles(
-        Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key, Check check, Source source) {
+        Optional<Path> trustedCa,
+        Optional<Path> certificate,
+        Optional<Path> key,
+        Check check,
+        Optional<String> serverName,
+        Source source) {
 
     /** Provides the content of the files, which need not be on this machine. */
     public interface Source {
@@ -62,7 +69,7 @@ public record TlsFiles(
     private static final char[] NO_PASSWORD = new char[0];
 
     public TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key, Check check) {
-        this(trustedCa, certificate, key, check, Source.LOCAL);
+        this(trustedCa, certificate, key, check, Optional.empty(), Source.LOCAL);
     }
 
     /** Describes local files, with verification of the server's certificate enabled. */
@@ -89,15 +96,27 @@ public record TlsFiles(
      * Reads the files and creates a TLS context.
      *
      * @param password the password of the key or PKCS #12 file; empty if none
+     * @throws PasswordRequiredException if the password is empty and the key needs one
      * @throws IOException with the path in its message, if a file is missing or invalid, the password is wrong, or only
      *     one of certificate and key is given
      */
     public TlsContext context(String password) throws IOException {
         try {
             KeyStore keys = clientKeys(password);
-            return new TlsContext(keyManagers(keys), trustManager(), clientChain(keys));
+            return new TlsContext(keyManagers(keys), trustManager(), clientChain(keys), validServerName());
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot use the certificates: " + e.getMessage(), e);
+        }
+    }
+
+    private Optional<String> validServerName() throws IOException {
+        try {
+            return serverName.map(name -> name.contains(":")
+                    ? InetAddress.ofLiteral(name).getHostAddress()
+                    : new SNIHostName(name.replaceFirst("\\.$", "")).getAsciiName());
+        } catch (IllegalArgumentException e) {
+            throw new IOException(
+                    "the TLS server name must be a host name or an IP address, without a scheme, port or wildcard", e);
         }
     }
 
@@ -107,23 +126,6 @@ public record TlsFiles(
                 : Arrays.stream(keys.getCertificateChain(keys.aliases().nextElement()))
                         .map(X509Certificate.class::cast)
                         .toList();
-    }
-
-    /** Reads the common name from the client certificate's file; empty if there is none. */
-    public Optional<String> commonName(String password) throws IOException {
-        try {
-            List<X509Certificate> own = clientChain(clientKeys(password));
-            if (own.isEmpty()) {
-                return Optional.empty();
-            }
-            return new LdapName(own.getFirst().getSubjectX500Principal().getName())
-                    .getRdns().stream()
-                            .filter(part -> part.getType().equalsIgnoreCase("CN"))
-                            .map(part -> part.getValue().toString())
-                            .reduce((_, last) -> last);
-        } catch (InvalidNameException | GeneralSecurityException e) {
-            throw new IOException("cannot use the certificates: " + e.getMessage(), e);
-        }
     }
 
     private static KeyManager[] keyManagers(KeyStore keys) throws GeneralSecurityException {
@@ -188,6 +190,9 @@ public record TlsFiles(
             }
         } catch (IOException | GeneralSecurityException e) {
             boolean isPassword = e.getCause() instanceof java.security.UnrecoverableKeyException;
+            if (isPassword && password.length == 0) {
+                throw new PasswordRequiredException(file + ": a password is required");
+            }
             throw new IOException(
                     file + ": " + (isPassword ? "wrong password" : "neither PEM nor PKCS #12: " + e.getMessage()), e);
         }

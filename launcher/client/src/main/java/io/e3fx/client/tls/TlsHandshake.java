@@ -6,7 +6,7 @@ import io.e3fx.client.transport.Dialer;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.os.Sockets;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
@@ -114,19 +114,12 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Dialer> dialer
         }
     }
 
-    /** Opens a TCP connection, through the tunnel if there is one. */
+    /** Opens a TCP connection, through the tunnel if there is one, and otherwise to any address of the host. */
     public Socket connect(Endpoint endpoint) throws IOException {
         if (dialer.isPresent()) {
             return dialer.get().connect(endpoint, timeout);
         }
-        Socket socket = Sockets.direct();
-        try {
-            socket.connect(new InetSocketAddress(host(endpoint), endpoint.port()), Math.toIntExact(timeout.toMillis()));
-            return socket;
-        } catch (IOException e) {
-            socket.close();
-            throw e;
-        }
+        return Sockets.connect(List.of(InetAddress.getAllByName(host(endpoint))), endpoint.port(), timeout);
     }
 
     /** Returns the host as it appears in certificates, without IPv6 brackets. */
@@ -161,9 +154,11 @@ public record TlsHandshake(Optional<SSLContext> context, Optional<Dialer> dialer
     }
 
     /** Performs the handshake. It offers HTTP/2, because grpc-go closes the connection at once without it. */
-    private static SSLSocket secure(SSLContext used, Socket plain, Endpoint endpoint, boolean checksName)
-            throws IOException {
-        var socket = (SSLSocket) used.getSocketFactory().createSocket(plain, host(endpoint), endpoint.port(), true);
+    private SSLSocket secure(SSLContext used, Socket plain, Endpoint endpoint, boolean checksName) throws IOException {
+        Optional<String> serverName =
+                context.orElse(null) instanceof TlsContext own ? own.serverName() : Optional.empty();
+        var socket = (SSLSocket)
+                used.getSocketFactory().createSocket(plain, serverName.orElse(host(endpoint)), endpoint.port(), true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"http/1.1", HTTP2});
         if (checksName) {

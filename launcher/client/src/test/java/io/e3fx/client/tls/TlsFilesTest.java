@@ -11,6 +11,7 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.pem.PasswordRequiredException;
 import io.e3fx.pem.Pem;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -82,6 +83,9 @@ class TlsFilesTest {
         "client-rsa.pem, client-rsa-key-encrypted.pem",
         "client-rsa.pem, client-rsa-key-older.pem",
         "client-ec.pem, client-ec-key-older.pem",
+        "client-ec.pem, client-ec-key-des3.pem",
+        "client-ec.pem, client-ec-key-aes192-sha1.pem",
+        "client-ec.pem, client-ec-key-pbes1.pem",
         "client-ec.p12,",
         "client-ec-both.pem,"
     })
@@ -95,6 +99,7 @@ class TlsFilesTest {
             assertThat(client.version().value().server()).isEqualTo("3.4.23");
         }
         if (!certificate.contains("both")) {
+            assertThatThrownBy(files::context).isInstanceOf(PasswordRequiredException.class);
             Path named = resource(key == null ? certificate : key);
             assertThatThrownBy(() -> files.context("other"))
                     .isInstanceOf(IOException.class)
@@ -112,6 +117,37 @@ class TlsFilesTest {
         try (V2Client client = client(files.context(), server.getAddress().getPort())) {
             assertThat(client.version().value().server()).isEqualTo("3.4.23");
         }
+    }
+
+    @Test
+    void certificateForTheHostDoesNotSatisfyAnotherServerName() throws Exception {
+        try (V2Client client = client(named("etcd.example"))) {
+            assertThatThrownBy(client::version).hasMessageContaining("localhost, not for etcd.example");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"localhost", "localhost.", "127.0.0.1"})
+    void serverNameCanBeAnyNameOfTheCertificate(String name) throws Exception {
+        try (V2Client client = client(named(name))) {
+            assertThat(client.version().value().server()).isEqualTo("3.4.23");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"https://etcd", "etcd:2379", "*.etcd", "a b"})
+    void rejectsInvalidServerName(String name) {
+        assertThatThrownBy(named(name)::context).hasMessageContaining("must be a host name or an IP address");
+    }
+
+    private static TlsFiles named(String name) {
+        return new TlsFiles(
+                Optional.of(file("ca")),
+                Optional.of(file("client-ec-both")),
+                Optional.empty(),
+                TlsFiles.Check.ON,
+                Optional.of(name),
+                TlsFiles.Source.LOCAL);
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.members.Hosts;
+import io.e3fx.client.tls.TlsContext;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
@@ -19,11 +20,12 @@ import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -45,7 +47,9 @@ public final class ConnectionFlags {
     private final ConnectionSettings settings = new ConnectionSettings(this::value);
     private boolean readsVariables = true;
     private CommandSpec command = CommandSpec.create();
-    private @Nullable String typedPassword;
+
+    /** The passwords by their prompts, so that each is asked for once. */
+    private final Map<String, String> typedPasswords = new HashMap<>();
 
     private boolean mayPrompt = true;
 
@@ -73,6 +77,7 @@ public final class ConnectionFlags {
         add("FILE", "CA certificates in PEM format (default: $ETCDCTL_CACERT, or the system's CAs).", "--cacert");
         add("FILE", "Client certificate in PEM format (default: $ETCDCTL_CERT).", "--cert");
         add("FILE", "Private key of the client certificate in PEM format (default: $ETCDCTL_KEY).", "--key");
+        add("NAME", "Name that the members' certificates must have, instead of their hosts.", "--tls-server-name");
         add("", "Do not verify the members' certificates; for testing only.", "--insecure-skip-tls-verify");
         add("", "With =false, use TLS for addresses without a scheme.", "--insecure-transport");
         String dial = TimeSpan.format(ClientLimits.defaults().connectTimeout());
@@ -172,14 +177,16 @@ public final class ConnectionFlags {
                 named.stream().map(Endpoint::authority).collect(Collectors.joining(",", "ETCDCTL_ENDPOINTS (", ")")));
     }
 
-    private static Target target(
+    private Target target(
             String name, List<Endpoint> members, ClientLimits limits, TlsFiles files, Optional<Credentials> login)
             throws IOException {
         ClientOptions options = ClientOptions.defaults()
                 .withEnvironment(Environment.SYSTEM.forConnection())
                 .withLimits(limits);
         if (files.isNeededFor(members)) {
-            options = options.withTls(files.context()).withCertificateUser(files.commonName(""));
+            TlsContext tls = ConnectionSettings.tlsContext(
+                    files, context.environment(), prompt -> ask(prompt, ConnectionSettings.KEY_PASSWORD));
+            options = options.withTls(tls).withCertificateUser(tls.commonName());
         }
         return new Target(name, members, login.isPresent() ? options.withCredentials(login.get()) : options);
     }
@@ -197,16 +204,19 @@ public final class ConnectionFlags {
     }
 
     private Optional<Credentials> credentials() throws IOException {
-        return settings.credentials(() -> {
-            if (!mayPrompt) {
-                throw invalid("cannot prompt for a password while standard input has the data: set ETCDCTL_PASSWORD");
-            }
-            if (typedPassword == null) {
-                typedPassword = context.console()
-                        .readPassword("Password: ", context.console().err());
-            }
-            return typedPassword;
-        });
+        return settings.credentials(prompt -> ask(prompt, "ETCDCTL_PASSWORD"));
+    }
+
+    private String ask(String prompt, String variable) throws IOException {
+        if (!mayPrompt) {
+            throw invalid("cannot prompt for a password while standard input has the data: set " + variable);
+        }
+        String password = typedPasswords.get(prompt);
+        if (password == null) {
+            password = context.console().readPassword(prompt, context.console().err());
+            typedPasswords.put(prompt, password);
+        }
+        return password;
     }
 
     /** Rejects invalid timeouts, also if the command will not connect. */

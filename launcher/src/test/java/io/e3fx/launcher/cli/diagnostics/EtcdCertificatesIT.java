@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.diagnostics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cli.CommandRun;
+import io.e3fx.launcher.cli.etcdctl.v2.CtlRun;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.pem.CertificateIssuer;
@@ -17,9 +18,14 @@ import java.nio.file.StandardOpenOption;
 import java.security.KeyPair;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.crypto.Cipher;
+import javax.crypto.EncryptedPrivateKeyInfo;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -87,6 +93,44 @@ class EtcdCertificatesIT {
     }
 
     @Test
+    void commandsVerifyTheServerName() throws Exception {
+        issue(ca, "server", new Purpose.Server(List.of("etcd.example")), VALID);
+        String name = "--tls-server-name=etcd.example";
+
+        assertThat(run("etcdctl", "put", "a", "2", name)).startsWith("OK");
+        assertThat(run("du", name)).contains("(all keys)");
+        assertThat(run("du", "--tls-server-name=other.example")).contains("not for other.example");
+    }
+
+    @Test
+    void commandsTakeTheKeyPasswordFromAPromptOrAVariable() throws Exception {
+        encryptKey("client", "walnut");
+        for (String[] command : List.of(connected("du"), connected("etcdctl", "get", "a"))) {
+            CtlRun asked = CtlRun.of("walnut\n", Map.of(), command);
+            assertThat(asked.err()).contains("Private key password:");
+            assertThat(asked.status()).isZero();
+            assertThat(CtlRun.of("", Map.of("E3FX_KEY_PASSWORD", "walnut"), command)
+                            .status())
+                    .isZero();
+            assertThat(CtlRun.of("", Map.of(), command).err()).contains("a password is required");
+        }
+    }
+
+    private void encryptKey(String name, String password) throws Exception {
+        String scheme = "PBEWithSHA1AndDESede";
+        Cipher cipher = Cipher.getInstance(scheme);
+        cipher.init(
+                Cipher.ENCRYPT_MODE,
+                SecretKeyFactory.getInstance(scheme).generateSecret(new PBEKeySpec(password.toCharArray())));
+        byte[] encrypted = cipher.doFinal(Pem.privateKey(key(name)).getEncoded());
+        byte[] der = new EncryptedPrivateKeyInfo(cipher.getParameters(), encrypted).getEncoded();
+        Files.writeString(
+                key(name),
+                "-----BEGIN ENCRYPTED PRIVATE KEY-----\n%s\n-----END ENCRYPTED PRIVATE KEY-----\n"
+                        .formatted(Base64.getMimeEncoder().encodeToString(der)));
+    }
+
+    @Test
     void doctorChecksEveryCertificateInUse() throws Exception {
         issueServerThroughIntermediate(20);
         issue(ca, "ca", ca.keys(), new Purpose.Ca(), 20);
@@ -151,12 +195,14 @@ class EtcdCertificatesIT {
     }
 
     private String run(String... words) {
+        var run = CommandRun.of(folder.resolve("home"), connected(words));
+        return run.out() + run.err();
+    }
+
+    private String[] connected(String... words) {
         Stream<String> connection = Stream.of(
                 "--endpoints=" + url, "--cacert=" + crt("ca"), "--cert=" + crt("client"), "--key=" + key("client"));
-        var run = CommandRun.of(
-                folder.resolve("home"),
-                Stream.concat(Stream.of(words), connection).toArray(String[]::new));
-        return run.out() + run.err();
+        return Stream.concat(Stream.of(words), connection).toArray(String[]::new);
     }
 
     private void issueServerThroughIntermediate(int daysLeft) throws Exception {

@@ -137,7 +137,8 @@ public final class LeaseKeeper {
             // A repeated renewal is harmless, so an unknown outcome needs no read.
             boolean retries = switch (mode) {
                 case WITHIN_TTL -> remaining().isPositive();
-                case UNTIL_GONE -> Reconnector.isRecoverable(failure) || failure.is(EtcdException.Reason.OUTCOME_UNKNOWN);
+                case UNTIL_GONE ->
+                    Reconnector.isRecoverable(failure) || failure.is(EtcdException.Reason.OUTCOME_UNKNOWN);
             };
             if (!retries) {
                 return false;

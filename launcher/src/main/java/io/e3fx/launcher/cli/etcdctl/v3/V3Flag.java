@@ -16,6 +16,7 @@ enum V3Flag {
     CACERT("FILE", "", "CA certificates in PEM format for verifying the members"),
     CERT("FILE", "", "Client certificate in PEM format"),
     KEY("FILE", "", "Private key of the client certificate in PEM format"),
+    TLS_SERVER_NAME("NAME", "", "Name that the members' certificates must have, instead of their hosts"),
     INSECURE_SKIP_TLS_VERIFY("Do not verify the members' certificates; for testing only"),
     INSECURE_TRANSPORT("With =false, use TLS for addresses without a scheme"),
     USER("NAME[:PASSWORD]", "", "User to authenticate as; prompts if the password is omitted"),

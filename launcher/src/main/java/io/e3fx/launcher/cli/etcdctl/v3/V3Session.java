@@ -178,11 +178,12 @@ final class V3Session implements AutoCloseable {
         try {
             TlsFiles files = settings().tlsFiles();
             if (files.isNeededFor(members)) {
-                options = options.withTls(files.context());
+                options = options.withTls(ConnectionSettings.tlsContext(
+                        files, arguments.environment(), prompt -> console.readPassword(prompt, console.err())));
             }
             // As in etcd's client, a user with an empty password does not log in.
             Optional<Credentials> login = settings()
-                    .credentials(() -> console.readPassword("Password: "))
+                    .credentials(console::readPassword)
                     .filter(user -> !user.password().isEmpty());
             return login.isPresent() ? options.withCredentials(login.get()) : options;
         } catch (IOException e) {

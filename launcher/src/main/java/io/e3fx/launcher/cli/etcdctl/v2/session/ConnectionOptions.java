@@ -6,6 +6,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cli.etcdctl.ConnectionSettings;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.terminal.Console;
 import java.io.IOException;
@@ -146,7 +147,8 @@ public final class ConnectionOptions {
                 .withLimits(ClientLimits.defaults().withTimeouts(limit, limit));
         TlsFiles files = tlsFiles();
         if (files.isNeededFor(endpoints())) {
-            options = options.withTls(files.context());
+            options = options.withTls(ConnectionSettings.tlsContext(
+                    files, environment, prompt -> console.readPassword(prompt, console.err())));
         }
         Optional<String> user = nonBlank(username, "ETCDCTL_USERNAME");
         if (user.isPresent()) {

@@ -20,6 +20,9 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Every command has help with examples, and docs/commands.md has an example, its options and its exit statuses. */
 class CommandHelpTest {
 
+    /** Shared, because building all commands is slow. Parsing resets the options. */
+    private static final CommandLine LINE = newLine();
+
     static List<String> commands() {
         return allCommands().stream()
                 .filter(name -> !List.of("ctl", "etcdctl", "help", "version").contains(name))
@@ -34,6 +37,10 @@ class CommandHelpTest {
     }
 
     static CommandLine line() {
+        return LINE;
+    }
+
+    private static CommandLine newLine() {
         Console console = new Console(
                 InputStream.nullInputStream(),
                 new PrintStream(OutputStream.nullOutputStream()),

@@ -147,8 +147,7 @@ record RunPlanner(Texts texts, RequestSender sender, Supplier<List<Endpoint>> ad
         EmbeddedCommand command =
                 new EmbeddedCommand(pasted.values(), environment, pasted.input().value());
         return switch (command.preview()) {
-            case EmbeddedCommand.Printed(String error)
-            when error.contains("Error: ") -> new RunPlan.Rejected(shorten(error.substring(error.indexOf("Error: "))));
+            case EmbeddedCommand.Failed(String error) -> new RunPlan.Rejected(shorten(error));
             case EmbeddedCommand.Printed(String help) -> new RunPlan.Help(help);
             case EmbeddedCommand.Planned dryRun -> planned(pasted, command, dryRun, hasSecret);
         };

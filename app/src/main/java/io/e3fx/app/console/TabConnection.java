@@ -6,12 +6,11 @@ import io.e3fx.app.session.requests.RequestSender;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.v3.rpc.GatewayCall;
-import io.e3fx.client.v3.rpc.GrpcResponse;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cli.etcdctl.v3.EmbeddedCommand;
@@ -110,8 +109,7 @@ final class TabConnection implements V3Connection {
         } catch (EtcdException failure) {
             if (failure.is(EtcdException.Reason.OUTCOME_UNKNOWN)) {
                 remarks.add(text("unknown"));
-            } else if (failure instanceof RejectedException rejected
-                    && rejected.error().message().startsWith(GrpcResponse.TOO_LARGE)) {
+            } else if (failure.is(FailureCause.RESPONSE_TOO_LARGE)) {
                 remarks.add(text("narrow"));
             }
             throw failure;

@@ -2,6 +2,7 @@ package io.e3fx.client;
 
 import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
@@ -21,6 +22,7 @@ import javax.net.ssl.SSLException;
 public record Attempt(
         Endpoint endpoint,
         Kind kind,
+        FailureCause cause,
         String problem,
         OptionalInt httpStatus,
         Optional<CertificateProblem> certificate) {
@@ -42,15 +44,21 @@ public record Attempt(
         OTHER_CLUSTER
     }
 
-    public Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt httpStatus) {
-        this(endpoint, kind, problem, httpStatus, Optional.empty());
+    public Attempt(Endpoint endpoint, Kind kind, FailureCause cause, String problem, OptionalInt httpStatus) {
+        this(endpoint, kind, cause, problem, httpStatus, Optional.empty());
     }
 
     /** Classifies a failure at an endpoint. */
     public static Attempt of(Endpoint endpoint, Throwable failure) {
         OptionalInt status =
                 failure instanceof ServerFaultException fault ? OptionalInt.of(fault.status()) : OptionalInt.empty();
-        return new Attempt(endpoint, kind(failure), FailureText.of(failure), status, CertificateProblem.of(failure));
+        return new Attempt(
+                endpoint,
+                kind(failure),
+                FailureText.causeOf(failure),
+                FailureText.of(failure),
+                status,
+                CertificateProblem.of(failure));
     }
 
     private static Kind kind(Throwable failure) {

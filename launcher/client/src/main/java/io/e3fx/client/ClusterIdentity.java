@@ -1,6 +1,7 @@
 package io.e3fx.client;
 
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -27,8 +28,6 @@ public final class ClusterIdentity {
      * check. It is short enough that no other server can take over the member's port before it elapses.
      */
     static final Duration VERIFICATION_TTL = Duration.ofMillis(100);
-
-    public static final String ID_MISMATCH = "cluster ID mismatch";
 
     /** A member reported a lower index than the cluster had reported before. */
     public record Rollback(long fromIndex, long toIndex) {}
@@ -135,7 +134,9 @@ public final class ClusterIdentity {
             Endpoint member, Optional<String> reportedId, OptionalLong index, long minIndex)
             throws OtherClusterException {
         if (reportedId.isPresent() && id.isPresent() && !reportedId.equals(id)) {
-            throw new OtherClusterException(ID_MISMATCH + ": got " + reportedId.get() + ", expected " + id.get());
+            throw new OtherClusterException(
+                    FailureCause.CLUSTER_ID_MISMATCH,
+                    "cluster ID mismatch: got " + reportedId.get() + ", expected " + id.get());
         }
         if (index.isPresent() && index.getAsLong() < minIndex) {
             rollbacks.putIfAbsent(member, new Rollback(minIndex, index.getAsLong()));
@@ -145,6 +146,7 @@ public final class ClusterIdentity {
             Rollback rollback =
                     rollbacks.getOrDefault(member, rollbacks.firstEntry().getValue());
             throw new OtherClusterException(
+                    FailureCause.OTHER,
                     "the cluster was rolled back from index " + rollback.fromIndex() + " to " + rollback.toIndex());
         }
         id = id.or(() -> reportedId);

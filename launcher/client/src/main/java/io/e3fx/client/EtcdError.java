@@ -1,19 +1,19 @@
 package io.e3fx.client;
 
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.transport.FailureCause;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** An error response. Its {@code toString} is the text that etcdctl prints. Immutable. */
 public interface EtcdError {
-    /** Part of etcd's v3 error for a wrong user name or password. */
-    String AUTHENTICATION_FAILED = "authentication failed";
-
-    /** Part of the error with which a learner rejects most requests. */
-    String LEARNER = "rpc not supported for learner";
 
     static EtcdError of(Reason reason, int httpStatus, String message) {
-        return new Plain(reason, httpStatus, message, Optional.empty(), OptionalLong.empty());
+        return of(reason, FailureCause.OTHER, httpStatus, message);
+    }
+
+    static EtcdError of(Reason reason, FailureCause cause, int httpStatus, String message) {
+        return new Plain(reason, cause, httpStatus, message, Optional.empty(), OptionalLong.empty());
     }
 
     static EtcdError readOnly() {
@@ -21,6 +21,8 @@ public interface EtcdError {
     }
 
     Reason reason();
+
+    FailureCause failureCause();
 
     /** The HTTP status of the response. For gRPC, this is the status that the JSON gateway would return. */
     int httpStatus();
@@ -40,7 +42,7 @@ public interface EtcdError {
 
     /** Whether a v3 request failed because it had no user or because the login was rejected. */
     default boolean needsLogin() {
-        return message().contains(AUTHENTICATION_FAILED) || message().contains("user name is empty");
+        return failureCause() == FailureCause.WRONG_PASSWORD || failureCause() == FailureCause.NO_USER;
     }
 
     /** Whether a missing or wrong password may have caused this error. */
@@ -49,16 +51,17 @@ public interface EtcdError {
     }
 
     /** An error without a v2 error code. */
-    record Plain(Reason reason, int httpStatus, String message, Optional<String> cause, OptionalLong etcdIndex)
+    record Plain(
+            Reason reason,
+            FailureCause failureCause,
+            int httpStatus,
+            String message,
+            Optional<String> cause,
+            OptionalLong etcdIndex)
             implements EtcdError {
         @Override
         public String toString() {
             return message;
         }
-    }
-
-    /** Whether an error message means that the token has expired, or predates a change of users or roles. */
-    static boolean isOutdatedToken(String message) {
-        return message.contains("invalid auth token") || message.contains("revision of auth store is old");
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.client;
 
+import io.e3fx.client.transport.FailureCause;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,18 @@ public abstract sealed class EtcdException extends Exception
         return reason == expected;
     }
 
+    /** Whether the request has failed for this cause, at any of the endpoints that were tried. */
+    public final boolean is(FailureCause expected) {
+        return switch (this) {
+            case RejectedException rejected -> rejected.error().failureCause() == expected;
+            case UnavailableException unavailable ->
+                unavailable.attempts().stream().anyMatch(attempt -> attempt.cause() == expected);
+            case OutcomeUnknownException unknown -> unknown.attempt().cause() == expected;
+            case ClientException own -> own.failureCause() == expected;
+            case UnexpectedReplyException _ -> expected == FailureCause.OTHER;
+        };
+    }
+
     /** The technical description: endpoints and their responses. */
     public final String details() {
         return String.valueOf(getMessage());
@@ -90,7 +103,7 @@ public abstract sealed class EtcdException extends Exception
 
     /** Whether a learner has rejected the request, as it does with all but status requests and serializable reads. */
     public final boolean isFromLearner() {
-        return details().contains(EtcdError.LEARNER);
+        return is(FailureCause.LEARNER);
     }
 
     /** Whether the same request may soon succeed. */

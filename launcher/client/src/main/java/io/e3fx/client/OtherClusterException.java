@@ -1,13 +1,14 @@
 package io.e3fx.client;
 
-import java.io.IOException;
+import io.e3fx.client.transport.FailureCause;
+import io.e3fx.client.transport.TransportException;
 
 /** The response came from a cluster other than the one that the connection is pinned to. */
-public final class OtherClusterException extends IOException {
+public final class OtherClusterException extends TransportException {
 
     private static final long serialVersionUID = 1L;
 
-    OtherClusterException(String problem) {
-        super(problem);
+    OtherClusterException(FailureCause cause, String problem) {
+        super(cause, problem);
     }
 }

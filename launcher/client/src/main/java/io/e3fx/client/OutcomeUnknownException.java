@@ -21,7 +21,12 @@ public final class OutcomeUnknownException extends EtcdException {
     /** Creates an exception for a server error after which the write may or may not have been applied. */
     public OutcomeUnknownException(Endpoint endpoint, EtcdError error) {
         super(Reason.OUTCOME_UNKNOWN, endpoint + ": " + error);
-        this.attempt = new Attempt(endpoint, Attempt.Kind.FAULT, error.toString(), OptionalInt.of(error.httpStatus()));
+        this.attempt = new Attempt(
+                endpoint,
+                Attempt.Kind.FAULT,
+                error.failureCause(),
+                error.toString(),
+                OptionalInt.of(error.httpStatus()));
         this.error = Optional.of(error);
     }
 

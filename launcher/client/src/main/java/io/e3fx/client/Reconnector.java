@@ -1,5 +1,6 @@
 package io.e3fx.client;
 
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -56,7 +57,7 @@ public final class Reconnector {
         if (failure instanceof RejectedException rejected) {
             int status = rejected.error().httpStatus();
             boolean isServerFault = status >= SERVER_ERROR || status == TOO_MANY_REQUESTS;
-            return EtcdError.isOutdatedToken(rejected.error().message())
+            return rejected.is(FailureCause.OUTDATED_TOKEN)
                     || (isServerFault && rejected.is(EtcdException.Reason.REJECTED));
         }
         return failure.isTransient();

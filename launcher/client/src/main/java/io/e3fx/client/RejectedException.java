@@ -1,6 +1,7 @@
 package io.e3fx.client;
 
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -30,8 +31,13 @@ public final class RejectedException extends EtcdException {
     }
 
     public static RejectedException notFound(String name) {
-        return new RejectedException(
-                new EtcdError.Plain(Reason.NOT_FOUND, 404, "Key not found", Optional.of(name), OptionalLong.empty()));
+        return new RejectedException(new EtcdError.Plain(
+                Reason.NOT_FOUND,
+                FailureCause.KEY_NOT_FOUND,
+                404,
+                "Key not found",
+                Optional.of(name),
+                OptionalLong.empty()));
     }
 
     public EtcdError error() {

@@ -1,9 +1,10 @@
 package io.e3fx.client;
 
-import java.io.IOException;
+import io.e3fx.client.transport.FailureCause;
+import io.e3fx.client.transport.TransportException;
 
 /** A member responded with a server error: HTTP status 500 or above. */
-public final class ServerFaultException extends IOException {
+public final class ServerFaultException extends TransportException {
 
     private static final long serialVersionUID = 1L;
 
@@ -12,7 +13,7 @@ public final class ServerFaultException extends IOException {
 
     /** Creates an exception for a response that is not an etcd API error. */
     public ServerFaultException(int status, String problem) {
-        super(problem);
+        super(FailureCause.OTHER, problem);
         this.status = status;
         this.lacksQuorum = false;
     }
@@ -27,7 +28,7 @@ public final class ServerFaultException extends IOException {
      * an error code that only v2 has.
      */
     public ServerFaultException(EtcdError error, String problem) {
-        super(problem);
+        super(error.failureCause(), problem);
         this.status = error.httpStatus();
         this.lacksQuorum = error.is(EtcdException.Reason.NO_QUORUM);
     }

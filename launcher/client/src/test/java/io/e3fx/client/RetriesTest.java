@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.Scheduler;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -23,7 +24,9 @@ class RetriesTest {
     private static final Retries TASK = Retries.forTask(Scheduler.SYSTEM, () -> false);
     private static final EtcdException LOST = new OutcomeUnknownException(MEMBER, error("request timed out"));
     private static final EtcdException UNSENT = new UnavailableException(
-            List.of(new Attempt(MEMBER, Attempt.Kind.NO_QUORUM, "election", OptionalInt.empty())), new IOException());
+            List.of(new Attempt(
+                    MEMBER, Attempt.Kind.NO_QUORUM, FailureCause.NO_LEADER, "election", OptionalInt.empty())),
+            new IOException());
     private static final EtcdException REJECTED = new RejectedException(error("key exists"), MEMBER);
     private static final String APPLIED = "applied";
     private static final String FOUND = "found";

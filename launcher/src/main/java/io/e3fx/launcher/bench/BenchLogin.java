@@ -2,8 +2,8 @@ package io.e3fx.launcher.bench;
 
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -41,8 +41,7 @@ record BenchLogin(Optional<SSLContext> tls, Optional<String> token) {
                             .value()
                             .getToken()));
         } catch (EtcdException e) {
-            if (e instanceof RejectedException rejected
-                    && rejected.error().message().contains("authentication is not enabled")) {
+            if (e.is(FailureCause.AUTH_DISABLED)) {
                 return new BenchLogin(options.tls(), Optional.empty());
             }
             throw new IOException(FailureText.of(e), e);

@@ -10,6 +10,7 @@ import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -71,7 +72,7 @@ public record ConsistencyCheck(Maintenance maintenance, ObservedCluster cluster)
         try {
             return Optional.of(maintenance.hashKeys(member, revision));
         } catch (RejectedException rejected) {
-            if (rejected.details().contains("future revision")) {
+            if (rejected.is(FailureCause.FUTURE_REVISION)) {
                 return Optional.empty();
             }
             if (!rejected.is(Reason.COMPACTED)) {

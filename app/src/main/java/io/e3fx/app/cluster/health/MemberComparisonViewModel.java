@@ -12,6 +12,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.TreePath;
@@ -107,7 +108,8 @@ final class MemberComparisonViewModel {
             throw new ClientException(Reason.UNREACHABLE, member.name());
         }
         if (member.route().kind() == MemberRoute.Kind.PROXIED) {
-            throw new ClientException(Reason.UNREACHABLE, FailureText.PER_REQUEST_PROXY);
+            throw new ClientException(
+                    Reason.UNREACHABLE, FailureCause.PER_REQUEST_PROXY, FailureText.PER_REQUEST_PROXY);
         }
         return Polling.read(() -> reads.read(member.target(), wanted));
     }

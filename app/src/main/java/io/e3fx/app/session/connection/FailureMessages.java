@@ -1,6 +1,7 @@
 package io.e3fx.app.session.connection;
 
 import io.e3fx.app.session.v2.V2ErrorTexts;
+import io.e3fx.client.Attempt;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.DefectException;
 import io.e3fx.client.EtcdError;
@@ -10,22 +11,19 @@ import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.transport.CertificateProblem;
-import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.keyspace.task.Messages;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Describes a failure to the user and suggests a next step. Immutable. */
 public final class FailureMessages implements Function<EtcdException, String> {
 
     private static final int NOT_FOUND = 404;
     private static final int MISDIRECTED = 421;
-
-    private static final Pattern V3_MESSAGE = Pattern.compile("etcdserver: [a-z ]*[a-z]");
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
@@ -41,7 +39,7 @@ public final class FailureMessages implements Function<EtcdException, String> {
             case NOT_FOUND, COMPACTED, PERMISSION_DENIED, LEASE_NOT_FOUND, NO_SPACE, REJECTED, TOO_LARGE ->
                 failure instanceof RejectedException rejected ? explain(rejected.error()) : failure.details();
             case READ_ONLY -> texts.get("problem.readOnly");
-            case UNREACHABLE -> badCertificate(failure).orElseGet(() -> unreachable(failure.details()));
+            case UNREACHABLE -> badCertificate(failure).orElseGet(() -> unreachable(failure));
             case NO_QUORUM -> texts.get("problem.noQuorum");
             case OTHER_CLUSTER -> texts.get("problem.otherCluster");
             case ROLLED_BACK -> texts.get("problem.rolledBack");
@@ -88,28 +86,36 @@ public final class FailureMessages implements Function<EtcdException, String> {
     }
 
     /**
-     * Describes an unreachable cluster, with a more specific reason if {@code details} has one. A member that responds
-     * with gRPC status UNAVAILABLE also counts as unreachable, so {@code details} may contain an error message from
+     * Describes an unreachable cluster, with a more specific reason if there is one. A member that responds
+     * with gRPC status UNAVAILABLE also counts as unreachable, so an attempt may have an error message from
      * etcd.
      */
-    private String unreachable(String details) {
-        if (details.contains(FailureText.NO_HTTP2)) {
+    private String unreachable(EtcdException failure) {
+        if (failure.is(FailureCause.NO_HTTP2)) {
             return texts.get("problem.noHttp2");
         }
-        if (details.contains(FailureText.EMPTY_ISSUER)) {
+        if (failure.is(FailureCause.EMPTY_ISSUER)) {
             return texts.get("check.emptyIssuer");
         }
-        if (details.contains(FailureText.PER_REQUEST_PROXY)) {
+        if (failure.is(FailureCause.PER_REQUEST_PROXY)) {
             return texts.get("problem.perRequestProxy");
         }
-        if (details.contains(FailureText.OTHER_MEMBER)) {
+        if (failure.is(FailureCause.OTHER_MEMBER)) {
             return texts.get("problem.otherMember");
         }
-        Matcher reason = V3_MESSAGE.matcher(details);
-        String message = reason.find() ? reason.group() : "";
-        return NextStep.of(message)
-                .map(step -> texts.get("problem.rejected", message, texts.get(step.messageKey())))
-                .orElseGet(() -> texts.get("problem.unreachable"));
+        List<Attempt> attempts =
+                failure instanceof UnavailableException unavailable ? unavailable.attempts() : List.of();
+        for (Attempt attempt : attempts) {
+            Optional<NextStep> step = NextStep.of(attempt.cause());
+            // An expired deadline says no more than that the member has not responded.
+            if (step.isPresent() && attempt.cause() != FailureCause.DEADLINE_EXCEEDED) {
+                return texts.get(
+                        "problem.rejected",
+                        attempt.problem(),
+                        texts.get(step.get().messageKey()));
+            }
+        }
+        return texts.get("problem.unreachable");
     }
 
     private String rejected(EtcdError error) {

@@ -7,6 +7,7 @@ import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberChange;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
@@ -96,11 +97,12 @@ public final class ClusterMembership {
         try {
             return new Outcome.Applied(receiver.change(change).value());
         } catch (OutcomeUnknownException lost) {
-            // etcd's "unhealthy cluster" error is a definite rejection. The client reports it as an unknown outcome
-            // only because it has the same gRPC status as a timeout.
-            return lost.details().contains("unhealthy cluster")
-                    ? new Outcome.Unhealthy()
-                    : lookUp(change).orElseThrow(() -> lost);
+            return lookUp(change).orElseThrow(() -> lost);
+        } catch (RejectedException rejected) {
+            if (rejected.is(FailureCause.UNHEALTHY_CLUSTER)) {
+                return new Outcome.Unhealthy();
+            }
+            throw rejected;
         }
     }
 

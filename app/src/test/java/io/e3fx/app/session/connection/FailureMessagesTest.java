@@ -13,6 +13,8 @@ import io.e3fx.client.UnavailableException;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
+import io.e3fx.client.transport.TransportException;
 import io.e3fx.client.v2.V2Error;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.v2.DirectoryWrites;
@@ -68,15 +70,19 @@ class FailureMessagesTest {
 
     @Test
     void selectsAdviceByMostSpecificPhrase() {
-        assertThat(NextStep.of("etcdserver: can only promote a learner member")).contains(NextStep.CHECK_MEMBERS);
-        assertThat(NextStep.of("etcdserver: can only promote a learner member which is in sync with leader"))
+        assertThat(NextStep.of(FailureCause.ofServerText("etcdserver: can only promote a learner member")))
+                .contains(NextStep.CHECK_MEMBERS);
+        assertThat(NextStep.of(FailureCause.ofServerText(
+                        "etcdserver: can only promote a learner member which is in sync with leader")))
                 .contains(NextStep.AWAIT_LEARNER);
-        assertThat(NextStep.of("etcdserver: lease already exists")).contains(NextStep.OTHER_LEASE_ID);
+        assertThat(NextStep.of(FailureCause.ofServerText("etcdserver: lease already exists")))
+                .contains(NextStep.OTHER_LEASE_ID);
     }
 
     @Test
     void suggestsTtlOnKeysWhenDirectoryCannotHaveOne() {
-        var failure = (TaskFailure.Unsuccessful) DirectoryWrites.ttlUnsupported(Key.of("/d"), '/');
+        var failure =
+                (TaskFailure.Unsuccessful) DirectoryWrites.ttlUnsupported(Key.of("/too many operations in txn"), '/');
 
         assertThat(failureMessages.apply(((WriteOutcome.Rejected) failure.outcome()).failure()))
                 .endsWith("Set a TTL on the keys in the directory instead.");
@@ -91,8 +97,9 @@ class FailureMessagesTest {
 
     @Test
     void learnerIsNotReportedAsDown() {
-        assertThat(failureMessages.apply(new ClientException(
-                        Reason.UNREACHABLE, "http://127.0.0.1:1: etcdserver: rpc not supported for learner")))
+        var learner = new TransportException(FailureCause.LEARNER, "etcdserver: rpc not supported for learner");
+        assertThat(failureMessages.apply(
+                        new UnavailableException(List.of(Attempt.of(Endpoint.parse("a:1"), learner)), learner)))
                 .contains("voting member");
         assertThat(failureMessages.apply(new ClientException(Reason.UNREACHABLE, "connection refused")))
                 .isEqualTo(texts.get("problem.unreachable"));
@@ -107,7 +114,7 @@ class FailureMessagesTest {
         EtcdError error = Character.isDigit(line.charAt(0))
                 ? new V2Error(
                         400, Integer.parseInt(line.substring(0, 3)), line.substring(4), cause, OptionalLong.empty())
-                : new EtcdError.Plain(reason, 400, line, cause, OptionalLong.empty());
+                : new EtcdError.Plain(reason, FailureCause.ofServerText(line), 400, line, cause, OptionalLong.empty());
         return failureMessages.apply(new RejectedException(error));
     }
 }

@@ -3,7 +3,9 @@ package io.e3fx.client.http;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.tls.TlsHandshake;
+import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.HttpChannel;
 import io.e3fx.client.transport.HttpHeaders;
@@ -21,6 +23,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLHandshakeException;
 import org.eclipse.jetty.client.BytesRequestContent;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.HttpClientTransport;
@@ -50,9 +53,6 @@ final class Http1Channel implements HttpChannel {
 
     /** Jetty's default is 8 KiB for a request, which a long key and a token may exceed, and no limit for a response. */
     private static final int MAX_HEADER_BYTES = 64 << 10;
-
-    /** Jetty's message for RST_STREAM, which is the error's name. That for a failed connection also has a slash. */
-    private static final String STREAM_RESET = "[a-z_]+_error|reset_code_\\d+";
 
     private final ClientOptions options;
     private final PortProtocols ports;
@@ -125,7 +125,7 @@ final class Http1Channel implements HttpChannel {
         try {
             return exchange(probe, _ -> {}, timeout).getHeaders().contains("grpc-status");
         } catch (IOException e) {
-            if (String.valueOf(e.getMessage()).matches(STREAM_RESET)) {
+            if (FailureText.causeOf(e) == FailureCause.STREAM_RESET) {
                 return true;
             }
             throw e;
@@ -142,7 +142,9 @@ final class Http1Channel implements HttpChannel {
             return JettyClient.send(request, listener, timeout);
         } catch (IOException e) {
             Throwable cause = e.getCause();
-            if (cause == null || !FailureText.CONNECTION_CLOSED.equals(e.getMessage())) {
+            boolean isClosed = FailureText.causeOf(e) == FailureCause.CONNECTION_CLOSED;
+            boolean isExplained = cause instanceof SSLHandshakeException || cause instanceof CertificateProblem.Failure;
+            if (cause == null || !isClosed || isExplained) {
                 throw e;
             }
             String message = e.getMessage()

@@ -4,10 +4,12 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.tls.TlsContext;
 import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.transport.TransportException;
 import io.e3fx.client.transport.TunnelException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -161,7 +163,9 @@ public final class JettyClient implements AutoCloseable {
                 ? tls.clientProblem(cause, Scheduler.SYSTEM.instant())
                 : Optional.empty();
         if (problem.isEmpty()) {
-            return isUnsent ? notSent(cause) : new IOException(FailureText.ofTransfer(cause), cause);
+            return isUnsent
+                    ? notSent(cause)
+                    : new TransportException(FailureText.causeOfTransfer(cause), FailureText.ofTransfer(cause), cause);
         }
         var explained = new CertificateProblem.Failure(problem.get(), cause);
         return isUnsent
@@ -175,7 +179,7 @@ public final class JettyClient implements AutoCloseable {
         Throwable cause = failure;
         if (failure instanceof TimeoutException) {
             cause = new SocketTimeoutException(FailureText.CONNECT_TIMEOUT);
-        } else if (!(failure instanceof SSLException) && FailureText.of(failure).equals(FailureText.NO_HTTP2)) {
+        } else if (!(failure instanceof SSLException) && FailureText.causeOf(failure) == FailureCause.NO_HTTP2) {
             cause = new ProtocolException(FailureText.NO_HTTP2).initCause(failure);
         }
         return new NotSentException(FailureText.of(cause), cause);

@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Reply;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.HttpHeaders;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
@@ -82,10 +83,12 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
             return Optional.empty();
         }
         return Optional.of(object(MAX_TEXT_BYTES, json -> {
+            String message = json.require("message", String.class);
             EtcdError plain = new EtcdError.Plain(
                     Reason.REJECTED,
+                    FailureCause.ofServerText(message),
                     status,
-                    json.require("message", String.class),
+                    message,
                     json.get("cause", String.class),
                     json.get("index", Long.class).map(OptionalLong::of).orElseGet(OptionalLong::empty));
             return decoder.apply(plain, json);

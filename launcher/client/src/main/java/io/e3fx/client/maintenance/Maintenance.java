@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -52,8 +53,6 @@ public interface Maintenance {
         private static final Pattern ALARM =
                 Pattern.compile("(?:memberID:\\s*([0-9]{1,20})\\s+)?alarm:\\s*(NOSPACE|CORRUPT)");
 
-        private static final String NO_LEADER = "etcdserver: no leader";
-
         public Errors {
             alarms = List.copyOf(alarms);
             unknown = List.copyOf(unknown);
@@ -68,7 +67,7 @@ public interface Maintenance {
                 if (alarm.matches()) {
                     String id = alarm.group(1) == null ? Alarm.NO_MEMBER : new BigInteger(alarm.group(1)).toString(16);
                     alarms.add(new Alarm(id, Alarm.Kind.valueOf(alarm.group(2))));
-                } else if (!text.equals(NO_LEADER)) {
+                } else if (FailureCause.ofServerText(text) != FailureCause.NO_LEADER) {
                     unknown.add(text.strip());
                 }
             }

@@ -2,7 +2,6 @@ package io.e3fx.client.members;
 
 import static java.util.function.Predicate.not;
 
-import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.ClusterClient;
@@ -15,6 +14,7 @@ import io.e3fx.client.members.MemberLocator.Location;
 import io.e3fx.client.members.MemberLocator.Round;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FanOut;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -124,7 +124,7 @@ public final class MemberObserver {
             }
             foreign.add(address);
         } catch (EtcdException failure) {
-            if (failure.details().contains(ClusterIdentity.ID_MISMATCH)) {
+            if (failure.is(FailureCause.CLUSTER_ID_MISMATCH)) {
                 foreign.add(address);
             }
         }

@@ -3,6 +3,7 @@ package io.e3fx.client.tls;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.CertificateProblem.Role;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -83,7 +84,7 @@ public final class TlsContext extends SSLContext {
     public Optional<CertificateProblem> clientProblem(Throwable failure, Instant now) {
         boolean mayBeRejection = CertificateProblem.of(failure)
                 .map(CertificateProblem.ClientRejected.class::isInstance)
-                .orElseGet(() -> FailureText.ofTransfer(failure).equals(FailureText.CONNECTION_CLOSED));
+                .orElseGet(() -> FailureText.causeOfTransfer(failure) == FailureCause.CONNECTION_CLOSED);
         return mayBeRejection ? clientChain().flatMap(chain -> chain.problem(Role.CLIENT, now)) : Optional.empty();
     }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Describes the failure of a connection in a few words. Stateless. */
+/** Classifies the failure of a connection, and describes it in a few words. Stateless. */
 public final class FailureText {
 
     public static final String UNKNOWN_HOST = "host name not found";
@@ -41,7 +41,53 @@ public final class FailureText {
 
     public static final String CONNECTION_CLOSED = "the connection was closed before the response was complete";
 
+    /** Jetty's message for RST_STREAM, which is the error's name. That for a failed connection also has a slash. */
+    private static final String STREAM_RESET = "[a-z_]+_error|reset_code_\\d+";
+
     private FailureText() {}
+
+    /** Classifies a failure by the outermost exception that is recognized. */
+    public static FailureCause causeOf(Throwable failure) {
+        for (Throwable t = failure; t != null; t = t.getCause()) {
+            FailureCause cause = classify(Step.CONNECT, t);
+            if (cause != FailureCause.OTHER) {
+                return cause;
+            }
+        }
+        return FailureCause.OTHER;
+    }
+
+    /** Classifies a failure of a connection that was open. */
+    public static FailureCause causeOfTransfer(Throwable failure) {
+        boolean isProtocolFailure = failure instanceof SSLHandshakeException || isNotHttp(failure);
+        return isProtocolFailure ? FailureCause.OTHER : classify(Step.TRANSFER, failure);
+    }
+
+    private static FailureCause classify(Step step, Throwable failure) {
+        if (failure instanceof FailureCause.Classified classified) {
+            return classified.failureCause();
+        }
+        if (isUnknownHost(failure)) {
+            return FailureCause.UNKNOWN_HOST;
+        }
+        if (isEmptyIssuer(failure)) {
+            return FailureCause.EMPTY_ISSUER;
+        }
+        if (isNotHttp2(failure)) {
+            return FailureCause.NO_HTTP2;
+        }
+        if (failure.getCause() == null && text(failure).matches(STREAM_RESET)) {
+            return FailureCause.STREAM_RESET;
+        }
+        if (isConnectionClosed(failure)) {
+            return FailureCause.CONNECTION_CLOSED;
+        }
+        return switch (SystemError.of(step, failure).orElse(null)) {
+            case CONNECTION_RESET, BROKEN_PIPE -> FailureCause.CONNECTION_CLOSED;
+            case CONNECTION_REFUSED -> FailureCause.CONNECTION_REFUSED;
+            case null, default -> FailureCause.OTHER;
+        };
+    }
 
     /** Returns a short, human-readable description of a failure. */
     public static String of(Throwable failure) {
@@ -54,21 +100,17 @@ public final class FailureText {
     }
 
     private static String of(Step step, Throwable failure) {
-        for (Throwable t = failure; t != null; t = t.getCause()) {
-            if (t instanceof UnresolvedAddressException || t instanceof UnknownHostException) {
-                return UNKNOWN_HOST;
-            }
+        if (isUnknownHost(failure)) {
+            return UNKNOWN_HOST;
         }
         if (isEmptyIssuer(failure)) {
             return "TLS handshake failed: the server certificate " + EMPTY_ISSUER;
         }
-        // An HTTP/1 response causes invalid_frame_length, because the HTTP/2 parser misreads its first bytes as the
-        // length of a huge frame.
-        if (text(failure).contains("invalid_frame_length") || text(failure).contains("no_application_protocol")) {
+        if (isNotHttp2(failure)) {
             return NO_HTTP2;
         }
         // Jetty's message continues with a dump of the connection.
-        if (text(failure).startsWith("HTTP protocol violation")) {
+        if (isNotHttp(failure)) {
             return "the response is not HTTP";
         }
         return switch (failure) {
@@ -81,6 +123,21 @@ public final class FailureText {
                                 .map(FailureText::systemProblem)
                                 .orElse(text(failure));
         };
+    }
+
+    private static boolean isUnknownHost(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(
+                        cause -> cause instanceof UnresolvedAddressException || cause instanceof UnknownHostException);
+    }
+
+    /** The HTTP/2 parser misreads the first bytes of an HTTP/1 response as the length of a huge frame. */
+    private static boolean isNotHttp2(Throwable failure) {
+        return text(failure).contains("invalid_frame_length") || text(failure).contains("no_application_protocol");
+    }
+
+    private static boolean isNotHttp(Throwable failure) {
+        return text(failure).startsWith("HTTP protocol violation");
     }
 
     private static String systemProblem(SystemError error) {

@@ -24,7 +24,12 @@ public interface GrpcChannel extends AutoCloseable {
             List<ByteBuffer> messages,
             Duration idleTimeout) {}
 
-    record Status(int code, String message) {}
+    record Status(int code, FailureCause cause, String message) {
+        /** Classifies a server's status. */
+        public Status(int code, String message) {
+            this(code, code == 0 ? FailureCause.OTHER : FailureCause.ofServerText(message), message);
+        }
+    }
 
     interface Call {
         InputStream responses();

@@ -3,10 +3,15 @@ package io.e3fx.client.transport;
 import java.net.ConnectException;
 
 /** A tunnel does not lead to the member. Unlike for a refused connection, the message says why. */
-public final class TunnelException extends ConnectException {
+public final class TunnelException extends ConnectException implements FailureCause.Classified {
     private static final long serialVersionUID = 1L;
 
     public TunnelException(String problem) {
         super(problem);
+    }
+
+    @Override
+    public FailureCause failureCause() {
+        return FailureCause.TUNNEL_FAILED;
     }
 }

@@ -13,6 +13,7 @@ import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.Permission.Keys;
 import io.e3fx.client.auth.User;
+import io.e3fx.client.transport.FailureCause;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -106,7 +107,11 @@ final class V2AccountAccess implements AccountAccess {
         Reply<List<User>> users = auth.users();
         if (users.value().stream().anyMatch(user -> user.name().equals(name))) {
             throw new RejectedException(
-                    EtcdError.of(Reason.REJECTED, CONFLICT, "auth: User " + name + " already exists."),
+                    EtcdError.of(
+                            Reason.REJECTED,
+                            FailureCause.NAME_EXISTS,
+                            CONFLICT,
+                            "auth: User " + name + " already exists."),
                     users.endpoint());
         }
     }

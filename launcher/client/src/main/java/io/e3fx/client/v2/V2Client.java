@@ -27,6 +27,7 @@ import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
@@ -435,7 +436,11 @@ public final class V2Client implements ClusterClient {
 
     /** Creates the rejection for a request that the API cannot express. */
     static RejectedException unsupported(String message) {
-        return new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message));
+        return unsupported(FailureCause.OTHER, message);
+    }
+
+    static RejectedException unsupported(FailureCause cause, String message) {
+        return new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, cause, BAD_REQUEST, message));
     }
 
     private static Request conditional(Request.Method method, String key, Guard.Matches condition)

@@ -2,12 +2,21 @@ package io.e3fx.client.v2;
 
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.transport.FailureCause;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** An error response with an {@link ErrorCode}. Immutable. */
 public record V2Error(int httpStatus, int code, String message, Optional<String> cause, OptionalLong etcdIndex)
         implements EtcdError {
+    @Override
+    public FailureCause failureCause() {
+        // etcd 3.5 rejects the update of a directory, but reports the rejection as an internal Raft error.
+        String subject = cause.orElse("");
+        boolean isDirectoryUpdate = subject.startsWith("nodePath ") && subject.endsWith(" : Not a file ()");
+        return isDirectoryUpdate ? FailureCause.DIRECTORY_TTL_UNSUPPORTED : FailureCause.ofServerText(message);
+    }
+
     @Override
     public Reason reason() {
         return switch (code) {

@@ -23,6 +23,7 @@ import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.CreateInOrder;
@@ -182,10 +183,10 @@ final class V2Keys implements KeyAccess {
         try {
             return send(write).value().event();
         } catch (OutcomeUnknownException unknown) {
-            // etcd 3.5 rejects the update of a directory, but reports the rejection as an internal Raft error.
-            String cause = unknown.error().flatMap(EtcdError::cause).orElse("");
-            if (cause.startsWith("nodePath ") && cause.endsWith(" : Not a file ()")) {
-                throw V2Client.unsupported("this version of etcd cannot change the TTL of a directory");
+            if (unknown.is(FailureCause.DIRECTORY_TTL_UNSUPPORTED)) {
+                throw V2Client.unsupported(
+                        FailureCause.DIRECTORY_TTL_UNSUPPORTED,
+                        "this version of etcd cannot change the TTL of a directory");
             }
             throw unknown;
         }
@@ -193,7 +194,8 @@ final class V2Keys implements KeyAccess {
 
     private Reply<V2Response> send(Write write) throws EtcdException, InterruptedException {
         if (!write.key().bytes().isText() || !write.value().isText()) {
-            throw V2Client.unsupported("the v2 API cannot store binary keys or values");
+            throw V2Client.unsupported(
+                    FailureCause.BINARY_UNSUPPORTED, "the v2 API cannot store binary keys or values");
         }
         String key = write.key().bytes().text();
         String value = write.value().text();

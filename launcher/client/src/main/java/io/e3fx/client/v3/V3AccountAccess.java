@@ -14,6 +14,7 @@ import io.e3fx.client.auth.Permission.Keys;
 import io.e3fx.client.auth.Role;
 import io.e3fx.client.auth.User;
 import io.e3fx.client.auth.WritableKeys;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -92,7 +93,7 @@ final class V3AccountAccess implements AccountAccess {
             calls.call(V3Method.AUTHENTICATE, AuthenticateRequest.getDefaultInstance());
             return true;
         } catch (RejectedException rejected) {
-            return !rejected.error().message().contains("authentication is not enabled");
+            return !rejected.is(FailureCause.AUTH_DISABLED);
         }
     }
 

@@ -2,7 +2,6 @@ package io.e3fx.client.v3;
 
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdDefect;
-import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
@@ -22,6 +21,7 @@ import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.transport.Routing;
 import io.e3fx.client.v3.kv.V3Keys;
@@ -328,8 +328,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
         try {
             return stats(MemberListRequest.newBuilder().setLinearizable(true).build(), MemberStats.Role.UNKNOWN);
         } catch (UnavailableException failure) {
-            if (failure.attempts().stream()
-                    .allMatch(attempt -> attempt.problem().contains(EtcdError.LEARNER))) {
+            if (failure.attempts().stream().allMatch(attempt -> attempt.cause() == FailureCause.LEARNER)) {
                 return learnerStats(member);
             }
             return stats(MemberListRequest.getDefaultInstance(), MemberStats.Role.CANDIDATE);

@@ -21,6 +21,7 @@ import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
@@ -264,7 +265,11 @@ class V2ClientTest {
             assertThat(unavailable.attempts().getFirst().problem()).isEqualTo("connection refused");
             assertThat(unavailable.attempts().getLast())
                     .isEqualTo(new Attempt(
-                            leaderless.endpoint(), Attempt.Kind.FAULT, "HTTP 503: busy", OptionalInt.of(503)));
+                            leaderless.endpoint(),
+                            Attempt.Kind.FAULT,
+                            FailureCause.OTHER,
+                            "HTTP 503: busy",
+                            OptionalInt.of(503)));
         }
     }
 

@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.EtcdError;
 import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
@@ -54,7 +53,7 @@ interface ConsensusContract extends ContractPart {
 
         assertThat(client.members().value()).hasSize(4);
         assertThat(client.maintenance().status(learner).isLearner()).isTrue();
-        assertThatThrownBy(client.via(learner)::confirm).hasMessageContaining(EtcdError.LEARNER);
+        assertThatThrownBy(client.via(learner)::confirm).hasMessageContaining("rpc not supported for learner");
         Endpoint voter = servers().endpoints().getFirst();
         try (V3Client both = new V3Client(List.of(learner, voter), options())) {
             assertThat(both.calls().call(V3Method.PUT, RAW_PUT).endpoint()).isEqualTo(voter);

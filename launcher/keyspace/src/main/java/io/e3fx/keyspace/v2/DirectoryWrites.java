@@ -10,6 +10,7 @@ import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
@@ -79,7 +80,9 @@ public final class DirectoryWrites {
         String message =
                 "the v3 API supports a TTL only on keys, not on the directory " + directory.toString(separator);
         return TaskFailure.rejected(
-                directory, new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message)));
+                directory,
+                new RejectedException(EtcdError.of(
+                        EtcdException.Reason.REJECTED, FailureCause.DIRECTORY_TTL_UNSUPPORTED, BAD_REQUEST, message)));
     }
 
     /** Reads the key or the v2 directory that has this name. Blocks. */

@@ -11,6 +11,7 @@ import io.e3fx.client.kv.Mutation.Step;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -126,10 +127,7 @@ final class MutationRun {
 
     /** Whether a request was rejected for {@code --max-txn-ops} or {@code --max-request-bytes}. */
     static boolean exceedsLimits(RejectedException rejected) {
-        String message = rejected.error().message();
-        return hasTooManyOps(rejected)
-                || message.contains("request is too large")
-                || message.contains("larger than max");
+        return hasTooManyOps(rejected) || rejected.is(FailureCause.REQUEST_TOO_LARGE);
     }
 
     /** Applies the mutation. If interrupted, reports the outcome of all remaining groups as unknown. */
@@ -504,7 +502,7 @@ final class MutationRun {
     }
 
     private static boolean hasTooManyOps(RejectedException rejected) {
-        return rejected.error().message().contains("too many operations");
+        return rejected.is(FailureCause.TOO_MANY_OPS);
     }
 
     private static long ops(List<Write> writes) {

@@ -12,6 +12,7 @@ import io.e3fx.client.kv.LeaseTime;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.range.KeyExpirations;
@@ -165,7 +166,7 @@ public final class V3LeaseAccess implements LeaseAccess {
         try {
             return calls.call(method, request).value();
         } catch (RejectedException rejected) {
-            if (!rejected.details().contains("context canceled")) {
+            if (!rejected.is(FailureCause.CONTEXT_CANCELLED)) {
                 throw rejected;
             }
             // etcd grpc-proxy responds only while the request stream is open.

@@ -3,9 +3,9 @@ package io.e3fx.client.v3.range;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.rpc.ByteRange;
-import io.e3fx.client.v3.rpc.GrpcResponse;
 import io.e3fx.client.v3.rpc.RangeBatches;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -197,7 +197,7 @@ public final class RangeReader {
                 revision = revision == 0 ? response.getHeader().getRevision() : revision;
                 return response;
             } catch (RejectedException rejected) {
-                if (request.getLimit() > 1 && rejected.error().message().startsWith(GrpcResponse.TOO_LARGE)) {
+                if (request.getLimit() > 1 && rejected.is(FailureCause.RESPONSE_TOO_LARGE)) {
                     request.setLimit(Math.ceilDiv(request.getLimit(), PAGE_DIVISOR));
                 } else {
                     skipCompaction(rejected);
@@ -276,9 +276,9 @@ public final class RangeReader {
                 revision = revision == 0 ? found.getFirst().getHeader().getRevision() : revision;
                 responses.addAll(found);
             } catch (RejectedException rejected) {
-                String message = rejected.error().message();
+
                 if (ops > 1
-                        && (message.contains("too many operations") || message.startsWith(GrpcResponse.TOO_LARGE))) {
+                        && (rejected.is(FailureCause.TOO_MANY_OPS) || rejected.is(FailureCause.RESPONSE_TOO_LARGE))) {
                     maxTxnOps = ops / 2;
                 } else {
                     skipCompaction(rejected);

@@ -147,7 +147,8 @@ public final class RangeWatch implements AutoCloseable {
                 // COMPACTED, so that the caller reloads instead.
                 throw GrpcErrors.rejected(Reason.COMPACTED, rejection.text(), start.value(), 0, endpoint);
             }
-            throw new UnavailableException(List.of(Attempt.of(endpoint, new IOException(rejection.text()))), rejection);
+            throw new UnavailableException(
+                    List.of(Attempt.of(endpoint, new IOException(rejection.text(), rejection))), rejection);
         } catch (IOException e) {
             boolean isClosedLocally = opened.response().isClosed();
             close();
@@ -169,13 +170,7 @@ public final class RangeWatch implements AutoCloseable {
     public void check(WatchResponse response) throws EtcdException {
         if (response.getCanceled()) {
             close();
-            boolean isCompacted = response.getCompactRevision() > 0;
-            throw GrpcErrors.rejected(
-                    isCompacted ? Reason.COMPACTED : Reason.PERMISSION_DENIED,
-                    isCompacted ? "The history was compacted" : response.getCancelReason(),
-                    start.value(),
-                    response.getHeader().getRevision(),
-                    start.endpoint());
+            throw GrpcErrors.cancelled(response, start.value(), start.endpoint());
         }
     }
 

@@ -8,6 +8,8 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.ServerFaultException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
+import io.e3fx.messages.WatchResponse;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -15,9 +17,7 @@ import java.util.Set;
 /** Converts gRPC statuses to client exceptions. Stateless. */
 public final class GrpcErrors {
 
-    /** Error messages that indicate a missing quorum. */
-    private static final Set<String> WITHOUT_QUORUM =
-            Set.of("no leader", "leader changed", "request timed out", "unhealthy cluster");
+    private static final Set<V3Method<?>> KEY_WRITES = Set.of(V3Method.TXN, V3Method.PUT, V3Method.DELETE_RANGE);
 
     private GrpcErrors() {}
 
@@ -28,22 +28,39 @@ public final class GrpcErrors {
      * @throws ServerFaultException if another endpoint might succeed
      */
     static EtcdException of(Endpoint endpoint, V3Method<?> rpc, GrpcException rejection) throws ServerFaultException {
-        EtcdError error = EtcdError.of(reason(rejection), httpStatus(rejection.status()), rejection.text());
-        return switch (rejection.status()) {
+        FailureCause cause = rejection.failureCause();
+        int status = originalStatus(rejection);
+        EtcdError error = EtcdError.of(reason(rejection), cause, httpStatus(status), rejection.text());
+        boolean mayFailOver = rpc.isRead() && status == GrpcException.UNAVAILABLE;
+        if (cause.outcome() == FailureCause.Outcome.REJECTED && !mayFailOver) {
+            return new RejectedException(error, endpoint);
+        }
+        return switch (status) {
             case GrpcException.UNAVAILABLE, GrpcException.DEADLINE_EXCEEDED -> {
                 if (rpc.isRead()) {
                     throw new ServerFaultException(error, rejection.text());
                 }
                 yield new OutcomeUnknownException(endpoint, error);
             }
-            // These statuses do not prove that a transaction was rejected; it may already have been proposed to Raft.
+            // These statuses do not prove that a write was rejected; it may already have been proposed to Raft.
             case GrpcException.CANCELLED, GrpcException.UNKNOWN, GrpcException.INTERNAL ->
-                rpc.equals(V3Method.TXN) && !error.is(Reason.PERMISSION_DENIED)
+                KEY_WRITES.contains(rpc)
                         ? new OutcomeUnknownException(endpoint, error)
                         : new RejectedException(error, endpoint);
             case GrpcException.UNIMPLEMENTED ->
                 new UnexpectedReplyException(endpoint, error.httpStatus(), rejection.text());
             default -> new RejectedException(error, endpoint);
+        };
+    }
+
+    /** Restores the status of an unavailable member, which {@code etcd grpc-proxy} replaces with UNKNOWN. */
+    private static int originalStatus(GrpcException rejection) {
+        if (rejection.status() != GrpcException.UNKNOWN) {
+            return rejection.status();
+        }
+        return switch (rejection.failureCause()) {
+            case NO_LEADER, LEADER_CHANGED, SERVER_TIMEOUT, SERVER_STOPPED -> GrpcException.UNAVAILABLE;
+            default -> GrpcException.UNKNOWN;
         };
     }
 
@@ -61,8 +78,30 @@ public final class GrpcErrors {
     /** Creates a rejection for a failed precondition that has no gRPC status of its own. */
     public static RejectedException rejected(
             Reason reason, String message, String subject, long revision, Endpoint endpoint) {
+        FailureCause cause = switch (reason) {
+            case NOT_FOUND -> FailureCause.KEY_NOT_FOUND;
+            case COMPACTED -> FailureCause.COMPACTED;
+            case PERMISSION_DENIED -> FailureCause.PERMISSION_DENIED;
+            default -> FailureCause.OTHER;
+        };
+        return rejected(reason, cause, message, subject, revision, endpoint);
+    }
+
+    /** Creates the rejection for a watch that the member has cancelled. */
+    public static RejectedException cancelled(WatchResponse response, String subject, Endpoint endpoint) {
+        long revision = response.getHeader().getRevision();
+        if (response.getCompactRevision() > 0) {
+            return rejected(Reason.COMPACTED, "The history was compacted", subject, revision, endpoint);
+        }
+        String text = response.getCancelReason();
+        return rejected(Reason.PERMISSION_DENIED, FailureCause.ofServerText(text), text, subject, revision, endpoint);
+    }
+
+    private static RejectedException rejected(
+            Reason reason, FailureCause cause, String message, String subject, long revision, Endpoint endpoint) {
         EtcdError error = new EtcdError.Plain(
                 reason,
+                cause,
                 httpStatus(GrpcException.FAILED_PRECONDITION),
                 message,
                 Optional.of(subject),
@@ -71,25 +110,16 @@ public final class GrpcErrors {
     }
 
     private static Reason reason(GrpcException rejection) {
-        String text = rejection.text();
-        if (WITHOUT_QUORUM.stream().anyMatch(text::contains)) {
-            return Reason.NO_QUORUM;
-        }
-        if (text.contains("has been compacted")) {
-            return Reason.COMPACTED;
-        }
-        if (text.endsWith("lease not found")) {
-            return Reason.LEASE_NOT_FOUND;
-        }
-        if (text.contains("database space exceeded")) {
-            return Reason.NO_SPACE;
-        }
         boolean isUnauthorized = rejection.status() == GrpcException.PERMISSION_DENIED
-                || rejection.status() == GrpcException.UNAUTHENTICATED
-                || text.contains("permission denied")
-                || text.contains("user name is empty")
-                || text.contains(EtcdError.AUTHENTICATION_FAILED);
-        return isUnauthorized ? Reason.PERMISSION_DENIED : Reason.REJECTED;
+                || rejection.status() == GrpcException.UNAUTHENTICATED;
+        return switch (rejection.failureCause()) {
+            case NO_LEADER, LEADER_CHANGED, SERVER_TIMEOUT, UNHEALTHY_CLUSTER -> Reason.NO_QUORUM;
+            case COMPACTED -> Reason.COMPACTED;
+            case LEASE_NOT_FOUND -> Reason.LEASE_NOT_FOUND;
+            case NO_SPACE -> Reason.NO_SPACE;
+            case PERMISSION_DENIED, NO_USER, WRONG_PASSWORD -> Reason.PERMISSION_DENIED;
+            default -> isUnauthorized ? Reason.PERMISSION_DENIED : Reason.REJECTED;
+        };
     }
 
     /** Maps a gRPC status to the HTTP status that the JSON gateway would return. */

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** The response messages of a gRPC call. Only one thread may call {@link #next}; any thread may call {@link #close}. */
 public final class GrpcResponse<A extends Message> implements V3Transport.Responses<A> {
 
-    public static final String TOO_LARGE = "a response of more than ";
-
     /** The size of the message prefix: a compression flag, which must be unset, followed by the message length. */
     private static final int PREFIX_BYTES = 5;
 
@@ -52,7 +50,7 @@ public final class GrpcResponse<A extends Message> implements V3Transport.Respon
         }
         if (length > maxBytes && rpc.equals(V3Method.RANGE)) {
             // Do not fail over: another member would send the same response.
-            throw new GrpcException(GrpcException.RESOURCE_EXHAUSTED, TOO_LARGE + maxBytes + " bytes");
+            throw GrpcException.responseTooLarge(maxBytes);
         }
         if (length < 0 || length > maxBytes) {
             throw new IOException("the response exceeds " + maxBytes + " bytes");
@@ -76,7 +74,7 @@ public final class GrpcResponse<A extends Message> implements V3Transport.Respon
         GrpcChannel.Status status =
                 call.status().orElseThrow(() -> new EOFException("the response ended without a status"));
         if (status.code() != 0) {
-            throw new GrpcException(status.code(), status.message());
+            throw new GrpcException(status.code(), status.cause(), status.message());
         }
     }
 

@@ -7,6 +7,7 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Exchange;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.NoResponseException;
@@ -148,7 +149,7 @@ final class GrpcTransport implements V3Transport {
                             Map.of("hasleader", "true"),
                             () -> {});
         } catch (GrpcException rejection) {
-            if (rejection.text().contains("no leader")) {
+            if (rejection.is(FailureCause.NO_LEADER)) {
                 throw rejection;
             }
         } catch (IOException _) {
@@ -208,7 +209,7 @@ final class GrpcTransport implements V3Transport {
                 header = usual.call(route, V3Method.STATUS, StatusRequest.getDefaultInstance(), metadata, () -> {})
                         .getHeader();
             } catch (GrpcException rejection) {
-                if (!rejection.text().contains("permission denied")) {
+                if (!rejection.is(FailureCause.PERMISSION_DENIED)) {
                     throw rejection;
                 }
                 header = usual.call(route, V3Method.MEMBERS, MemberListRequest.getDefaultInstance(), metadata, () -> {})

@@ -3,6 +3,7 @@ package io.e3fx.client.v3.rpc;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.http.JettyClient;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.NotSentException;
 import java.io.IOException;
@@ -137,7 +138,9 @@ final class JettyChannel implements GrpcChannel {
         public Optional<Status> status() {
             if (response.getStatus() == TOO_LARGE) {
                 return Optional.of(new Status(
-                        GrpcException.INVALID_ARGUMENT, "the request is too large for the proxy (HTTP 413)"));
+                        GrpcException.INVALID_ARGUMENT,
+                        FailureCause.REQUEST_TOO_LARGE,
+                        "the request is too large for the proxy (HTTP 413)"));
             }
             HttpFields trailers = response.getTrailers();
             HttpFields fields = trailers != null && trailers.contains(STATUS) ? trailers : response.getHeaders();

@@ -1,8 +1,8 @@
 package io.e3fx.client.v3.rpc;
 
 import io.e3fx.client.Credentials;
-import io.e3fx.client.EtcdError;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.messages.AuthenticateRequest;
 import java.io.IOException;
@@ -123,10 +123,10 @@ final class Login {
                     .call(endpoint, V3Method.AUTHENTICATE, request, Optional.empty(), () -> {})
                     .getToken()));
         } catch (GrpcException e) {
-            if (e.text().contains(EtcdError.AUTHENTICATION_FAILED)) {
+            if (e.is(FailureCause.WRONG_PASSWORD)) {
                 reject(e);
             }
-            if (!e.text().contains("authentication is not enabled")) {
+            if (!e.is(FailureCause.AUTH_DISABLED)) {
                 throw e;
             }
             return store(Optional.empty());
@@ -152,8 +152,8 @@ final class Login {
     boolean isOutdated(GrpcException error) {
         return user.isPresent()
                 && (error.status() == GrpcException.UNAUTHENTICATED
-                        || EtcdError.isOutdatedToken(error.text())
-                        || error.text().contains("user name is empty"));
+                        || error.is(FailureCause.OUTDATED_TOKEN)
+                        || error.is(FailureCause.NO_USER));
     }
 
     /** Forgets an outdated token. If many concurrent requests report the same one, the user logs in only once. */

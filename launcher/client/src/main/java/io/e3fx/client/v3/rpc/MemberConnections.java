@@ -2,6 +2,7 @@ package io.e3fx.client.v3.rpc;
 
 import io.e3fx.client.EndpointRotation;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.GrpcChannel;
@@ -9,6 +10,7 @@ import io.e3fx.client.transport.GrpcChannel.Connection;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.Routing;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.transport.TransportException;
 import io.e3fx.messages.ResponseHeader;
 import java.io.IOException;
 import java.time.Duration;
@@ -108,7 +110,8 @@ final class MemberConnections {
             }
         }
         return existing(member)
-                .orElseThrow(() -> new IOException(
+                .orElseThrow(() -> new TransportException(
+                        FailureCause.OTHER_MEMBER,
                         FailureText.OTHER_MEMBER + ", not " + member.memberId().orElseThrow()));
     }
 
@@ -117,7 +120,7 @@ final class MemberConnections {
         List<Connection> wrong = connectionsAt(address);
         identified.values().removeAll(wrong);
         wrong.forEach(Connection::close);
-        return new IOException(FailureText.PER_REQUEST_PROXY);
+        return new TransportException(FailureCause.PER_REQUEST_PROXY, FailureText.PER_REQUEST_PROXY);
     }
 
     private List<Connection> connectionsAt(Endpoint address) {

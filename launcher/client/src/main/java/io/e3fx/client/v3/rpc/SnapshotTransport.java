@@ -196,8 +196,7 @@ public final class SnapshotTransport implements V3Transport {
             KeyValue kv = request.getKeysOnly() ? rows.next().withoutValue() : index.read(rows.next());
             bytes += kv.getSerializedSize();
             if (bytes > maxReplyBytes) {
-                throw new GrpcException(
-                        GrpcException.RESOURCE_EXHAUSTED, GrpcResponse.TOO_LARGE + maxReplyBytes + " bytes");
+                throw GrpcException.responseTooLarge(maxReplyBytes);
             }
             response.addKvs(kv);
         }

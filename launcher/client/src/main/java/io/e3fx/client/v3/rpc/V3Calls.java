@@ -6,7 +6,6 @@ import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EndpointRotation;
 import io.e3fx.client.EtcdDefect;
-import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.MemberVersions;
 import io.e3fx.client.OtherClusterException;
@@ -14,6 +13,7 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.NoResponseException;
@@ -393,10 +393,8 @@ public final class V3Calls {
                 return call.run(login.token(learners.voterFor(endpoint)));
             }
         } catch (GrpcException rejection) {
-            // A learner rejects a request without processing it, so treat the request as not sent. Recognize this
-            // rejection by its message, because its status code changed from UNAVAILABLE to FAILED_PRECONDITION in etcd
-            // 3.6.
-            if (rejection.text().contains(EtcdError.LEARNER)) {
+            // A learner rejects a request without processing it, so treat the request as not sent.
+            if (rejection.is(FailureCause.LEARNER)) {
                 learners.rejectedAt(endpoint);
                 throw new NotSentException(rejection.text(), rejection);
             }
@@ -473,7 +471,7 @@ public final class V3Calls {
         try {
             var _ = at(endpoint, V3Method.RANGE, probeRequest());
         } catch (RejectedException rejected) {
-            if (!rejected.details().contains("corrupt cluster")) {
+            if (!rejected.is(FailureCause.CORRUPT)) {
                 throw rejected;
             }
             // A CORRUPT alarm has blocked the range request. Verify the member with a Status call instead, so that the

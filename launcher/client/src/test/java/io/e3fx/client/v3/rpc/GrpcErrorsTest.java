@@ -1,14 +1,29 @@
 package io.e3fx.client.v3.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.ServerFaultException;
 import io.e3fx.client.transport.Endpoint;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GrpcErrorsTest {
+
+    @Test
+    void timeoutThroughGrpcProxyIsNoRejection() throws Exception {
+        Endpoint proxy = Endpoint.parse("127.0.0.1:2379");
+        GrpcException timeout = new GrpcException(GrpcException.UNKNOWN, "etcdserver: request timed out");
+
+        assertThat(GrpcErrors.of(proxy, V3Method.GRANT, timeout)).isInstanceOf(OutcomeUnknownException.class);
+        assertThatThrownBy(() -> {
+                    throw GrpcErrors.of(proxy, V3Method.RANGE, timeout);
+                })
+                .isInstanceOf(ServerFaultException.class);
+    }
 
     @ParameterizedTest
     @CsvSource({
@@ -16,6 +31,11 @@ class GrpcErrorsTest {
         "2, context deadline exceeded, true",
         "13, stream terminated, true",
         "14, etcdserver: request timed out, true",
+        "2, etcdserver: request timed out, true",
+        "2, etcdserver: something new, true",
+        "2, etcdserver: too many operations in txn request, false",
+        "2, etcdserver: request is too large, false",
+        "2, etcdserver: requested lease not found, false",
         "2, auth: permission denied, false",
         "5, etcdserver: requested lease not found, false"
     })

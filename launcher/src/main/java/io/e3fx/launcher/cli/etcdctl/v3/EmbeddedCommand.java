@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** An etcdctl command that runs on its caller's connection. It reads no files and opens no connection of its own. */
 public record EmbeddedCommand(List<String> words, Map<String, String> environment, String input) {
@@ -21,8 +20,11 @@ public record EmbeddedCommand(List<String> words, Map<String, String> environmen
     /** The result of a dry run. */
     public sealed interface Preview {}
 
-    /** The preview of a command that sends no request and only prints help or an error message. */
+    /** The preview of a command that sends no request and only prints help or its version. */
     public record Printed(String text) implements Preview {}
+
+    /** The preview of a command that fails before its first request. */
+    public record Failed(String error) implements Preview {}
 
     /**
      * The preview of a valid command, with the first request that it would send.
@@ -47,22 +49,27 @@ public record EmbeddedCommand(List<String> words, Map<String, String> environmen
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayInputStream in = in();
         List<Planned> planned = new ArrayList<>();
-        run(arguments -> new DryRun(arguments, in, planned), in, out);
-        return planned.isEmpty()
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Console console = new Console(in, printer(out), printer(err));
+        int status = CtlV3.runOn(arguments -> new DryRun(arguments, in, planned), console, environment, words);
+        if (!planned.isEmpty()) {
+            return planned.getFirst();
+        }
+        return status == 0
                 ? new Printed(out.toString(StandardCharsets.UTF_8).strip())
-                : planned.getFirst();
+                : new Failed(err.toString(StandardCharsets.UTF_8).strip());
     }
 
     /**
      * Runs the command and returns its exit status. A watch runs until the thread is interrupted or the output fails.
      */
     public int run(V3Connection connection, OutputStream out) {
-        return run(_ -> connection, in(), out);
+        PrintStream printer = printer(out);
+        return CtlV3.runOn(_ -> connection, new Console(in(), printer, printer), environment, words);
     }
 
-    private int run(Function<V3Arguments, V3Connection> connection, ByteArrayInputStream in, OutputStream out) {
-        PrintStream printer = new PrintStream(out, true, StandardCharsets.UTF_8);
-        return CtlV3.runOn(connection, new Console(in, printer, printer), environment, words);
+    private static PrintStream printer(OutputStream out) {
+        return new PrintStream(out, true, StandardCharsets.UTF_8);
     }
 
     private ByteArrayInputStream in() {

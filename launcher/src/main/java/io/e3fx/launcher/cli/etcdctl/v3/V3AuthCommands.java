@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.messages.AuthDisableRequest;
@@ -55,7 +56,7 @@ final class V3AuthCommands {
         try {
             session.send(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
         } catch (RejectedException e) {
-            if (!V3Session.problem(e).equals("etcdserver: root user does not have root role")) {
+            if (!e.is(FailureCause.NO_ROOT_ROLE)) {
                 throw e;
             }
             session.send(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(ROOT));

@@ -2,8 +2,7 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.RejectedException;
-import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.etcdctl.v3.V3Connection.Target;
@@ -247,7 +246,7 @@ final class V3MemberCommands {
             session.sendTo(member, V3Method.STATUS, StatusRequest.newBuilder());
         } catch (EtcdException e) {
             String problem = V3Session.problem(e);
-            if (problem.contains(FailureText.OTHER_MEMBER) || problem.contains(FailureText.PER_REQUEST_PROXY)) {
+            if (e.is(FailureCause.OTHER_MEMBER) || e.is(FailureCause.PER_REQUEST_PROXY)) {
                 session.console()
                         .err()
                         .println("Member " + member.memberId().orElseThrow()
@@ -316,11 +315,8 @@ final class V3MemberCommands {
             if (problem.isEmpty()) {
                 session.sendTo(endpoint, V3Method.RANGE, request);
             }
-        } catch (RejectedException e) {
-            problem = V3Session.problem(e);
-            problem = problem.equals("etcdserver: permission denied") ? "" : problem;
         } catch (EtcdException e) {
-            problem = V3Session.problem(e);
+            problem = e.is(FailureCause.PERMISSION_DENIED) ? "" : V3Session.problem(e);
         }
         Duration took = Duration.ofNanos(System.nanoTime() - startedAt);
         if (problem.isEmpty()) {

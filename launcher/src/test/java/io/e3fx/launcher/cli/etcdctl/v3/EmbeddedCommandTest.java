@@ -15,9 +15,9 @@ class EmbeddedCommandTest {
     void rejectsCommandsThatNeedATerminal(String line) {
         assertThat(preview(line))
                 .isInstanceOfSatisfying(
-                        EmbeddedCommand.Printed.class,
-                        printed ->
-                                assertThat(printed.text()).startsWith("Error: ").contains("does not run in the app"));
+                        EmbeddedCommand.Failed.class,
+                        failed ->
+                                assertThat(failed.error()).startsWith("Error: ").contains("does not run in the app"));
     }
 
     /** The app's safeguards depend on the name. */

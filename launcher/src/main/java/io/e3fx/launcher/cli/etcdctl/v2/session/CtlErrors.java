@@ -85,10 +85,10 @@ public final class CtlErrors {
             case FAULT, NO_QUORUM -> fault(attempt);
             case TIMED_OUT -> "client: endpoint " + attempt.endpoint() + " exceeded header timeout";
             case NOT_CONNECTED ->
-                switch (attempt.problem()) {
-                    case "connection refused" ->
+                switch (attempt.cause()) {
+                    case CONNECTION_REFUSED ->
                         "dial tcp " + attempt.endpoint().authority() + ": connect: connection refused";
-                    case "host name not found" ->
+                    case UNKNOWN_HOST ->
                         "dial tcp: lookup " + attempt.endpoint().host() + ": no such host";
                     default -> attempt.toString();
                 };

@@ -31,7 +31,7 @@ class ArchitectureTest {
             cli.cluster: cli.command cli.eject cli.terminal cluster.. transfer
             cli.command: cli.etcdctl cli.terminal cluster.. recovery
             cli.completion: cli.eject
-            cli.diagnostics: bench cli.command cli.terminal cluster.. experiment health usage
+            cli.diagnostics: bench cli.command cli.eject cli.terminal cluster.. experiment health usage
             cli.eject: cluster..
             cli.etcdctl:
             cli.etcdctl.v2: cli.etcdctl cli.etcdctl.v2.session cli.terminal

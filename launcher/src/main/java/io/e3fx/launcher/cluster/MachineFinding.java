@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -8,8 +9,18 @@ import java.util.Optional;
  * @param check the short name of the check
  * @param message a description of the result
  * @param remedy the suggested fix, if any
+ * @param commands the shell commands that carry out the remedy, in order
  */
-public record MachineFinding(String check, Verdict verdict, String message, Optional<String> remedy) {
+public record MachineFinding(
+        String check, Verdict verdict, String message, Optional<String> remedy, List<String> commands) {
+
+    public MachineFinding {
+        commands = List.copyOf(commands);
+    }
+
+    public MachineFinding(String check, Verdict verdict, String message, Optional<String> remedy) {
+        this(check, verdict, message, remedy, List.of());
+    }
 
     public enum Verdict {
         OK,

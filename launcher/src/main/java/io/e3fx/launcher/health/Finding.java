@@ -113,6 +113,28 @@ public sealed interface Finding {
     /** Less than half of these members' databases is in use. */
     record Fragmented(List<String> members) implements Finding {}
 
+    /** The members have different quotas, given in ascending order. {@link Long#MAX_VALUE} is a disabled quota. */
+    record UnequalQuotas(Map<Long, List<String>> membersByQuotaBytes) implements Finding {}
+
+    /** The history is large, and was never compacted. */
+    record Uncompacted(long revision, long bytesInUse) implements Finding {
+        @Override
+        public Severity severity() {
+            return Severity.INFO;
+        }
+    }
+
+    /** The cluster has two voters, and so needs both. */
+    record TwoVoters() implements Finding {
+        @Override
+        public Severity severity() {
+            return Severity.INFO;
+        }
+    }
+
+    /** The members of each pair run and reach other peers, but not each other. */
+    record BrokenLinks(List<String> pairs) implements Finding {}
+
     /** A local member is impaired for a known reason. Reported instead of the symptoms, such as being down. */
     record Impaired(String member, KnownCause cause) implements Finding {}
 

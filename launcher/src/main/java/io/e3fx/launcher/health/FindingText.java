@@ -6,6 +6,7 @@ import io.e3fx.text.Sizes;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -58,6 +59,17 @@ public record FindingText(String cause, Finding finding, String title, String re
                         Sizes.text(full.quotaBytes()),
                         Sizes.text(full.bytesInUse()));
             case Finding.Fragmented(var members) -> words.of("fragmented", list(members));
+            case Finding.UnequalQuotas(var quotas) ->
+                words.of(
+                        "unequalQuotas",
+                        list(quotas.entrySet().stream()
+                                .map(group -> quota(group.getKey(), texts) + " (" + list(group.getValue()) + ")")
+                                .toList()),
+                        MemberQuotas.flag(Collections.max(quotas.keySet())));
+            case Finding.Uncompacted(long revision, long bytesInUse) ->
+                words.of("uncompacted", revision, Sizes.text(bytesInUse));
+            case Finding.TwoVoters _ -> words.of("twoVoters");
+            case Finding.BrokenLinks(var pairs) -> words.of("brokenLinks", list(pairs));
             case Finding.Impaired(String member, KnownCause cause) -> words.ofMember("impaired." + cause, member);
             case Finding.Replaced(var members) -> words.of("replaced", list(members));
             case Finding.Waiting(var members) -> words.of("waiting", list(members));
@@ -118,6 +130,10 @@ public record FindingText(String cause, Finding finding, String title, String re
 
     private static String list(List<String> members) {
         return String.join(", ", members);
+    }
+
+    private static String quota(long bytes, Texts texts) {
+        return bytes == Long.MAX_VALUE ? texts.get("health.unequalQuotas.disabled") : Sizes.text(bytes);
     }
 
     private static String time(Instant instant) {

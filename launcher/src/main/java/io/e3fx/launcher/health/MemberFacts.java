@@ -29,4 +29,11 @@ public record MemberFacts(
     public static final double QUOTA_WARNING = 0.8;
 
     public static final double QUOTA_CRITICAL = 0.95;
+
+    /** Whether the metrics are those of an e3fx member, which has no database file and reports the cluster's quota. */
+    public boolean isE3fxMember() {
+        return process.last()
+                .filter(scrape -> scrape.compactRevision().isEmpty())
+                .isPresent();
+    }
 }

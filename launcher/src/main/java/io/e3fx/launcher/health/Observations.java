@@ -9,12 +9,10 @@ import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.tls.CertificateChain;
 import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.launcher.health.Finding.Check;
-import io.e3fx.launcher.health.Finding.Severity;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,17 +46,15 @@ public record Observations(
      */
     static final Duration MAX_ELECTION = Duration.ofSeconds(4);
 
-    /** As in etcd's alert rule, fragmentation is reported only if more than this is in use. */
-    private static final long MIN_FRAGMENTED_BYTES = 100 << 20;
-
     public Verdict verdict() {
         List<Finding> findings = Stream.of(
                         quorum(),
                         proofs().findings(lacksQuorum()),
                         alarms(),
-                        quota(),
-                        fragmentation(),
+                        new SpaceFindings(cluster, facts)
+                                .findings(alarms(Alarm.Kind.NOSPACE).findAny().isPresent()),
                         members(),
+                        new RedundancyFindings(cluster, history, facts, now).findings(),
                         lag(),
                         new ProcessFindings(cluster, history, facts, now).findings(),
                         performance(_ -> true),
@@ -112,43 +108,6 @@ public record Observations(
         return proofs().reportedErrors().stream()
                 .flatMap(errors -> errors.alarms().stream())
                 .filter(alarm -> alarm.kind() == kind);
-    }
-
-    private Stream<Finding> quota() {
-        if (alarms(Alarm.Kind.NOSPACE).findAny().isPresent()) {
-            return Stream.empty();
-        }
-        return cluster.members().stream()
-                .filter(member -> usage(member) >= MemberFacts.QUOTA_WARNING)
-                .max(Comparator.comparingDouble(this::usage))
-                .stream()
-                .map(member -> new Finding.NearQuota(
-                        member.name(),
-                        member.dbSizeBytes().orElseThrow(),
-                        member.dbSizeInUseBytes().orElseThrow(),
-                        quotaBytes(member).orElseThrow(),
-                        usage(member) >= MemberFacts.QUOTA_CRITICAL ? Severity.CRITICAL : Severity.WARNING));
-    }
-
-    private Stream<Finding> fragmentation() {
-        return findingIfAny(names(Observations::isFragmented), Finding.Fragmented::new);
-    }
-
-    private static boolean isFragmented(ObservedMember member) {
-        long bytesInUse = member.dbSizeInUseBytes().orElse(0);
-        return bytesInUse > MIN_FRAGMENTED_BYTES
-                && 2 * bytesInUse < member.dbSizeBytes().orElse(0);
-    }
-
-    private double usage(ObservedMember member) {
-        return quotaBytes(member)
-                .map(quota -> (double) member.dbSizeBytes().orElse(0) / quota)
-                .orElse(0.0);
-    }
-
-    private Optional<Long> quotaBytes(ObservedMember member) {
-        return facts(member)
-                .flatMap(known -> known.quotaBytes().stream().boxed().findFirst());
     }
 
     private Stream<Finding> members() {
@@ -295,7 +254,10 @@ public record Observations(
                                 Check.QUOTA,
                                 member -> facts(member).isPresent()
                                         && member.status().isPresent()
-                                        && quotaBytes(member).isEmpty()),
+                                        && facts(member)
+                                                .orElseThrow()
+                                                .quotaBytes()
+                                                .isEmpty()),
                         unchecked(
                                 Check.CERTIFICATE,
                                 member -> facts(member).isPresent()

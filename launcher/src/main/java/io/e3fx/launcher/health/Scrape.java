@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,6 +23,11 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
     static final String OPEN_FDS = "process_open_fds";
     static final String MAX_FDS = "process_max_fds";
     static final String HAS_LEADER = "etcd_server_has_leader";
+    static final String KEYS = "etcd_debugging_mvcc_keys_total";
+    static final String REVISION = "etcd_debugging_mvcc_current_revision";
+    static final String PUTS = "etcd_mvcc_put_total";
+    private static final String ACTIVE_PEERS = "etcd_network_active_peers";
+    private static final String COMPACT_REVISION = "etcd_debugging_mvcc_compact_revision";
     private static final String START_TIME = "process_start_time_seconds";
     private static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
 
@@ -29,12 +35,22 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
     private static final double START_TIME_JITTER_SECONDS = 1.5;
 
     private static final String NUMBER = "\\d+(?:\\.\\d+)?(?:[eE][-+]?\\d+)?";
-    private static final Pattern SAMPLE = Pattern.compile("(\\w+)(\\{.*})? (" + NUMBER + ")(?: \\d+)?");
+    private static final Pattern SAMPLE = Pattern.compile("(\\w+)(\\{.*})? (-?" + NUMBER + ")(?: \\d+)?");
     private static final Pattern BOUND = Pattern.compile("\\ble=\"(" + NUMBER + ")\"");
-    private static final Pattern PEER = Pattern.compile("\\bTo=\"(\\w+)\"");
+    private static final Pattern PEER = Pattern.compile("\\b(?:To|Remote)=\"(\\w+)\"");
     private static final Pattern ID = Pattern.compile("\netcd_server_id\\{.*server_id=\"(\\w+)\"");
     private static final List<String> NAMES = Stream.concat(
-                    Stream.of(START_TIME, OPEN_FDS, MAX_FDS, HAS_LEADER, LEADER_CHANGES),
+                    Stream.of(
+                            START_TIME,
+                            OPEN_FDS,
+                            MAX_FDS,
+                            HAS_LEADER,
+                            LEADER_CHANGES,
+                            KEYS,
+                            REVISION,
+                            PUTS,
+                            ACTIVE_PEERS,
+                            COMPACT_REVISION),
                     Stream.of(Signal.values()).map(Signal::metric))
             .toList();
 
@@ -64,6 +80,21 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
     OptionalDouble value(String name, String peerId) {
         Double value = samples.get(new Series(name, peerId, Double.POSITIVE_INFINITY));
         return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
+    }
+
+    /** The revision of the last compaction, which is not positive before the first one. e3fx members do not export it. */
+    public OptionalLong compactRevision() {
+        return value(COMPACT_REVISION, "").stream()
+                .mapToLong(revision -> (long) revision)
+                .findFirst();
+    }
+
+    /** The peers that the member is connected to. A peer that it has never reached has no sample. */
+    Set<String> activePeerIds() {
+        return samples.entrySet().stream()
+                .filter(sample -> sample.getKey().name().equals(ACTIVE_PEERS) && sample.getValue() > 0)
+                .map(sample -> sample.getKey().peerId())
+                .collect(Collectors.toSet());
     }
 
     /** When the process started, by its machine's clock. */

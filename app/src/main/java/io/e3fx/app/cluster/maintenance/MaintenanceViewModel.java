@@ -143,10 +143,11 @@ final class MaintenanceViewModel {
     String caveat(Action action) {
         MaintenanceMembers members = members();
         String skipped = skipped(members.skipped());
+        boolean hasLearner = members.skipped().stream().anyMatch(ObservedMember::isLearner);
         return switch (action) {
             case RECLAIM ->
                 members.missingVoters().isEmpty()
-                        ? skipped
+                        ? texts.join(skipped, hasLearner ? texts.get("maintenance.RECLAIM.learner") : "")
                         : texts.join(
                                 texts.get("maintenance.missing", withReasons(members.missingVoters())),
                                 texts.get("maintenance.RECLAIM.unreachable"));
@@ -331,6 +332,8 @@ final class MaintenanceViewModel {
                         texts.get("maintenance.RECLAIM.overQuota", member, Sizes.text(bytes), Sizes.text(quotaBytes)),
                         done.get(),
                         skipped);
+            case Outcome.FullLearner(String member, long bytes) ->
+                texts.join(texts.get("maintenance.RECLAIM.fullLearner", member, Sizes.text(bytes)), done.get());
             case Outcome.Disarmed(boolean isQuotaKnown) ->
                 texts.join(
                         texts.get(

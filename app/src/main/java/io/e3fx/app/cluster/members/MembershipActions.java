@@ -63,7 +63,7 @@ public final class MembershipActions {
         this.page = page;
         this.model = model;
         ui = page.controls("membership");
-        flags = new JoinFlags(page);
+        flags = new JoinFlags(page, model.clusterProperty()::getValue);
         BooleanProperty hasRemoteMembers = new SimpleBooleanProperty();
         page.scope().watch(model.cardsProperty(), cards -> hasRemoteMembers.set(!cards.isEmpty() && !model.isLocal()));
         isRemote = hasRemoteMembers;

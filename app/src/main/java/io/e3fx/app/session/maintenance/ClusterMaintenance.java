@@ -66,6 +66,9 @@ public final class ClusterMaintenance {
         /** The space is reclaimed, but this member still exceeds its quota, so no alarm was disarmed. */
         record OverQuota(String member, long bytes, long quotaBytes) implements Outcome {}
 
+        /** The voters' space is reclaimed, but this learner would raise NOSPACE, so no alarm was disarmed. */
+        record FullLearner(String member, long bytes) implements Outcome {}
+
         /**
          * The space was reclaimed and NOSPACE was disarmed. If the quota is unknown, the next write may raise the alarm
          * again.

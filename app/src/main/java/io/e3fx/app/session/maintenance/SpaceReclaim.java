@@ -11,6 +11,8 @@ import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.launcher.health.MemberQuotas;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -41,6 +43,8 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
                 ? new ClusterMaintenance.Outcome.Cancelled()
                 : disarm(cluster.members().stream()
                         .filter(member -> member.observedState().isConnected())
+                        // Voters come first, because replacing a learner does not help while they are full.
+                        .sorted(Comparator.comparing(ObservedMember::isLearner))
                         .toList());
     }
 
@@ -69,9 +73,15 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
     private ClusterMaintenance.Outcome disarm(List<ObservedMember> members) throws EtcdException, InterruptedException {
         Set<Alarm> alarms = new LinkedHashSet<>();
         boolean isQuotaKnown = true;
+        long maxVoterBytes = 0;
         for (ObservedMember member : members) {
             Maintenance.Status status = maintenance.status(member.target());
             OptionalLong quota = quotas.read(member);
+            if (!member.isLearner()) {
+                maxVoterBytes = Math.max(maxVoterBytes, status.bytes());
+            } else if (status.bytes() > maxVoterBytes && MemberQuotas.isFull(member.id(), status, quota)) {
+                return new ClusterMaintenance.Outcome.FullLearner(member.name(), status.bytes());
+            }
             if (quota.isPresent() && status.bytes() >= quota.getAsLong()) {
                 return new ClusterMaintenance.Outcome.OverQuota(member.name(), status.bytes(), quota.getAsLong());
             }

@@ -27,7 +27,7 @@ import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.HealthHistory;
 import io.e3fx.launcher.health.MemberCertificates;
 import io.e3fx.launcher.health.MemberFacts;
-import io.e3fx.launcher.health.MetricsWindow;
+import io.e3fx.launcher.health.MemberQuotas;
 import io.e3fx.launcher.health.Observations;
 import io.e3fx.launcher.health.ProcessHistory;
 import io.e3fx.launcher.health.Scrape;
@@ -42,6 +42,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ObservationsTest {
@@ -87,7 +88,7 @@ class ObservationsTest {
                 .containsExactly(new Finding.NearQuota("a", 800, 100, 1000, Severity.WARNING));
         bytes = 950;
         assertThat(poll(member("a", LEADER, 9))).extracting(Finding::severity).containsExactly(Severity.CRITICAL);
-        alarms = List.of(new Alarm("id-b", Alarm.Kind.NOSPACE));
+        alarms = List.of(new Alarm("id_b", Alarm.Kind.NOSPACE));
 
         assertThat(poll(member("a", LEADER, 9), member("b", FOLLOWER, 9)))
                 .containsExactly(new Finding.AlarmActive(Alarm.Kind.NOSPACE, List.of("b")));
@@ -96,7 +97,7 @@ class ObservationsTest {
     @Test
     void ignoresAlarmsOfIsolatedMember() {
         ObservedMember leader = member("a", LEADER, 9);
-        alarms = List.of(new Alarm("id-b", Alarm.Kind.CORRUPT));
+        alarms = List.of(new Alarm("id_b", Alarm.Kind.CORRUPT));
 
         assertThat(poll(leader, member("b", LEADERLESS, 9))).containsExactly(new Finding.Isolated(List.of("b")));
         assertThat(poll(member("b", LEADER, 9)))
@@ -314,6 +315,73 @@ class ObservationsTest {
                         new Finding.MixedVersions(Map.of("3.5.30", List.of("a"), "3.6.14", List.of("b"))));
     }
 
+    @Test
+    void reportsLinkOnlyWhileBothEndsKeepMissingEachOther() {
+        peers("a", Map.of("b", 1, "c", 1));
+        peers("b", Map.of("a", 1, "c", 0));
+        peers("c", Map.of("a", 1));
+        assertThat(pollThree()).isEmpty();
+        now = now.plusSeconds(2);
+        assertThat(pollThree()).isEmpty();
+        assertThat(pollThree()).containsExactly(new Finding.BrokenLinks(List.of("b \u2194 c")));
+
+        peers("c", Map.of("a", 1, "b", 1));
+        assertThat(pollThree()).isEmpty();
+    }
+
+    @Test
+    void memberThatWasDownHasNoBrokenLink() {
+        peers("b", Map.of("a", 1, "c", 0));
+        peers("c", Map.of("a", 1));
+        poll(member("a", LEADER, 9), member("b", FOLLOWER, 9), member("c", DOWN, 0));
+        now = now.plusSeconds(10);
+
+        assertThat(pollThree()).isEmpty();
+    }
+
+    @Test
+    void comparesOnlyTheQuotasOfEtcdAndGivesANewMemberTheLargest() {
+        metrics.put("a", "etcd_server_quota_backend_bytes 8.589934592e+09");
+        metrics.put("b", "etcd_server_quota_backend_bytes 2000");
+        assertThat(pollThree()).isEmpty();
+        assertThat(quotaFlag()).isEmpty();
+
+        metrics.replaceAll((_, text) -> text + "\netcd_debugging_mvcc_compact_revision -1");
+        assertThat(pollThree())
+                .containsExactly(new Finding.UnequalQuotas(Map.of(8L << 30, List.of("a"), 2000L, List.of("b"))));
+        assertThat(quotaFlag()).contains("--quota-backend-bytes=8589934592");
+
+        metrics.replaceAll((_, text) -> text.replace("2000", "-1"));
+        assertThat(pollThree()).hasSize(1);
+        assertThat(quotaFlag()).contains("--quota-backend-bytes=-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1,500,250,1", "-1,501,250,0", "-1,500,249,0", "7,500,250,0"})
+    void mentionsOnlyALargeHistoryThatWasNeverCompacted(int compacted, int keys, long inUse, int findings) {
+        bytesInUse = inUse;
+        metrics.put(
+                "a",
+                "etcd_debugging_mvcc_current_revision 1000\netcd_debugging_mvcc_compact_revision " + compacted
+                        + "\netcd_debugging_mvcc_keys_total " + keys);
+
+        assertThat(pollThree()).hasSize(findings).allMatch(finding -> finding.severity() == Severity.INFO);
+    }
+
+    private Optional<String> quotaFlag() {
+        return MemberQuotas.flagForNewMember(
+                List.of(member("a", LEADER, 9), member("b", FOLLOWER, 9)),
+                member -> Optional.of(facts.get(member.id())));
+    }
+
+    private void peers(String member, Map<String, Integer> gauges) {
+        metrics.remove(member);
+        gauges.forEach((peer, value) -> metrics.merge(
+                member,
+                "etcd_network_active_peers{Local=\"id_" + member + "\",Remote=\"id_" + peer + "\"} " + value + "\n",
+                String::concat));
+    }
+
     /** Returns the findings for one poll, and checks that each has a title and a remedy. */
     private List<Finding> poll(ObservedMember... members) {
         now = now.plusSeconds(1);
@@ -330,7 +398,9 @@ class ObservationsTest {
                     new MemberFacts(
                             quotaBytes,
                             certificates,
-                            new MetricsWindow(List.of(scrape)),
+                            facts.getOrDefault(member.id(), MemberFacts.NONE)
+                                    .metrics()
+                                    .with(scrape, Duration.ofMinutes(1)),
                             process.with(scrape),
                             MemberFacts.Presence.RESPONDING));
         }
@@ -349,7 +419,10 @@ class ObservationsTest {
             FindingText text = FindingText.of(finding, now, Texts.load()::get);
             assertThat(List.of(text.title(), text.remedy())).noneMatch(words -> words.isEmpty() || words.contains("{"));
         }
-        return findings;
+        // Many cases need only two members. HealthReportTest covers the note about that.
+        return findings.stream()
+                .filter(finding -> !(finding instanceof Finding.TwoVoters))
+                .toList();
     }
 
     private List<Finding> pollThree() {
@@ -374,7 +447,7 @@ class ObservationsTest {
 
     private ObservedMember member(String name, ObservedState observedState, long raftIndex) {
         return ObservedMembers.of(
-                "id-" + name,
+                "id_" + name,
                 name,
                 Optional.of(URI.create("https://" + name + ":2379")),
                 observedState,

@@ -117,6 +117,23 @@ class ClusterMaintenanceTest {
     }
 
     @Test
+    void reclaimNamesALearnerThatWouldRaiseTheAlarmAgain() throws Exception {
+        ObservedCluster view = view(learner(1, ObservedState.FOLLOWER), member(2, ObservedState.LEADER));
+        members.alarms = List.of(new Alarm("1", Alarm.Kind.NOSPACE));
+        for (OptionalLong quota :
+                List.of(OptionalLong.of(19_000_000), OptionalLong.of(20_100_000), OptionalLong.empty())) {
+            members.quotaBytes = quota;
+            assertThat(maintenance.reclaim(view, 7, done, cancelledAfter(9)))
+                    .isEqualTo(new Outcome.FullLearner("etcd1", 20_000_000));
+        }
+        members.quotaBytes = OptionalLong.of(500_000);
+        assertThat(maintenance.reclaim(view, 7, done, cancelledAfter(9))).isInstanceOf(Outcome.OverQuota.class);
+
+        members.quotaBytes = OptionalLong.of(22_000_000);
+        assertThat(maintenance.reclaim(view, 7, done, cancelledAfter(9))).isEqualTo(new Outcome.Disarmed(true));
+    }
+
+    @Test
     void reclaimDoesNotWaitForALearner() throws Exception {
         assertThat(maintenance.reclaim(
                         view(member(1, ObservedState.LEADER), learner(2, ObservedState.DOWN)),

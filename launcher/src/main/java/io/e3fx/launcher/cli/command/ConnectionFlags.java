@@ -20,6 +20,7 @@ import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -96,6 +97,20 @@ public final class ConnectionFlags {
                         ? option.type(Boolean.class)
                         : option.type(String.class).paramLabel(label))
                 .build());
+    }
+
+    /** Returns the typed options with which {@code e3fx etcdctl} connects as this command does, without any password. */
+    public List<String> etcdctlOptions() {
+        List<String> options = new ArrayList<>();
+        List<String> omitted = List.of(ENDPOINTS, "--user", "--password", COMMAND_TIMEOUT);
+        for (OptionSpec option : command.options()) {
+            String name = option.longestName();
+            if (!omitted.contains(name)) {
+                typed(name).ifPresent(value -> options.add(name + "=" + value));
+            }
+        }
+        typed("--user").ifPresent(user -> options.add("--user=" + user.split(":", 2)[0]));
+        return options;
     }
 
     public Optional<String> endpoints() {

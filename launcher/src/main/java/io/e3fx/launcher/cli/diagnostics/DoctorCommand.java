@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -128,7 +129,8 @@ public final class DoctorCommand implements Callable<Integer> {
         if (context.console().isTerminal()) {
             context.console().err().println("Observing the cluster for " + window.toSeconds() + " s...");
         }
-        return new HealthReport(target.options(), metrics, isLocal(target.members()))
+        EtcdctlLines etcdctl = new EtcdctlLines(context.environment(), connection.etcdctlOptions());
+        return new HealthReport(target.options(), metrics, isLocal(target.members()), etcdctl)
                 .examine(target.members(), window, checksConsistency);
     }
 
@@ -167,6 +169,7 @@ public final class DoctorCommand implements Callable<Integer> {
                     + "  "
                     + found.message());
             found.remedy().ifPresent(remedy -> lines.add(" ".repeat(widest + 8) + remedy));
+            found.commands().forEach(command -> lines.add(" ".repeat(widest + 10) + command));
         }
         return lines;
     }
@@ -180,10 +183,12 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private static JsonObject json(MachineFinding found) {
+        String commands =
+                found.commands().stream().map(command -> "\n" + command).collect(Collectors.joining());
         return JsonObject.EMPTY
                 .with("check", found.check())
                 .with("verdict", found.verdict())
                 .with("what", found.message())
-                .with("remedy", found.remedy());
+                .with("remedy", found.remedy().map(remedy -> remedy + commands));
     }
 }

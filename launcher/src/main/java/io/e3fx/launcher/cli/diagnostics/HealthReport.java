@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  *
  * @param isLocal whether e3fx runs the members, in which case the advice names only what its user can do
  */
-record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, boolean isLocal) {
+record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, boolean isLocal, EtcdctlLines etcdctl) {
 
     private static final ResourceBundle FINDINGS = ResourceBundle.getBundle(FindingText.BUNDLE, Locale.ROOT);
 
@@ -66,7 +66,11 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, boolea
             Observations observations = report.last();
             report.outage().ifPresent(failure -> rows.add(row("connection", failure)));
             report.earlier().forEach(finding -> rows.add(earlier(row(finding))));
-            observations.verdict().findings().forEach(finding -> rows.add(row(finding)));
+            Remedies remedies = new Remedies(observations, etcdctl, this::text);
+            observations
+                    .verdict()
+                    .findings()
+                    .forEach(finding -> rows.add(withSteps(row(finding), remedies.of(finding))));
             observations
                     .cluster()
                     .members()
@@ -139,6 +143,12 @@ record HealthReport(ClientOptions options, Optional<Endpoint> metricsUrl, boolea
             case CertificateProblem.Untrusted _ -> "untrusted.remedy";
             case CertificateProblem.ClientRejected _ -> "clientRejected.remedy";
         };
+    }
+
+    private static MachineFinding withSteps(MachineFinding row, Remedies.Steps steps) {
+        String remedy =
+                Stream.concat(row.remedy().stream(), steps.sentences().stream()).collect(Collectors.joining(" "));
+        return new MachineFinding(row.check(), row.verdict(), row.message(), Optional.of(remedy), steps.commands());
     }
 
     private MachineFinding earlier(MachineFinding row) {

@@ -6,6 +6,8 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Routing;
 import io.e3fx.launcher.cli.CommandRun;
+import io.e3fx.launcher.cluster.MachineFinding;
+import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -13,14 +15,19 @@ import io.e3fx.testkit.TestMember;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HealthReportTest {
+
+    private static final EtcdctlLines ETCDCTL =
+            new EtcdctlLines(Map.of("SHELL", "sh", "ETCDCTL_API", "2"), List.of("--cacert=my ca.pem"));
 
     @AutoClose
     private final TestKit kit = new TestKit();
@@ -58,7 +65,7 @@ class HealthReportTest {
     @ValueSource(booleans = {false, true})
     void advisesWalDirOnlyIfTheClusterIsNotLocal(boolean isLocal) throws Exception {
         kit.clock().schedule(Duration.ofSeconds(2), () -> cluster.member("m1").reportFsyncs(5, Duration.ofSeconds(2)));
-        HealthReport report = new HealthReport(options, metricsUrl, isLocal);
+        HealthReport report = new HealthReport(options, metricsUrl, isLocal, ETCDCTL);
 
         var rows = kit.clock().submit(() -> report.examine(endpoints, window, false));
         kit.clock().advance(Duration.ofMinutes(1));
@@ -131,6 +138,48 @@ class HealthReportTest {
         options = options.withCredentials(TestCluster.ROOT);
 
         assertThat(examine()).endsWith("OK No problems found");
+    }
+
+    @Test
+    void mentionsTwoVotersAndStaysHealthy() throws Exception {
+        endpoints = kit.cluster(2).endpoints();
+
+        assertThat(examine())
+                .contains("OK Two voting members tolerate no failure")
+                .endsWith("OK No problems found");
+    }
+
+    @Test
+    void printsCommandsForNoSpaceOnlyIfTheyReachEveryVoter() throws Exception {
+        cluster.put("/a", "1");
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        assertThat(firstRow().commands())
+                .allMatch(line ->
+                        line.startsWith("ETCDCTL_API=3 e3fx etcdctl ") && line.endsWith(" '--cacert=my ca.pem'"))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("compaction 2 --physical"),
+                        line -> assertThat(line)
+                                .contains("defrag")
+                                .contains(cluster.endpoints().stream()
+                                        .map(Endpoint::authority)
+                                        .toList()),
+                        line -> assertThat(line).contains("alarm disarm"));
+
+        cluster.member("m3").kill();
+        MachineFinding row = firstRow();
+        assertThat(row.commands()).isEmpty();
+        assertThat(row.remedy().orElseThrow()).contains("missing: m3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PER_CONNECTION,3", "PER_REQUEST,0"})
+    void neverAdvisesToDefragmentWhicheverMemberALoadBalancerSelects(Routing routing, int commands) throws Exception {
+        endpoints = List.of(kit.balance(cluster, routing).endpoint());
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+
+        assertThat(firstRow().commands())
+                .hasSize(commands)
+                .allMatch(line -> line.contains("defrag") == line.contains("--cluster"));
     }
 
     @Test
@@ -292,8 +341,13 @@ class HealthReportTest {
                 .isEqualTo(2);
     }
 
+    private MachineFinding firstRow() throws Exception {
+        HealthReport report = new HealthReport(options, metricsUrl, false, ETCDCTL);
+        return kit.clock().call(() -> report.examine(endpoints, window, false)).getFirst();
+    }
+
     private List<String> examine() throws Exception {
-        HealthReport report = new HealthReport(options, metricsUrl, false);
+        HealthReport report = new HealthReport(options, metricsUrl, false, ETCDCTL);
         return kit.clock().call(() -> report.examine(endpoints, window, checksConsistency)).stream()
                 .map(row -> row.verdict() + " " + row.message())
                 .toList();

@@ -104,6 +104,8 @@ class PagesAndCountsTest {
         model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         settle();
         assertThat(model.loader().freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
+        // The client resends a read once.
+        keys.traffic().dropNextResponse(PagesAndCountsTest::isLaterPage);
         keys.traffic().dropNextResponse(PagesAndCountsTest::isLaterPage);
         rest.release();
         pass(5);

@@ -125,7 +125,8 @@ final class Http1Channel implements HttpChannel {
         try {
             return exchange(probe, _ -> {}, timeout).getHeaders().contains("grpc-status");
         } catch (IOException e) {
-            if (FailureText.causeOf(e) == FailureCause.STREAM_RESET) {
+            FailureCause cause = FailureText.causeOf(e);
+            if (cause == FailureCause.STREAM_RESET || cause == FailureCause.STREAM_REFUSED) {
                 return true;
             }
             throw e;

@@ -35,6 +35,7 @@ import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.ProxyAuthenticationProtocolHandler;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
+import org.eclipse.jetty.client.RetryableRequestException;
 import org.eclipse.jetty.client.WWWAuthenticationProtocolHandler;
 import org.eclipse.jetty.http.HttpCookieStore;
 import org.eclipse.jetty.util.SocketAddressResolver;
@@ -152,10 +153,30 @@ public final class JettyClient implements AutoCloseable {
             throw hasBegun.get() ? silent : new NotSentException(FailureText.of(silent), silent);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
+            if (isRefusedStream(cause)) {
+                throw refusedStream(cause);
+            }
             // In TLS 1.3, a server rejects the client certificate only after the client's side of the handshake.
             boolean isUnsent = !hasBegun.get() || cause instanceof SSLHandshakeException;
             throw failure(request, cause, isUnsent);
         }
+    }
+
+    /** Whether HTTP/2 guarantees that the server has not processed the request (RFC 9113 section 8.7). */
+    private static boolean isRefusedStream(Throwable failure) {
+        String text = String.valueOf(failure.getMessage());
+        return switch (failure) {
+            // The stream comes after the last one that a GOAWAY has accepted.
+            case RetryableRequestException _ -> true;
+            // Jetty could not create the stream.
+            case IllegalStateException _ -> text.equals("session closed") || text.startsWith("Max local stream count");
+            default -> text.equals("refused_stream_error");
+        };
+    }
+
+    private static NotSentException refusedStream(Throwable failure) {
+        String problem = "the server accepts no more requests on the connection";
+        return new NotSentException(problem, new TransportException(FailureCause.STREAM_REFUSED, problem, failure));
     }
 
     private static IOException failure(Request request, Throwable cause, boolean isUnsent) {

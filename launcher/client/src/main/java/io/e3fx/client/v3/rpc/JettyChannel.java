@@ -4,6 +4,7 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.http.JettyClient;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureCause;
+import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.NotSentException;
 import java.io.IOException;
@@ -16,7 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.eclipse.jetty.client.AsyncRequestContent;
+import org.eclipse.jetty.client.ConnectionPool;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.InputStreamResponseListener;
 import org.eclipse.jetty.client.Request;
@@ -52,7 +55,7 @@ final class JettyChannel implements GrpcChannel {
 
     @Override
     public Call open(Start start, Duration timeout) throws IOException, InterruptedException {
-        return open(start, timeout, Request::send);
+        return open(start, timeout, request -> request::send);
     }
 
     @Override
@@ -63,15 +66,30 @@ final class JettyChannel implements GrpcChannel {
     @Override
     public Connection connect(Endpoint endpoint, Duration timeout) throws NotSentException, InterruptedException {
         var connection = client.connect(endpoint, timeout);
+        StreamSlots slots = new StreamSlots(((ConnectionPool.MaxMultiplexable) connection)::getMaxMultiplex);
         return new Connection() {
+            // After a GOAWAY, Jetty keeps the connection open for its remaining streams.
+            private volatile boolean isDraining;
+
             @Override
             public Call open(Start start, Duration responseTimeout) throws IOException, InterruptedException {
-                return JettyChannel.this.open(start, responseTimeout, connection::send);
+                try {
+                    return JettyChannel.this.open(start, responseTimeout, request -> {
+                        slots.acquire(responseTimeout);
+                        request.onComplete(_ -> slots.release());
+                        return listener -> connection.send(request, listener);
+                    });
+                } catch (NotSentException e) {
+                    if (FailureText.causeOf(e) == FailureCause.STREAM_REFUSED) {
+                        isDraining = true;
+                    }
+                    throw e;
+                }
             }
 
             @Override
             public boolean isOpen() {
-                return !connection.isClosed();
+                return !isDraining && !connection.isClosed();
             }
 
             @Override
@@ -82,7 +100,8 @@ final class JettyChannel implements GrpcChannel {
     }
 
     private interface Sender {
-        void send(Request request, Response.CompleteListener listener);
+        /** Waits until the request may be sent, and returns the action that sends it. */
+        Consumer<Response.CompleteListener> admit(Request request) throws NotSentException, InterruptedException;
     }
 
     private Call open(Start start, Duration timeout, Sender sender) throws IOException, InterruptedException {
@@ -112,7 +131,8 @@ final class JettyChannel implements GrpcChannel {
     private static Call send(Request request, AsyncRequestContent content, Duration timeout, Sender sender)
             throws IOException, InterruptedException {
         InputStreamResponseListener listener = new InputStreamResponseListener();
-        Response response = JettyClient.send(request, () -> sender.send(request, listener), timeout);
+        Consumer<Response.CompleteListener> dispatch = sender.admit(request);
+        Response response = JettyClient.send(request, () -> dispatch.accept(listener), timeout);
         String type =
                 Optional.ofNullable(response.getHeaders().get("content-type")).orElse("");
         if (response.getStatus() == TOO_LARGE) {

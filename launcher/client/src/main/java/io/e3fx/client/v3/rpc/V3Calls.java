@@ -225,7 +225,7 @@ public final class V3Calls {
                     rotation.endpoints().getFirst());
         }
         Message request = isSerializable ? serializable(query) : query;
-        return rotation.execute(rpc.isRead(), endpoint -> {
+        return execute(rpc.isRead(), endpoint -> {
             long bytes = request.getSerializedSize() + demand.responseBytes();
             try (Permit permit = options.budget().acquire(endpoint, demand.priority(), bytes)) {
                 // Verify the member after the wait, because its connection may have been lost meanwhile.
@@ -244,7 +244,7 @@ public final class V3Calls {
      */
     public Optional<TxnResponse> tryReadOnlyTxn(TxnRequest txn) throws EtcdException, InterruptedException {
         Message request = isSerializable ? serializable(txn) : txn;
-        return rotation.execute(true, endpoint -> {
+        return execute(true, endpoint -> {
             long bytes = request.getSerializedSize() + demand.responseBytes();
             try (Permit permit = options.budget().acquire(endpoint, demand.priority(), bytes)) {
                 if (!isFixedAt(endpoint, EtcdDefect.READ_ONLY_TXN_PANICS)) {
@@ -305,7 +305,7 @@ public final class V3Calls {
     /** Opens a streaming call. The caller closes it. */
     public <A extends Message> Opened<A> open(V3Method<A> rpc, List<? extends Message> requests)
             throws EtcdException, InterruptedException {
-        return rotation.execute(
+        return execute(
                 rpc.isRead(),
                 endpoint -> asUser(endpoint, rpc, token -> {
                     V3Transport.Responses<A> response = transport.open(endpoint, rpc, requests, token);
@@ -330,9 +330,13 @@ public final class V3Calls {
         }
     }
 
+    private <T> T execute(boolean isRead, EndpointRotation.Call<T> call) throws EtcdException, InterruptedException {
+        return rotation.execute(isRead, new ResendingCall<>(scheduler(), isRead, call));
+    }
+
     /** Logs in now instead of on the first call. Does nothing without credentials. */
     public void logIn() throws EtcdException, InterruptedException {
-        var _ = rotation.execute(true, endpoint -> asUser(endpoint, V3Method.AUTHENTICATE, token -> token));
+        var _ = execute(true, endpoint -> asUser(endpoint, V3Method.AUTHENTICATE, token -> token));
     }
 
     /** An open stream and its first message, which has already been read. */
@@ -430,7 +434,6 @@ public final class V3Calls {
     /** Finds out whether the address leads to several members. This opens eight connections. */
     public Routing routing(Endpoint address) throws EtcdException, InterruptedException {
         return via(address)
-                .rotation
                 .execute(true, _ -> asUser(address, V3Method.STATUS, token -> transport.routing(address, token)));
     }
 

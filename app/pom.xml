@@ -8,6 +8,8 @@
   <properties>
     <!-- TestFX moves the mouse in up to 200 steps by default. Headless windows are laid out, but not painted; that mode trips an assertion in JavaFX. -->
     <test.argLine>-Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot.move_max_count=4 -Dquantum.norenderjobs=true -da:com.sun.javafx...</test.argLine>
+    <!-- These tests are bound by CPU time, and each JVM compiles JavaFX again. -->
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
@@ -158,11 +160,12 @@
   <!-- These extend the parent's profiles. The display and pictures profiles use a real display instead of the headless platform. -->
   <profiles>
     <!-- Benchmarks use the same garbage collector as the app. -->
-    <profile><id>bench</id><properties><test.argLine>-Dglass.platform=Headless -Dprism.order=sw -XX:+UseG1GC -XX:MaxGCPauseMillis=50 -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</test.argLine></properties></profile>
-    <profile><id>display</id><properties><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>
-    <profile><id>pictures</id><properties><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>
+    <profile><id>bench</id><properties><test.forks>1</test.forks><test.argLine>-Dglass.platform=Headless -Dprism.order=sw -XX:+UseG1GC -XX:MaxGCPauseMillis=50 -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</test.argLine></properties></profile>
+    <profile><id>display</id><properties><test.forks>1</test.forks><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>
+    <profile><id>pictures</id><properties><test.forks>1</test.forks><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>
     <profile>
       <id>ci</id>
+      <properties><test.forks>3</test.forks></properties>
       <build>
         <plugins>
           <plugin>

@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,9 +27,7 @@ class MembershipWindowTest extends KitWindow {
         "1, , true, false, false",
         "3, m1, false, true, true",
         "3, m2, false, false, false",
-        "4, m2, false, false, true",
-        "8, , true, true, true",
-        "9, , false, true, true"
+        "4, m2, false, false, true"
     })
     void enablesOnlyMembershipChangesThatLauncherAccepts(
             int members, String killed, boolean canAdd, boolean canWipe, boolean canRemove) throws Throwable {
@@ -49,5 +48,12 @@ class MembershipWindowTest extends KitWindow {
         assertThat(List.of("Wipe…", "Remove…")).allMatch(driver::shows);
         assertThat(driver.showsPartly("m1 is the last member")).isEqualTo(members == 1);
         assertThat(driver.showsPartly("the maximum of 9 members")).isEqualTo(members == 9);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"8, true", "9, false"})
+    void addsMembersUpToTheMaximum(int members, boolean canAdd) throws Throwable {
+        enablesOnlyMembershipChangesThatLauncherAccepts(members, null, canAdd, true, true);
     }
 }

@@ -48,7 +48,10 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     /** How long, in virtual time, {@link #call} waits for its work; longer than any retry loop. */
     private static final Duration MAX_CALL = Duration.ofHours(1);
 
-    private static final long SCAN_PAUSE_NANOS = 50_000;
+    private static final long MIN_SCAN_PAUSE_NANOS = 50_000;
+
+    /** The pause grows to this, so that scanning does not take the CPU from the threads that it waits for. */
+    private static final long MAX_SCAN_PAUSE_NANOS = 2_000_000;
 
     private static final VirtualThreadSchedulerMXBean CARRIERS =
             ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
@@ -280,6 +283,7 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     private long awaitIdle() {
         int ownCarriers = Thread.currentThread().isVirtual() ? 1 : 0;
         long deadlineNanos = System.nanoTime() + MAX_BUSY.toNanos();
+        long pauseNanos = MIN_SCAN_PAUSE_NANOS;
         while (true) {
             long before = activity.get();
             if (isIdle()
@@ -289,7 +293,8 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
                 return before;
             }
             checkHang(deadlineNanos);
-            LockSupport.parkNanos(SCAN_PAUSE_NANOS);
+            LockSupport.parkNanos(pauseNanos);
+            pauseNanos = Math.min(pauseNanos * 5 / 4, MAX_SCAN_PAUSE_NANOS);
         }
     }
 

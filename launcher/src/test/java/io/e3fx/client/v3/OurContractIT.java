@@ -1,7 +1,9 @@
 package io.e3fx.client.v3;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
+@Tag("long")
 class OurContractIT extends ProcessContract {
 
     @Override

@@ -55,10 +55,12 @@ class RemediesIT {
     @Test
     void noSpaceWithALearnerAndAuthentication() throws Exception {
         start(3, 1, QUOTA);
+        // Large values would make the sizes of the databases differ, so that the learner might not be full.
+        put(80, 1, 50_000);
         await(
                 "the database is full",
                 TIMEOUT,
-                () -> run("put /a " + "x".repeat(500_000)).err().contains("space exceeded"));
+                () -> run("put /a " + "x".repeat(50_000)).err().contains("space exceeded"));
         await("etcd raises the alarm", TIMEOUT, () -> require("alarm list").contains("NOSPACE"));
         List.of("user add root:secret", "role add root", "user grant-role root root", "auth enable")
                 .forEach(this::require);

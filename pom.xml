@@ -219,7 +219,6 @@
           <version>3.16.0</version>
           <configuration>
             <!-- Maven forks javac only for a toolchain; its own javac stays warm. Error Prone runs in the module .ci/lint. -->
-            <meminitial>768m</meminitial>
             <proc>none</proc>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -227,7 +226,9 @@
               <arg>-Werror</arg>
               <!-- javac exits before the optimizing JIT compiler pays off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
+              <!-- As in .mvn/jvm.config: the serial collector and a large heap, unless the user's JVM options say otherwise. -->
+              <arg>-J-XX:+NeverActAsServerClassMachine</arg>
+              <arg>-J-XX:InitialRAMPercentage=4</arg>
               <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
               <arg>-J-XX:+UseTransparentHugePages</arg>
               <arg>-J-Xlog:pagesize=off</arg>

@@ -108,7 +108,6 @@
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:+UseSerialGC</argument>
                 <argument>-classpath</argument><classpath/>
                 <argument>${project.basedir}/src/build/java/KubernetesDescriptors.java</argument>
                 <argument>${project.build.directory}/generator-input/client-java-proto-${kubernetes-proto.version}.jar</argument>
@@ -124,7 +123,6 @@
               <executable>${jdk.bin}java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:+UseSerialGC</argument>
                 <argument>-classpath</argument><argument>${project.build.directory}/generator-input/*</argument>
                 <argument>${project.basedir}/src/build/java/ManualPages.java</argument>
                 <argument>${project.basedir}/..</argument>
@@ -140,7 +138,6 @@
               <executable>${jdk.bin}java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:+UseSerialGC</argument>
                 <argument>-classpath</argument><classpath/>
                 <argument>${project.basedir}/src/build/java/UpgradeClassFiles.java</argument>
                 <argument>${project.build.directory}/lib/picocli-${picocli.version}.jar</argument>

@@ -33,7 +33,6 @@
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:+UseSerialGC</argument>
                 <argument>-Djava.awt.headless=true</argument>
                 <argument>-classpath</argument><classpath/>
                 <argument>${project.basedir}/src/build/java/AppIcons.java</argument>

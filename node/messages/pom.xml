@@ -35,7 +35,6 @@
           <compilerArgs combine.self="override">
             <arg>-Xlint:none</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
       </plugin>

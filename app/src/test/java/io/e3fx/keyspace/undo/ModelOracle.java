@@ -30,6 +30,10 @@ final class ModelOracle {
             return new Edit(key, after, before);
         }
 
+        boolean changesLease() {
+            return before.isPresent() && after.isPresent() && before.get().lease() != after.get().lease();
+        }
+
         boolean allows(Edit actual) {
             boolean isNewLease = after.isPresent()
                     && after.get().lease() == NEW_LEASE

@@ -53,6 +53,9 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         if (wanted.isEmpty()) {
             return Optional.empty();
         }
+        // A key with an equal value is identical, whatever its lease.
+        wanted.replaceAll((key, entry) ->
+                shown.containsKey(key) && shown.get(key).value().equals(entry.value()) ? shown.get(key) : entry);
         Transfer.Route route = new Transfer.Route(TreePath.of(source), TreePath.of(target));
         Differences preview = planner().compareDirectory(reader.session().keys(), Plan.Kind.COPY, route, Scope.BOTH);
         for (String key : ModelRun.atOrBelow(source, shown)) {
@@ -65,6 +68,26 @@ record ModelPlans(User user, Map<String, Entry> shown) {
                 .filter(key -> reader.isPermitted().test(source + key.substring(target.length())))
                 .toList();
         return Optional.of(apply("COMPARE " + source + " with " + target, preview, wanted, covered));
+    }
+
+    /**
+     * Compares two directories with the same names as if they were in different clusters, and accepts the selection that
+     * the preview starts with.
+     */
+    ModelOperation compareAsOffered(String source, String target) throws Exception {
+        List<List<Edit>> edits = new ArrayList<>();
+        for (String key : ModelRun.atOrBelow(target, shown)) {
+            Entry current = shown.get(key);
+            Entry wanted = shown.get(source + key.substring(target.length()));
+            if (current.lease() == 0 && wanted.lease() == 0 && !current.equals(wanted)) {
+                edits.add(List.of(new Edit(key, Optional.of(current), Optional.of(wanted))));
+            }
+        }
+        Transfer.Route route = new Transfer.Route(TreePath.of(source), TreePath.of(target));
+        Differences preview = planner().compareDirectory(user.session().keys(), Plan.Kind.IMPORT, route, Scope.BOTH);
+        Plan plan = preview.planWithout(preview.optionalRows());
+        return new ModelOperation(
+                "COMPARE as offered", edits, true, access -> new PlanRun(TreePlanner.destination(access), plan, LIMITS, CLOCK));
     }
 
     /** Imports a CSV file with these relative names and values. */
@@ -127,6 +150,9 @@ record ModelPlans(User user, Map<String, Entry> shown) {
                 .as("the rows of %s with %s", name, shown)
                 .containsExactlyInAnyOrderElementsOf(
                         edits.stream().map(Edit::key).toList());
+        assertThat(preview.optionalRows().stream().mapToObj(row -> preview.get(row).key().bytes().text()))
+                .as("the unselected rows of %s", name)
+                .containsAll(edits.stream().filter(Edit::changesLease).map(Edit::key).toList());
         Plan plan = preview.planFor(Set.copyOf(offered));
         assertThat(plan.tally().counts())
                 .as("the confirmation of %s", name)

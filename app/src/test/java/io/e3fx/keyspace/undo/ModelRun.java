@@ -157,6 +157,7 @@ final class ModelRun {
             runAwkwardCases(backup);
             runRandomOperations(backup);
             runWideOperations();
+            compareRenewedKeys();
         }
         leases.forEach(cluster::revoke);
     }
@@ -239,6 +240,19 @@ final class ModelRun {
                 revision);
         take(Direction.UNDO);
         take(Direction.REDO);
+        isWide = false;
+    }
+
+    /** Compares every combination of equal and different values with renewed and permanent keys. */
+    private void compareRenewedKeys() throws Exception {
+        leases.forEach(cluster::keepAlive);
+        Map<String, Entry> pairs = new TreeMap<>();
+        for (int i = 0; i < 8; i++) {
+            pairs.put(root + "/s/" + i, new Entry(i < 4 ? "ready" : "new", i % 2 == 0 ? 0 : leases.getFirst()));
+            pairs.put(root + "/t/" + i, new Entry("ready", i % 4 < 2 ? 0 : leases.getLast()));
+        }
+        cluster.putAll(pairs, 6);
+        runWithoutFaults(plans(admin).compareAsOffered(root + "/s", root + "/t"));
     }
 
     private void operate(Backup backup) throws Exception {

@@ -46,7 +46,7 @@ public final class FileImport implements AutoCloseable {
     /**
      * Prepares the import.
      *
-     * @param kind {@code FROM_FILE} to keep leases, or {@code IMPORT} to give every key the TTL in the file
+     * @param kind {@code FROM_FILE} to keep leases, or {@code FROM_FILE_WITH_TTLS}
      */
     public FileImport(SpooledFile file, Plan.Kind kind, V3Client client, BooleanSupplier isCancelled)
             throws EtcdException, InterruptedException {

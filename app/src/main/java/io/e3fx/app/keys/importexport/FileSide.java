@@ -61,7 +61,7 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public Optional<Callable<Differences>> comparisonTask(TreePlanner planner, String directory, Scope scope) {
-        Plan.Kind kind = setsTtls.isSelected() ? Plan.Kind.IMPORT : Plan.Kind.FROM_FILE;
+        Plan.Kind kind = setsTtls.isSelected() ? Plan.Kind.FROM_FILE_WITH_TTLS : Plan.Kind.FROM_FILE;
         ReadOptionsField.Input input = options.input();
         return pathField
                 .path()

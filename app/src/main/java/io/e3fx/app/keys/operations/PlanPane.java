@@ -71,7 +71,7 @@ final class PlanPane extends VBox {
         BitSet leased = plan.rowsNeedingConsent();
         if (!leased.isEmpty()) {
             includesLeased.setId("plan-leased");
-            includesLeased.setText(texts.get("plan.includeLeased", leased.cardinality()));
+            includesLeased.setText(texts.get(plan.kind().isRestore() ? "plan.includeLeased" : "plan.includeChangedLeases", leased.cardinality()));
             includesLeased.setOnAction(_ -> cleared.select(leased, includesLeased.isSelected()));
             getChildren().add(includesLeased);
         }
@@ -146,7 +146,7 @@ final class PlanPane extends VBox {
                 + note
                 + plan.restoredLease(item)
                         .map(lease -> "   " + RestoredLeaseTexts.row(lease, texts))
-                        .orElse("");
+                        .orElse(plan.changesLease(item) ? "   " + texts.get("plan.changesLease") : "");
         Icon icon = switch (item.targetState()) {
             case FREE, SAME, MERGED -> item.source() instanceof DirectoryNode ? Icon.DIRECTORY : Icon.KEY;
             case TAKEN -> Icon.WARNING;

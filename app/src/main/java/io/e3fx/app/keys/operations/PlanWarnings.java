@@ -65,6 +65,8 @@ public final class PlanWarnings {
     public static String of(Plan plan, Texts texts) {
         int unrenewed = plan.unrenewedCount();
         int detached = plan.kind().isRestore() ? 0 : plan.detachedCount();
+        int changed = plan.changedLeaseCount();
+        boolean isChangeExplained = changed == plan.leasesNeedingConsent().taken();
         int kept = plan.keptTtlCount();
         int ignored = plan.ignoredTtlCount();
         return texts.join(
@@ -74,6 +76,7 @@ public final class PlanWarnings {
                 ignored == 0 ? "" : texts.get("plan.ignoredTtls", ignored),
                 unrenewed == 0 ? "" : texts.get("plan.unrenewed", unrenewed),
                 RestoredLeaseTexts.warning(plan.leasesNeedingConsent(), texts),
+                isChangeExplained ? "" : texts.get("plan.changedLeases", changed),
                 detached == 0 ? "" : texts.get("plan.detached", detached));
     }
 }

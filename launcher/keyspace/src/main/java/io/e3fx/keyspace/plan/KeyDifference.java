@@ -26,10 +26,7 @@ public record KeyDifference(
     public enum Kind {
         /** The key exists only at the source. */
         NEW,
-        /**
-         * The source and destination keys differ in value or expiry. If either key expires, they count as different
-         * unless they share a lease, or the plan is {@link Plan.Kind#FROM_FILE}.
-         */
+        /** The values differ. In a restore, or an import that sets TTLs, another lease or TTL is enough. */
         CHANGED,
         /** The key exists only at the destination. */
         ONLY_IN_TARGET,

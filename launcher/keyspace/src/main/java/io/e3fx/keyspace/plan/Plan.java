@@ -33,7 +33,7 @@ public final class Plan implements AutoCloseable {
         /** Keys get the values that they had at an earlier revision. {@link RestoredLease} decides their leases. */
         RESTORE,
         /**
-         * A copy from another cluster, another API or a file, in which every key gets the TTL of its source. The
+         * A copy from another cluster or another API, in which every written key gets the TTL of its source. The
          * source's paths and lease IDs have no meaning at the destination.
          */
         IMPORT,
@@ -42,8 +42,14 @@ public final class Plan implements AutoCloseable {
          * other existing key keeps its lease or TTL, unless the file gives a TTL.
          */
         FROM_FILE,
+        /** An import in which the user has chosen to give every key the TTL in the file, or none. */
+        FROM_FILE_WITH_TTLS,
         /** A copy from a snapshot. {@link RestoredLease} decides the leases. */
         FROM_SNAPSHOT;
+
+        boolean isFromFile() {
+            return this == FROM_FILE || this == FROM_FILE_WITH_TTLS;
+        }
 
         public boolean isRestore() {
             return this == RESTORE || this == FROM_SNAPSHOT;
@@ -279,9 +285,24 @@ public final class Plan implements AutoCloseable {
         return count(Mark.RESTORED_LEASE) > 0;
     }
 
-    /** Returns the rows of the keys that are {@linkplain RestoredLease#needsConsent restored only on request}. */
+    /** Whether the item gives an existing key another lease or TTL, or none, although no file asks for that. */
+    public boolean changesLease(PlanItem<?> item) {
+        return origin.changesLease(item);
+    }
+
+    public int changedLeaseCount() {
+        return count(Mark.CHANGES_LEASE);
+    }
+
+    /**
+     * Returns the rows that no preview may preselect: those that {@linkplain #changesLease change a lease}, or restore a
+     * key whose lease is gone.
+     */
     public BitSet rowsNeedingConsent() {
-        return puts.rows(Mark.NEEDS_CONSENT);
+        BitSet rows = puts.rows(Mark.CHANGES_LEASE);
+        rows.or(puts.rows(Mark.LEASE_DROPPED));
+        rows.or(puts.rows(Mark.LEASE_REPLACED));
+        return rows;
     }
 
     public RestoredLease.Counts leasesNeedingConsent() {

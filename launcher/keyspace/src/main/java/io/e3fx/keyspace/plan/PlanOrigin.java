@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.plan;
 
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
@@ -42,12 +43,33 @@ public record PlanOrigin(
         return new PlanOrigin(kind, readAt, both, hasPrefixes, emptiedDirectories, isMoved);
     }
 
-    boolean isVacated(PlanItem<KeyEntry> item) {
+    boolean isVacated(PlanItem<?> item) {
         return item.existing().filter(isMoved).isPresent();
     }
 
-    boolean sharesLease(KeyEntry source, KeyEntry target) {
+    boolean sharesLease(Stored source, KeyEntry target) {
         return kind != Plan.Kind.IMPORT && source.lease() != 0 && source.lease() == target.lease();
+    }
+
+    /** Whether there is nothing to write. Leases count only where the user has asked to restore them or to set TTLs. */
+    boolean isIdentical(KeyEntry source, KeyEntry target) {
+        boolean hasEqualValue = source.value().equals(target.value());
+        return switch (kind) {
+            case MOVE -> false;
+            case COPY, IMPORT, FROM_FILE -> hasEqualValue;
+            case RESTORE, FROM_SNAPSHOT, FROM_FILE_WITH_TTLS -> hasEqualValue && hasSameExpiry(source, target);
+        };
+    }
+
+    boolean changesLease(PlanItem<?> item) {
+        if (kind.isFromFile() || item.targetState() != TargetState.TAKEN || isVacated(item)) {
+            return false;
+        }
+        return item.existing().isPresent() && !hasSameExpiry(item.source(), item.existing().get());
+    }
+
+    private boolean hasSameExpiry(Stored source, KeyEntry target) {
+        return (!source.expires() && !target.expires()) || sharesLease(source, target);
     }
 
     boolean keepsTtl(PlanItem<KeyEntry> item) {

@@ -94,17 +94,9 @@ public final class Planner {
             }
             lastTarget = item.target();
             return item.existing().isPresent()
-                            && isAlreadyCopied(item.source(), item.existing().get())
+                            && origin.isIdentical(item.source(), item.existing().get())
                     ? new PlanItem<>(item.source(), item.target(), TargetState.SAME, item.existing(), Optional.empty())
                     : item;
-        }
-
-        private boolean isAlreadyCopied(KeyEntry source, KeyEntry target) {
-            return origin.kind() != Plan.Kind.MOVE
-                    && source.value().equals(target.value())
-                    && (origin.kind() == Plan.Kind.FROM_FILE
-                            || (!source.expires() && !target.expires())
-                            || origin.sharesLease(source, target));
         }
     }
 }

@@ -29,7 +29,7 @@ final class PutIndex {
         KEEPS_TTL,
         IGNORED_TTL,
         RESTORED_LEASE,
-        NEEDS_CONSENT,
+        CHANGES_LEASE,
         LEASE_DROPPED,
         LEASE_REPLACED,
         LEASE_TAKEN
@@ -74,6 +74,7 @@ final class PutIndex {
                 !trees.isEmpty() && source.value().filter(LostBytes::areIn).isPresent());
         mark(row, Mark.UNRENEWED, origin.kind() == Plan.Kind.IMPORT && item.isWritable() && source.lease() != 0);
         mark(row, Mark.DETACHED, item.isWritable() && hasOtherLease && !origin.keepsTtl(item));
+        mark(row, Mark.CHANGES_LEASE, origin.changesLease(item));
         mark(row, Mark.KEEPS_TTL, origin.keepsTtl(item));
         mark(row, Mark.IGNORED_TTL, origin.kind() == Plan.Kind.FROM_FILE && isSame && source.expires());
         mark(row, Mark.RESTORED_LEASE, origin.restoredLease(item, Set.of()).isPresent());
@@ -85,7 +86,6 @@ final class PutIndex {
         rows(Mark.RESTORED_LEASE).stream().forEach(row -> {
             RestoredLease lease = origin.restoredLease(puts.get(row), live).orElseThrow();
             RestoredLease.Counts counts = RestoredLease.Counts.of(List.of(lease));
-            mark(row, Mark.NEEDS_CONSENT, lease.needsConsent());
             mark(row, Mark.LEASE_DROPPED, counts.permanent() > 0);
             mark(row, Mark.LEASE_REPLACED, counts.replaced() > 0);
             mark(row, Mark.LEASE_TAKEN, counts.taken() > 0);

@@ -167,7 +167,7 @@ public final class TreePlanner {
      * Compares a file or a folder of files with this keyspace.
      *
      * @param directory the destination, as the user typed it
-     * @param kind {@code FROM_FILE} to keep leases, or {@code IMPORT} to give every key the TTL in the file
+     * @param kind {@code FROM_FILE} to keep leases, or {@code FROM_FILE_WITH_TTLS}
      */
     public Differences compareFile(
             Path file, ReadOptions options, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)

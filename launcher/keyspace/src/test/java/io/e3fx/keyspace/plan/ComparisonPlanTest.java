@@ -158,6 +158,36 @@ class ComparisonPlanTest {
 
     @ParameterizedTest
     @EnumSource
+    void comparisonAsOfferedChangesNoLease(ApiVersion api) throws Exception {
+        here.use(api);
+        KitKeys there = new KitKeys(kit, api);
+        Duration ttl = Duration.ofSeconds(600);
+        List.of("/a/equal", "/a/both", "/a/here").forEach(key -> here.put(key, "1", ttl));
+        List.of("/a/there", "/a/neither").forEach(key -> here.put(key, "1"));
+        there.put("/a/equal", "1", ttl);
+        List.of("/a/both", "/a/there").forEach(key -> there.put(key, "2", ttl));
+        List.of("/a/here", "/a/neither").forEach(key -> there.put(key, "2"));
+        Transfer.Route route = new Transfer.Route(TreePath.of("/a"), TreePath.of("/a"));
+
+        Differences found = planner().compareDirectory(there, Plan.Kind.IMPORT, route, Scope.BOTH);
+
+        assertThat(kinds(found)).containsEntry("/a/equal", Kind.SAME);
+        assertThat(found.plan().changedLeaseCount()).isEqualTo(3);
+        assertThat(found.planWithout(found.optionalRows()).puts())
+                .extracting(put -> put.target().toString())
+                .containsExactly("/a/neither");
+    }
+
+    @Test
+    void ttlsOfAFileNeedNoFurtherConsent() throws Exception {
+        here.put("/a", "1", Duration.ofSeconds(600));
+        Path file = Files.writeString(home.resolve("a.csv"), "key,value,ttl\n/a,1,30\n");
+        Differences found = planner().compareFile(file, naming(), "", Plan.Kind.FROM_FILE_WITH_TTLS, Scope.SOURCE_ONLY);
+        assertThat(run(found.planWithout(found.optionalRows())).doneCount()).isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void doesNotOverwriteConcurrentChange(ApiVersion api) throws Exception {
         here.use(api);
         here.put("/app/a", "1");

@@ -158,6 +158,7 @@ final class ModelRun {
             runRandomOperations(backup);
             runWideOperations();
             compareRenewedKeys();
+            undoAfterExpiry();
         }
         leases.forEach(cluster::revoke);
     }
@@ -253,6 +254,29 @@ final class ModelRun {
         }
         cluster.putAll(pairs, 6);
         runWithoutFaults(plans(admin).compareAsOffered(root + "/s", root + "/t"));
+    }
+
+    /**
+     * Gives renewed and permanent keys a TTL, lets them expire, and undoes that. Revoking stands in for the wait, because
+     * that is how etcd expires a lease. One key is deleted while its lease lives, and must stay deleted.
+     */
+    private void undoAfterExpiry() {
+        String directory = root + "/t";
+        Map<String, Entry> before = cluster.snapshot(directory, 0).keys();
+        ModelOperation setTtl = new ModelTasks(keys, before)
+                .setTtl(List.copyOf(before.keySet()), pick(List.of(TtlRun.Notice.values())));
+        JournaledKeys task = keys.asOneEntry(new TaskLabel(Activity.TTL, directory));
+        assertThat(setTtl.job().apply(task.withRetries(() -> false)).run(new Unwatched()).failures()).isEmpty();
+        cluster.delete(directory + "/0");
+        Map<String, Entry> expiring = cluster.snapshot(directory, 0).keys();
+        expiring.values().stream().map(Entry::lease).distinct().forEach(cluster::revoke);
+
+        List<List<Edit>> restored = expiring.keySet().stream()
+                .map(key -> List.of(new Edit(key, Optional.empty(), Optional.of(before.get(key)))))
+                .toList();
+        JournalEntry entry = keys.journalHolder().journal().entry(task.entryNumber()).orElseThrow();
+        Job undo = new UndoRun(keys.withRetries(() -> false), entry, Direction.UNDO);
+        operate(new ModelOperation("UNDO after expiry", restored, true, _ -> undo), admin, cluster.revision());
     }
 
     private void operate(Backup backup) throws Exception {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs random operations and undos through a proxy that drops and delays messages. A second client writes concurrently,
- * and leases are kept alive. Compare, import and restore also run as a restricted user.
+ * and leases are renewed or expire. Compare, import and restore also run as a restricted user.
  *
  * <p>No value may be lost, and no write of the second client may be overwritten. A key's lease may change only on
  * request. Each operation's report must match the cluster's contents. {@link ModelOutages} adds long outages, a killed

@@ -94,7 +94,7 @@ final class Batches implements Mutation.Listener {
         }
     }
 
-    void send(List<Unit> units) {
+    void send(List<Unit> units) throws EtcdException, InterruptedException {
         batch = units.stream().map(this::withSharedLease).toList();
         while (!batch.isEmpty()) {
             Mutation mutation = new Mutation(batch.stream()
@@ -190,7 +190,7 @@ final class Batches implements Mutation.Listener {
         int missingCount = new Settlement(context, log).markApplied(sent, units, revision);
         Map<Step.Kind, Integer> counts = new EnumMap<>(Map.of(Step.Kind.DELETE, -missingCount));
         for (Unit unit : units) {
-            counts.merge(unit.step().kind(), unit.keyCount(), Integer::sum);
+            counts.merge(unit.kind(), unit.keyCount(), Integer::sum);
             if (pass == Pass.APPLY) {
                 shareLease(unit.index(), unit.step());
             }
@@ -275,15 +275,16 @@ final class Batches implements Mutation.Listener {
     }
 
     /**
-     * Returns the units to send again, because the undo of a later change has given keys new revisions. Those include the
-     * other conflicting units, which in a move may have waited for these keys.
+     * Returns the units to send again, because the undo of a later change has given keys new revisions, or because
+     * of {@link OwnExpiry}. Those include the other conflicting units, which in a move may have waited for these keys.
      */
-    private List<Unit> resolveConflicts() {
+    private List<Unit> resolveConflicts() throws EtcdException, InterruptedException {
+        Set<Key> expired = pass == Pass.UNDO ? expiredKeys() : Set.of();
         List<Unit> again = new ArrayList<>();
         boolean isCorrected = false;
         for (Map.Entry<Integer, List<Mutation.Step>> conflict : conflicts.entrySet()) {
             Unit unit = batch.get(conflict.getKey());
-            Map<Key, Long> restored = restoredRevisions(unit, conflict.getValue());
+            Map<Key, Long> restored = correctedGuards(unit, conflict.getValue(), expired);
             isCorrected |= !restored.isEmpty();
             again.add(unit.guardedBy(restored));
         }
@@ -294,10 +295,30 @@ final class Batches implements Mutation.Listener {
         return isCorrected ? again : List.of();
     }
 
-    private Map<Key, Long> restoredRevisions(Unit unit, List<Mutation.Step> steps) {
+    /** Returns the conflicting keys of an undo that their own step has made expire. */
+    private Set<Key> expiredKeys() throws EtcdException, InterruptedException {
+        Map<Key, Long> leases = new HashMap<>();
+        for (Mutation.Step step : conflicts.values().stream().flatMap(List::stream).toList()) {
+            Key key = step.write().key();
+            Step.Edit undo = batch.get(step.groupIndex()).edit(key);
+            if (((WriteOutcome.Conflict) step.outcome()).current().isEmpty()) {
+                OwnExpiry.lease(/* before= */ undo.after(0, 0), /* after= */ undo.before())
+                        .ifPresent(lease -> leases.put(key, lease));
+            }
+        }
+        if (!leases.isEmpty()) {
+            leases.values().removeAll(context.revisions().liveLeases(Set.copyOf(leases.values())));
+        }
+        return leases.keySet();
+    }
+
+    private Map<Key, Long> correctedGuards(Unit unit, List<Mutation.Step> steps, Set<Key> expired) {
         Map<Key, Long> revisions = new HashMap<>();
         for (Mutation.Step step : steps) {
             Optional<KeyEntry> expected = unit.edit(step.write().key()).before();
+            if (expected.isPresent() && expired.contains(step.write().key())) {
+                revisions.put(step.write().key(), Unit.ABSENT);
+            }
             ((WriteOutcome.Conflict) step.outcome())
                     .current()
                     .filter(current ->

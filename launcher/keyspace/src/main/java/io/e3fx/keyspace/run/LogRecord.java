@@ -57,7 +57,7 @@ sealed interface LogRecord {
      * A transaction without a response.
      *
      * @param units the indexes of its steps; a negative number is the complement of a directory's index
-     * @param guards the mod revisions that replace those of the steps
+     * @param guards the mod revisions that replace those of the steps; 0 for a key that must not exist
      * @param isChecked whether it was found not to be applied, although it could still arrive
      */
     record Transaction(

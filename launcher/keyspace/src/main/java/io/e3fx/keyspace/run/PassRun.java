@@ -119,7 +119,7 @@ public final class PassRun {
                 report.end());
     }
 
-    private void sendAll(Batches batches) throws InterruptedException {
+    private void sendAll(Batches batches) throws EtcdException, InterruptedException {
         BitSet steps = new BitSet();
         IntStream.range(0, log.stepCount())
                 .filter(step -> pass.takes(log.state(step)))
@@ -163,7 +163,7 @@ public final class PassRun {
         new DirectoryChecks(context, log).reportAdded(keyByKey, task);
     }
 
-    private void send(IntStream units, Batches batches) {
+    private void send(IntStream units, Batches batches) throws EtcdException, InterruptedException {
         PrimitiveIterator.OfInt next = units.iterator();
         while (next.hasNext() && !task.shouldStop()) {
             List<Unit> batch = new ArrayList<>();

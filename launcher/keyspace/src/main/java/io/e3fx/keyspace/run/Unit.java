@@ -18,6 +18,9 @@ import java.util.Optional;
  * @param guards the mod revisions that have replaced those in the log
  */
 record Unit(int index, Step step, List<Step.Edit> edits, int keyCount, Map<Key, Long> guards) {
+    /** The mod revision in the guard of a key that must not exist, as in etcd. */
+    static final long ABSENT = 0;
+
     static Unit of(RunLog log, Pass pass, int index) {
         if (index < 0) {
             LogRecord.Directory directory = log.directories().get(~index);
@@ -30,6 +33,11 @@ record Unit(int index, Step step, List<Step.Edit> edits, int keyCount, Map<Key, 
 
     boolean isDirectory() {
         return index < 0;
+    }
+
+    /** Returns what the step has done. If it has made its key expire, that amounts to a delete. */
+    Step.Kind kind() {
+        return guards.containsValue(ABSENT) ? Step.Kind.DELETE : step.kind();
     }
 
     List<Write> writes() {
@@ -55,6 +63,7 @@ record Unit(int index, Step step, List<Step.Edit> edits, int keyCount, Map<Key, 
                 replaced.put(edit.write().key(), revision);
                 changed.add(Step.transition(
                         edit.before()
+.filter(_ -> revision != ABSENT)
                                 .map(old -> Step.entry(old.key(), old.value().orElseThrow(), revision, old.lease())),
                         edit.after(0, 0)));
             }

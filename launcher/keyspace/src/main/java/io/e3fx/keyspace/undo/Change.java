@@ -140,6 +140,11 @@ public record Change(
         return target(direction).isPresent() ? KeyTally.Effect.CREATE : KeyTally.Effect.DELETE;
     }
 
+    /** Returns this change as a delete, which it amounts to once it has made its key expire. */
+    Change asDelete() {
+        return new Change(at, EventType.DELETE, key, before, Optional.empty(), modRevision, rejection);
+    }
+
     Change withRejection(UndoRejection reason) {
         return new Change(at, type, key, before, after, modRevision, Optional.of(reason));
     }

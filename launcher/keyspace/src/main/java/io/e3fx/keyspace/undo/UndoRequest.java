@@ -56,6 +56,19 @@ sealed interface UndoRequest {
                 : replace(journal.current(from.get()), to.get(), ttl.get());
     }
 
+    /**
+     * Whether the change gave an existing v2 key a TTL that may have run out. A directory does not count, because the
+     * journal lacks its contents.
+     */
+    static boolean hasOutlivedNewTtl(Change change, Instant now) {
+        if (change.before().flatMap(Stored::value).isEmpty() || change.after().isEmpty()) {
+            return false;
+        }
+        Stored after = change.after().get();
+        Duration elapsed = Duration.between(change.at(), now).plus(ROUNDING);
+        return !preservesTtl(after, change.before().orElseThrow()) && remainingTtl(after, elapsed).isEmpty();
+    }
+
     /** Whether the key has the same lease or TTL before and after the change. False if it has neither. */
     private static boolean preservesTtl(Stored from, Stored to) {
         if (from.lease() != 0 || to.lease() != 0) {

@@ -1,5 +1,7 @@
 package io.e3fx.keyspace.undo;
 
+import io.e3fx.keyspace.run.OwnExpiry;
+import java.util.OptionalLong;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -30,7 +32,7 @@ import java.util.Set;
 
 /**
  * Undoes or redoes a journal entry, grouping the writes as the original mutation did. Skips any group with a key that
- * has been modified since. Single use.
+ * has been modified since, unless the change itself has made it expire. Single use.
  */
 public final class UndoRun implements Job {
 
@@ -139,6 +141,16 @@ public final class UndoRun implements Job {
         List<Write> writes = new ArrayList<>();
         for (int item : group) {
             Change change = change(item);
+            try {
+                if (direction == Direction.UNDO && !task.shouldStop() && hasMadeKeyExpire(change)) {
+                    change = change.asDelete();
+                }
+            } catch (EtcdException failure) {
+                task.skip(TaskFailure.rejected(change.key(), failure));
+                return Optional.empty();
+            } catch (InterruptedException _) {
+                task.interrupted();
+            }
             UndoRequest request = UndoRequest.of(
                     change,
                     direction,
@@ -167,6 +179,15 @@ public final class UndoRun implements Job {
             }
         }
         return Optional.of(writes);
+    }
+
+    /** Applies the rule of {@link OwnExpiry}. In v2, the elapsed TTL stands in for the lease. */
+    private boolean hasMadeKeyExpire(Change change) throws EtcdException, InterruptedException {
+        OptionalLong lease = OwnExpiry.lease(change.before(), change.after());
+        if (lease.isPresent()) {
+            return keys.revisions().orElseThrow().liveLeases(Set.of(lease.getAsLong())).isEmpty();
+        }
+        return UndoRequest.hasOutlivedNewTtl(change, keys.clock().instant()) && read(change.key()).isEmpty();
     }
 
     private Optional<TaskFailure> compare(Change change, Stored expected) {

@@ -326,6 +326,35 @@ class JournaledKeysTest {
                         Write.SetTtl.class, refresh -> assertThat(refresh.ttl()).isEqualTo(new Ttl.Seconds(40)));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void undoRestoresKeyThatItsOwnTtlMadeExpire(ApiVersion api) {
+        cluster.use(api);
+        cluster.put("/k", "1");
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, index("/k"));
+        keys.write(new Write.SetTtl(Key.of("/k"), new Ttl.Seconds(5), Guard.modRevision(index("/k"))));
+        clock.advance(Duration.ofSeconds(10));
+        assertThat(cluster.paths()).isEmpty();
+
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.value("/k")).contains("2");
+        assertThat(cluster.node("/k").orElseThrow().expires()).isFalse();
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.value("/k")).contains("1");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void undoDoesNotRestoreKeyThatWasDeletedWhileItsTtlRuns(ApiVersion api) {
+        cluster.use(api);
+        cluster.put("/k", "1");
+        keys.save(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60), index("/k"));
+        cluster.write(Write.delete(Key.of("/k")));
+
+        assertThat(undo().doneCount()).isZero();
+        assertThat(cluster.paths()).isEmpty();
+    }
+
     @Test
     void undoOfEditKeepsRenewedLease() {
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));

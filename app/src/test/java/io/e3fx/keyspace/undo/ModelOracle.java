@@ -31,7 +31,9 @@ final class ModelOracle {
         }
 
         boolean changesLease() {
-            return before.isPresent() && after.isPresent() && before.get().lease() != after.get().lease();
+            return before.isPresent()
+                    && after.isPresent()
+                    && before.get().lease() != after.get().lease();
         }
 
         boolean allows(Edit actual) {

@@ -87,7 +87,10 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         Differences preview = planner().compareDirectory(user.session().keys(), Plan.Kind.IMPORT, route, Scope.BOTH);
         Plan plan = preview.planWithout(preview.optionalRows());
         return new ModelOperation(
-                "COMPARE as offered", edits, true, access -> new PlanRun(TreePlanner.destination(access), plan, LIMITS, CLOCK));
+                "COMPARE as offered",
+                edits,
+                true,
+                access -> new PlanRun(TreePlanner.destination(access), plan, LIMITS, CLOCK));
     }
 
     /** Imports a CSV file with these relative names and values. */
@@ -150,9 +153,11 @@ record ModelPlans(User user, Map<String, Entry> shown) {
                 .as("the rows of %s with %s", name, shown)
                 .containsExactlyInAnyOrderElementsOf(
                         edits.stream().map(Edit::key).toList());
-        assertThat(preview.optionalRows().stream().mapToObj(row -> preview.get(row).key().bytes().text()))
+        assertThat(preview.optionalRows().stream()
+                        .mapToObj(row -> preview.get(row).key().bytes().text()))
                 .as("the unselected rows of %s", name)
-                .containsAll(edits.stream().filter(Edit::changesLease).map(Edit::key).toList());
+                .containsAll(
+                        edits.stream().filter(Edit::changesLease).map(Edit::key).toList());
         Plan plan = preview.planFor(Set.copyOf(offered));
         assertThat(plan.tally().counts())
                 .as("the confirmation of %s", name)

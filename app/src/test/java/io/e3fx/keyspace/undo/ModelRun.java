@@ -266,7 +266,11 @@ final class ModelRun {
         ModelOperation setTtl = new ModelTasks(keys, before)
                 .setTtl(List.copyOf(before.keySet()), pick(List.of(TtlRun.Notice.values())));
         JournaledKeys task = keys.asOneEntry(new TaskLabel(Activity.TTL, directory));
-        assertThat(setTtl.job().apply(task.withRetries(() -> false)).run(new Unwatched()).failures()).isEmpty();
+        assertThat(setTtl.job()
+                        .apply(task.withRetries(() -> false))
+                        .run(new Unwatched())
+                        .failures())
+                .isEmpty();
         cluster.delete(directory + "/0");
         Map<String, Entry> expiring = cluster.snapshot(directory, 0).keys();
         expiring.values().stream().map(Entry::lease).distinct().forEach(cluster::revoke);
@@ -274,7 +278,8 @@ final class ModelRun {
         List<List<Edit>> restored = expiring.keySet().stream()
                 .map(key -> List.of(new Edit(key, Optional.empty(), Optional.of(before.get(key)))))
                 .toList();
-        JournalEntry entry = keys.journalHolder().journal().entry(task.entryNumber()).orElseThrow();
+        JournalEntry entry =
+                keys.journalHolder().journal().entry(task.entryNumber()).orElseThrow();
         Job undo = new UndoRun(keys.withRetries(() -> false), entry, Direction.UNDO);
         operate(new ModelOperation("UNDO after expiry", restored, true, _ -> undo), admin, cluster.revision());
     }

@@ -48,7 +48,9 @@ record ModelTasks(KeyAccess keys, Map<String, Entry> shown) {
             Optional<Entry> entry = Optional.of(shown.get(key));
             Optional<Entry> there = isVacated ? Optional.empty() : Optional.ofNullable(shown.get(moved));
             if (there.isPresent()
-                    && (onExisting == OnExisting.SKIP || (kind == Plan.Kind.COPY && there.get().value().equals(entry.get().value())))) {
+                    && (onExisting == OnExisting.SKIP
+                            || (kind == Plan.Kind.COPY
+                                    && there.get().value().equals(entry.get().value())))) {
                 continue;
             }
             Edit put = new Edit(moved, there, entry);

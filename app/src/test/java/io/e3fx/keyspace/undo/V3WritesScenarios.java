@@ -274,7 +274,11 @@ abstract class V3WritesScenarios {
     void planCountsKeysThatWouldLoseTheirLease() throws Exception {
         putLeased("/a/shared", "/b/shared", "/b/detached");
         put("/a/detached", "new");
-        keys.save(Key.of("/a/shared"), Bytes.of("new"), new Ttl.Unchanged(Optional.empty()), read("/a/shared").modRevision());
+        keys.save(
+                Key.of("/a/shared"),
+                Bytes.of("new"),
+                new Ttl.Unchanged(Optional.empty()),
+                read("/a/shared").modRevision());
         assertThat(plan(Kind.COPY, "/a", "/b").detachedCount()).isEqualTo(1);
         assertThat(plan(Kind.IMPORT, "/a", "/b").detachedCount()).isEqualTo(2);
         assertThat(plan(Kind.MOVE, "/a", "/b").rowsNeedingConsent().stream()).containsExactly(0);

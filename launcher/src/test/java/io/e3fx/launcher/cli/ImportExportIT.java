@@ -62,7 +62,10 @@ class ImportExportIT {
         expectPiped(0, "Created 1 key", binary);
         CommandRun export = CommandRun.of(folder, "export", "-", "--prefix=/p", "--endpoints", url);
         assertThat(export.out()).isEqualToIgnoringWhitespace(binary);
-        assertThat(export.err()).startsWith("Exported 1 key");
+        assertThat(export.err()).startsWith("Exported 1 key").doesNotContain("--prefix");
+        CommandRun csv = CommandRun.of(folder, "export", "-", "--format=csv", "--prefix=/app", "--endpoints", url);
+        assertThat(csv.err()).contains("import with --prefix /app");
+        expectPiped(0, "no changes; 2 unchanged", csv.out(), "--format=csv", "--prefix=/app");
         expectPiped(0, "1 unchanged", export.out());
         expectPiped(1, "is empty", "");
         expectPiped(1, "--format", "piped: 1");

@@ -71,7 +71,9 @@ final class PlanPane extends VBox {
         BitSet leased = plan.rowsNeedingConsent();
         if (!leased.isEmpty()) {
             includesLeased.setId("plan-leased");
-            includesLeased.setText(texts.get(plan.kind().isRestore() ? "plan.includeLeased" : "plan.includeChangedLeases", leased.cardinality()));
+            includesLeased.setText(texts.get(
+                    plan.kind().isRestore() ? "plan.includeLeased" : "plan.includeChangedLeases",
+                    leased.cardinality()));
             includesLeased.setOnAction(_ -> cleared.select(leased, includesLeased.isSelected()));
             getChildren().add(includesLeased);
         }

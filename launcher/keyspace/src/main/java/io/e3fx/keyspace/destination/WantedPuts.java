@@ -12,7 +12,17 @@ import java.util.stream.Stream;
  * @param items sorted by target
  * @param trees the same keys with their directories, if they are held in memory; a v2 destination needs them
  */
-public record WantedPuts(Iterator<PlanItem<KeyEntry>> items, int count, List<PlanSource> trees) {
+public record WantedPuts(Iterator<PlanItem<KeyEntry>> items, int count, List<PlanSource> trees, Filter filter) {
+    /** Decides whether an item belongs in the plan, once the state of its target is known. */
+    @FunctionalInterface
+    public interface Filter {
+        boolean keeps(int position, PlanItem<KeyEntry> item);
+    }
+
+    public WantedPuts(Iterator<PlanItem<KeyEntry>> items, int count, List<PlanSource> trees) {
+        this(items, count, trees, (_, _) -> true);
+    }
+
     public static WantedPuts of(List<PlanSource> trees) {
         List<PlanItem<KeyEntry>> items = trees.stream()
                 .flatMap(PlanSource::puts)
@@ -22,7 +32,7 @@ public record WantedPuts(Iterator<PlanItem<KeyEntry>> items, int count, List<Pla
     }
 
     /** Returns the puts of sorted entries that keep their keys. */
-    public static WantedPuts inPlace(Stream<KeyEntry> entries, long count) {
-        return new WantedPuts(entries.map(PlanItem::inPlace).iterator(), Math.toIntExact(count), List.of());
+    public static WantedPuts inPlace(Stream<KeyEntry> entries, long count, Filter filter) {
+        return new WantedPuts(entries.map(PlanItem::inPlace).iterator(), Math.toIntExact(count), List.of(), filter);
     }
 }

@@ -11,7 +11,7 @@ interface EntrySink {
 
     /** Adds the entry that stands for a mapping without keys. */
     default void addEmptyMapping(FileEntry entry, int line) throws InvalidFileException {
-        add(entry, line);
+        add(entry.asEmptyMapping(), line);
         skip(Loss.EMPTY_MAPPING, entry.name().text());
     }
 

@@ -9,8 +9,13 @@ import java.util.Optional;
  *
  * @param name an absolute or relative key (see {@link FileContents.Naming}), with the cluster's separator
  * @param ttl absent if the key does not expire
+ * @param isEmptyMapping whether the entry stands for a mapping without keys; see {@link EmptyMappings}
  */
-public record FileEntry(Bytes name, Bytes value, Optional<Duration> ttl) {
+public record FileEntry(Bytes name, Bytes value, Optional<Duration> ttl, boolean isEmptyMapping) {
+
+    public FileEntry(Bytes name, Bytes value, Optional<Duration> ttl) {
+        this(name, value, ttl, false);
+    }
 
     /** Creates an entry without a TTL. */
     FileEntry(Bytes name, Bytes value) {
@@ -23,6 +28,10 @@ public record FileEntry(Bytes name, Bytes value, Optional<Duration> ttl) {
     }
 
     FileEntry withName(Bytes other) {
-        return new FileEntry(other, value, ttl);
+        return new FileEntry(other, value, ttl, isEmptyMapping);
+    }
+
+    FileEntry asEmptyMapping() {
+        return new FileEntry(name, value, ttl, true);
     }
 }

@@ -24,6 +24,7 @@ final class FileEntryCodec implements Codec<FileEntry> {
         Codec.writeBytes(out, entry.name());
         Codec.writeBytes(out, entry.value());
         out.writeLong(entry.ttl().map(Duration::toSeconds).orElse(NO_TTL));
+        out.writeBoolean(entry.isEmptyMapping());
     }
 
     @Override
@@ -32,6 +33,9 @@ final class FileEntryCodec implements Codec<FileEntry> {
         Bytes value = Codec.readBytes(in);
         long seconds = in.readLong();
         return new FileEntry(
-                name, value, seconds == NO_TTL ? Optional.empty() : Optional.of(Duration.ofSeconds(seconds)));
+                name,
+                value,
+                seconds == NO_TTL ? Optional.empty() : Optional.of(Duration.ofSeconds(seconds)),
+                in.readBoolean());
     }
 }

@@ -27,7 +27,7 @@ public enum Loss {
     LIST,
     /** A list in the file yields no key, because it has no items. */
     EMPTY_LIST,
-    /** An empty mapping becomes a key with an empty value. */
+    /** An empty mapping becomes a key with an empty value, if that key and its subtree are absent. */
     EMPTY_MAPPING,
     /** All YAML documents are imported. The only name of this loss lists the lines on which they start. */
     MERGED,

@@ -6,6 +6,8 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.WantedPuts;
 import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.io.File;
@@ -13,6 +15,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -33,6 +36,9 @@ public final class SpooledFile implements AutoCloseable {
     private final List<Key> listEnds;
     private final Predicate<TreePath> mayOmit;
     private long keyCount;
+
+    /** The positions of the keys that stand for empty mappings. */
+    private final BitSet emptyMappings = new BitSet();
 
     @FunctionalInterface
     private interface Source {
@@ -124,6 +130,7 @@ public final class SpooledFile implements AutoCloseable {
             if (previous.isEmpty()) {
                 warnings.add(Loss.NAME, previous.toString());
             } else {
+                emptyMappings.set(Math.toIntExact(keyCount), item.entry().isEmptyMapping());
                 keyCount++;
             }
         }
@@ -148,6 +155,20 @@ public final class SpooledFile implements AutoCloseable {
     /** Whether the file may have omitted the key, so that its absence proves nothing. */
     public boolean mayOmit(TreePath key) {
         return mayOmit.test(key);
+    }
+
+    /** Returns what to write to a v3 cluster. An empty mapping is wanted only if its key and subtree are absent. Blocks. */
+    public WantedPuts puts(BulkReads<?> destination, Instant now) throws EtcdException, InterruptedException {
+        BitSet filled = emptyMappings.isEmpty()
+                ? new BitSet()
+                : new EmptyMappings(destination, separator)
+                        .findFilled(entries(now).iterator(), emptyMappings);
+        return WantedPuts.inPlace(entries(now), keyCount, (position, item) -> {
+            if (filled.get(position)) {
+                return false;
+            }
+            return !emptyMappings.get(position) || item.targetState() != PlanItem.TargetState.TAKEN;
+        });
     }
 
     /** Returns the keys in order. */

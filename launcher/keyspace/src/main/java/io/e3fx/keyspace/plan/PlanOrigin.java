@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
@@ -65,7 +65,8 @@ public record PlanOrigin(
         if (kind.isFromFile() || item.targetState() != TargetState.TAKEN || isVacated(item)) {
             return false;
         }
-        return item.existing().isPresent() && !hasSameExpiry(item.source(), item.existing().get());
+        return item.existing().isPresent()
+                && !hasSameExpiry(item.source(), item.existing().get());
     }
 
     private boolean hasSameExpiry(Stored source, KeyEntry target) {

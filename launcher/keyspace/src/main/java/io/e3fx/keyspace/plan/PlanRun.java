@@ -173,7 +173,8 @@ public final class PlanRun implements Job {
                             .ttl());
                 // Use the TTL as it was read, without subtracting the elapsed time, because a client may still be
                 // renewing the source's lease.
-                case IMPORT, FROM_FILE, FROM_FILE_WITH_TTLS -> source.ttl().map(left -> new Ttl.Shared(source.lease(), Ttl.of(left)));
+                case IMPORT, FROM_FILE, FROM_FILE_WITH_TTLS ->
+                    source.ttl().map(left -> new Ttl.Shared(source.lease(), Ttl.of(left)));
             };
         }
         if (!source.expires()) {

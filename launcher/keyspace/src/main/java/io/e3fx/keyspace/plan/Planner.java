@@ -51,7 +51,7 @@ public final class Planner {
     public Plan plan(PlanOrigin origin, WantedPuts wanted, DiskLists files) throws EtcdException, InterruptedException {
         Optional<Revisions> revisions = destination.keys().revisions();
         PutIndex index = new PutIndex(origin, wanted.trees(), revisions.isPresent());
-        Collector found = new Collector(origin, index, files.create(new PlanItemCodec()));
+        Collector found = new Collector(origin, wanted.filter(), index, files.create(new PlanItemCodec()));
         Targets targets = destination.read(wanted, found::add, progress).with(Collections.unmodifiableList(found.puts));
         if (origin.kind().isRestore()) {
             index.setLiveLeases(
@@ -68,19 +68,25 @@ public final class Planner {
     /** Stores puts that arrive sorted by target. */
     private static final class Collector {
         private final PlanOrigin origin;
+        private final WantedPuts.Filter filter;
         private final PutIndex index;
         private final List<PlanItem<KeyEntry>> puts;
         private final Set<Long> restoredLeases = new HashSet<>();
         private @Nullable Key lastTarget;
+        private int readCount;
 
-        Collector(PlanOrigin origin, PutIndex index, List<PlanItem<KeyEntry>> puts) {
+        Collector(PlanOrigin origin, WantedPuts.Filter filter, PutIndex index, List<PlanItem<KeyEntry>> puts) {
             this.origin = origin;
+            this.filter = filter;
             this.index = index;
             this.puts = puts;
         }
 
         void add(PlanItem<KeyEntry> read) {
             PlanItem<KeyEntry> item = read.targetState() == TargetState.BLOCKED ? read : decide(read);
+            if (!filter.keeps(readCount++, item)) {
+                return;
+            }
             puts.add(item);
             index.add(item);
             if (origin.kind().isRestore() && item.isWritable() && item.source().lease() != 0) {

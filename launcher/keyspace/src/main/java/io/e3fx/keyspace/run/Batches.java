@@ -298,7 +298,8 @@ final class Batches implements Mutation.Listener {
     /** Returns the conflicting keys of an undo that their own step has made expire. */
     private Set<Key> expiredKeys() throws EtcdException, InterruptedException {
         Map<Key, Long> leases = new HashMap<>();
-        for (Mutation.Step step : conflicts.values().stream().flatMap(List::stream).toList()) {
+        for (Mutation.Step step :
+                conflicts.values().stream().flatMap(List::stream).toList()) {
             Key key = step.write().key();
             Step.Edit undo = batch.get(step.groupIndex()).edit(key);
             if (((WriteOutcome.Conflict) step.outcome()).current().isEmpty()) {

@@ -63,7 +63,7 @@ record Unit(int index, Step step, List<Step.Edit> edits, int keyCount, Map<Key, 
                 replaced.put(edit.write().key(), revision);
                 changed.add(Step.transition(
                         edit.before()
-.filter(_ -> revision != ABSENT)
+                                .filter(_ -> revision != ABSENT)
                                 .map(old -> Step.entry(old.key(), old.value().orElseThrow(), revision, old.lease())),
                         edit.after(0, 0)));
             }

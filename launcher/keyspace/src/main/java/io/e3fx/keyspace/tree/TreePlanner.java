@@ -149,7 +149,7 @@ public final class TreePlanner {
     private Plan planImport(SpooledFile file, Plan.Kind kind, DiskLists files)
             throws EtcdException, InterruptedException {
         Instant now = clock.instant();
-        return planner().plan(new PlanOrigin(kind, now), WantedPuts.inPlace(file.entries(now), file.keyCount()), files);
+        return planner().plan(new PlanOrigin(kind, now), file.puts(keys.inBulk(), now), files);
     }
 
     /** Returns the destination that plans write to: a v3 or a v2 one, depending on the connection's API. */

@@ -66,7 +66,8 @@ sealed interface UndoRequest {
         }
         Stored after = change.after().get();
         Duration elapsed = Duration.between(change.at(), now).plus(ROUNDING);
-        return !preservesTtl(after, change.before().orElseThrow()) && remainingTtl(after, elapsed).isEmpty();
+        return !preservesTtl(after, change.before().orElseThrow())
+                && remainingTtl(after, elapsed).isEmpty();
     }
 
     /** Whether the key has the same lease or TTL before and after the change. False if it has neither. */

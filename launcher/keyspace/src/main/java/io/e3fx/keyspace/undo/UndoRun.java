@@ -1,7 +1,5 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.keyspace.run.OwnExpiry;
-import java.util.OptionalLong;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -11,6 +9,7 @@ import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.keyspace.run.OwnExpiry;
 import io.e3fx.keyspace.run.PassRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.MutationTask;
@@ -28,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -185,9 +185,13 @@ public final class UndoRun implements Job {
     private boolean hasMadeKeyExpire(Change change) throws EtcdException, InterruptedException {
         OptionalLong lease = OwnExpiry.lease(change.before(), change.after());
         if (lease.isPresent()) {
-            return keys.revisions().orElseThrow().liveLeases(Set.of(lease.getAsLong())).isEmpty();
+            return keys.revisions()
+                    .orElseThrow()
+                    .liveLeases(Set.of(lease.getAsLong()))
+                    .isEmpty();
         }
-        return UndoRequest.hasOutlivedNewTtl(change, keys.clock().instant()) && read(change.key()).isEmpty();
+        return UndoRequest.hasOutlivedNewTtl(change, keys.clock().instant())
+                && read(change.key()).isEmpty();
     }
 
     private Optional<TaskFailure> compare(Change change, Stored expected) {

@@ -155,7 +155,7 @@ class KeyFilesTest {
                         new FileEntry("n", "1e3"),
                         new FileEntry("list/0", "1"),
                         new FileEntry("list/1", "2"),
-                        new FileEntry("empty", ""),
+                        new FileEntry("empty", "").asEmptyMapping(),
                         new FileEntry("same/port", "0123"),
                         new FileEntry("same/on", "yes"),
                         new FileEntry("quoted", "null"));

@@ -35,7 +35,7 @@ class ListModeTest {
                         new FileEntry("a:list:2:0", "1.50"),
                         new FileEntry("a:list:2:1:0", "true"),
                         new FileEntry("a:list:3:url", "\"é"),
-                        new FileEntry("a:list:3:tls", ""),
+                        new FileEntry("a:list:3:tls", "").asEmptyMapping(),
                         new FileEntry("a:z", "1"));
         assertThat(read.losses().names())
                 .isEqualTo(Map.of(

@@ -291,6 +291,26 @@ class ComparisonPlanTest {
     }
 
     @Test
+    void emptyMappingIsWrittenOnlyWhereKeyAndSubtreeAreAbsent() throws Exception {
+        List.of("/tls", "/db/password", "/newer", "/text").forEach(key -> here.put(key, "1"));
+        here.put("/same", "");
+        String text = "{tls: {}, db: {password: null}, new: {}, same: {}, text: '', a: {}, a-b: {}, a/b: 1}";
+
+        assertThat(kinds(ofFile("a.yaml", text, "/", Scope.SOURCE_ONLY)))
+                .isEqualTo(Map.of(
+                        "/new",
+                        Kind.NEW,
+                        "/same",
+                        Kind.SAME,
+                        "/text",
+                        Kind.CHANGED,
+                        "/a-b",
+                        Kind.NEW,
+                        "/a/b",
+                        Kind.NEW));
+    }
+
+    @Test
     void v3KeyMayAlsoBeDirectory() throws Exception {
         Path file = Files.writeString(home.resolve("a.json"), "{\"d\":\"3\",\"d/e\":\"4\"}");
         Differences result = planner().compareFile(file, naming(), "", Plan.Kind.FROM_FILE, Scope.SOURCE_ONLY);

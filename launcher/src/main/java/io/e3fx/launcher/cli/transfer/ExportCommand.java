@@ -23,9 +23,12 @@ import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.TargetOptions;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.YesOption;
+import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cli.terminal.ProgressLine;
+import io.e3fx.launcher.cli.terminal.TerminalText;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.recovery.Backup;
+import io.e3fx.os.OperatingSystem;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.io.IOException;
@@ -175,6 +178,9 @@ public final class ExportCommand implements Callable<Integer> {
                         revision,
                         isPiped() ? "standard output" : file,
                         export.format().optionName()));
+                if (!start.isEmpty() && export.format() != FileFormat.ETCDCTL) {
+                    printImportPrefix();
+                }
             }
         } catch (EtcdException e) {
             throw failed(e.is(EtcdException.Reason.NOT_FOUND) ? "no key starts with " + start : FailureText.of(e));
@@ -183,6 +189,14 @@ public final class ExportCommand implements Callable<Integer> {
         } catch (UncheckedIOException e) {
             throw failed(FailureText.of(e));
         }
+    }
+
+    private void printImportPrefix() {
+        String option =
+                Shell.detect(context.environment(), OperatingSystem.current()).line(List.of("--prefix", prefix));
+        context.console()
+                .err()
+                .println("The names are relative: to get the same keys, import with " + TerminalText.cell(option));
     }
 
     private FileFormat wantedFormat() {

@@ -179,8 +179,8 @@ public final class ImportCommand implements Callable<Integer> {
 
     private void importKeys(SpooledFile keys, V3Client client, Target target)
             throws EtcdException, InterruptedException, CommandFailure, InvalidFileException, IOException {
-        try (FileImport run =
-                new FileImport(keys, setsTtls ? Plan.Kind.FROM_FILE_WITH_TTLS : Plan.Kind.FROM_FILE, client, () -> false)) {
+        try (FileImport run = new FileImport(
+                keys, setsTtls ? Plan.Kind.FROM_FILE_WITH_TTLS : Plan.Kind.FROM_FILE, client, () -> false)) {
             run.onProgress(done -> progress.show("Checked", done, keys.keyCount()));
             preview(run, client, target);
             if (isDryRun) {

@@ -7,7 +7,9 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.auth.Accounts;
+import io.e3fx.node.v3.V3AuthChange;
 import io.e3fx.testkit.TestCluster;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.input.KeyCode;
@@ -70,6 +72,52 @@ class AccessPageTest extends KitWindow {
         driver.click("#dialog-action");
         driver.expect("both roles", () -> driver.shows("Roles: bob, root"));
         assertThat(driver.isUsable("#accounts-SET_ROLES")).isTrue();
+    }
+
+    @Test
+    void newRoleHasNoPermissionsAndGrantsOnlyAddAccess() {
+        openAsRoot(access(ApiVersion.V3));
+        driver.click("#accounts-ADD_ROLE");
+        driver.type("trainee\n");
+        driver.expect("an empty role", () -> driver.shows("Role trainee") && driver.shows("No permissions"));
+
+        driver.click("#accounts-GRANT");
+        driver.press(KeyCode.ENTER);
+        assertThat(driver.showsPartly("or select All keys")).isTrue();
+        driver.type("/shop/*");
+        assertThat(driver.showsPartly("takes * literally")).isTrue();
+        driver.press(KeyCode.BACK_SPACE);
+        driver.press(KeyCode.TAB);
+        driver.press(KeyCode.DOWN);
+        driver.click("#dialog-action");
+        driver.expect("the permission", () -> driver.shows("Prefix /shop/"));
+
+        driver.click("#accounts-GRANT");
+        driver.type("/shop/\t");
+        driver.press(KeyCode.DOWN);
+        driver.press(KeyCode.DOWN);
+        assertThat(driver.texts()).contains("Write", "Read: Prefix /shop/", "Read and write: Prefix /shop/");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#dialog-action");
+        driver.expect("both kinds of access", () -> driver.shows("Read and write"));
+    }
+
+    @Test
+    void enablesAuthWithPasswordlessRootAndReportsIgnoredPassword() {
+        cluster.commit(new V3AuthChange.AddUser("root", Optional.empty()));
+        cluster.commit(new V3AuthChange.AddUser("dana", Optional.empty()));
+        open(access(ApiVersion.V3));
+        driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT4);
+        driver.click("#accounts-SET_PASSWORD");
+        driver.type("pw\tpw\n");
+        driver.expect("no claim of success", () -> driver.showsToast("not verified"));
+
+        driver.click("#accounts-ENABLE");
+        driver.type("pw\tpw\n");
+        driver.expect("root's view", () -> driver.showsPartly("signed in as root") && driver.shows("User dana"));
+        driver.click("#accounts-SET_PASSWORD");
+        driver.type("pw\tpw\n");
+        driver.expect("the error", () -> driver.showsPartly("etcd ignored the password"));
     }
 
     private void openAsRoot(ConnectionSettings access) {

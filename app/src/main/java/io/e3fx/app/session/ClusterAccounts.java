@@ -3,12 +3,14 @@ package io.e3fx.app.session;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FirstChild;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.auth.PasswordCheck;
 import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.client.cluster.ClusterClient;
 import java.util.List;
@@ -26,7 +28,7 @@ public final class ClusterAccounts {
      *
      * @param actions sends user-initiated requests
      * @param polls sends periodic requests
-     * @param user the connection's user, if any
+     * @param user the connection's user, from its credentials or its client certificate
      */
     ClusterAccounts(AccountAccess actions, AccountAccess polls, Optional<String> user) {
         this.actions = actions;
@@ -67,6 +69,10 @@ public final class ClusterAccounts {
 
     public Accounts read() throws EtcdException, InterruptedException {
         return polls.read();
+    }
+
+    public PasswordCheck checkNewPassword(Credentials changed) throws InterruptedException {
+        return actions.checkNewPassword(changed);
     }
 
     /** Applies the changes in order and stops at the first failure, without rolling back. */

@@ -354,7 +354,9 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public Optional<ClusterAccounts> accounts() {
         return Optional.of(new ClusterAccounts(
-                client.accounts(), pollClient.accounts(), access.credentials().map(Credentials::user)));
+                client.accounts(),
+                pollClient.accounts(),
+                access.credentials().map(Credentials::user).or(access::certificateUser)));
     }
 
     @Override

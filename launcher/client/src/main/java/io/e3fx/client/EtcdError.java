@@ -42,7 +42,9 @@ public interface EtcdError {
 
     /** Whether a v3 request failed because it had no user or because the login was rejected. */
     default boolean needsLogin() {
-        return failureCause() == FailureCause.WRONG_PASSWORD || failureCause() == FailureCause.NO_USER;
+        return failureCause() == FailureCause.WRONG_PASSWORD
+                || failureCause() == FailureCause.PASSWORDLESS_USER
+                || failureCause() == FailureCause.NO_USER;
     }
 
     /** Whether a missing or wrong password may have caused this error. */

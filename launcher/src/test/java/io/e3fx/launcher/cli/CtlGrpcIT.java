@@ -3,6 +3,14 @@ package io.e3fx.launcher.cli;
 import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.auth.Role;
+import io.e3fx.client.auth.User;
+import io.e3fx.client.tls.TlsContext;
+import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.testkit.Needs;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +82,56 @@ class CtlGrpcIT {
 
         assertThat(ctl("put team/a b")).isEqualTo(OK);
         assertThat(ctl("put other b")).isEqualTo(new CommandRun(1, "", "Error: etcdserver: permission denied\n"));
+
+        Accounts own = accountsWithCertificate();
+        assertThat(own.users()).containsExactly(new User("client-ec", List.of("team")));
+        assertThat(own.roles()).extracting(Role::name).containsExactly("team");
+        assertThat(ctl("--user=root:secret user delete client-ec").status()).isZero();
+        assertThat(accountsWithCertificate().scope()).isEqualTo(Accounts.Scope.NONE);
+    }
+
+    private Accounts accountsWithCertificate() throws Exception {
+        TlsContext tls = new TlsFiles(
+                        Optional.of(Path.of(pem("ca"))),
+                        Optional.of(Path.of(pem("client-ec"))),
+                        Optional.of(Path.of(pem("client-ec-key"))))
+                .context("");
+        ClientOptions options = ClientOptions.defaults().withTls(tls).withCertificateUser(tls.commonName());
+        try (V3Client client =
+                new V3Client(List.of(Endpoint.parse("https://127.0.0.1:" + ports.getFirst())), options)) {
+            return client.accounts().read();
+        }
+    }
+
+    @Test
+    void warnsOfSurprisingAuthChanges() throws Exception {
+        startEtcd("http", "--bcrypt-cost=4");
+        for (String command : List.of(
+                "user add root --no-password",
+                "user add ann:pw",
+                "user grant-role ann root",
+                "role add r",
+                "role grant-permission r read a/ --prefix")) {
+            assertThat(ctl(command).err()).as(command).isEmpty();
+        }
+
+        assertWarns(
+                ctl("role grant-permission r write a/ --prefix"), "Role r updated", "was READ and is now only WRITE");
+        assertWarns(ctl("role grant-permission r read a/* --prefix"), "Role r updated", "takes * literally");
+        assertWarns(ctl("auth enable"), "Authentication Enabled", "only with a client certificate");
+        assertWarns(changePasswordAsAnn("root"), "Password updated", "etcd ignored the password");
+        assertThat(changePasswordAsAnn("ann")).isEqualTo(new CommandRun(0, "Password updated\n", ""));
+    }
+
+    private CommandRun changePasswordAsAnn(String user) throws Exception {
+        return CommandRun.onTerminal(
+                environment, "new\n", "etcdctl", "--user=ann:pw", "user", "passwd", user, "--interactive=false");
+    }
+
+    private static void assertWarns(CommandRun run, String output, String warning) {
+        assertThat(run.status()).as(run.err()).isZero();
+        assertThat(run.out()).isEqualTo(output + "\n");
+        assertThat(run.err()).contains(warning);
     }
 
     @Test

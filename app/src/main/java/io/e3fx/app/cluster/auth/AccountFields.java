@@ -4,20 +4,19 @@ import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.cluster.auth.AccountSelection.Line;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.Permission.Keys;
 import io.e3fx.client.auth.Role;
 import io.e3fx.client.auth.User;
-import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +28,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
 /** The explanation and the input fields in a dialog that changes users, roles or authentication. */
 final class AccountFields {
@@ -36,7 +36,8 @@ final class AccountFields {
     private enum Kind {
         PREFIX,
         KEY,
-        RANGE
+        RANGE,
+        ALL
     }
 
     private final Page page;
@@ -51,6 +52,7 @@ final class AccountFields {
     private final ComboBox<Access> access;
     private final TextField keyField;
     private final TextField end;
+    private final CheckBox replaces;
 
     /** Adds the fields that the action needs to the form. */
     AccountFields(Page page, Form form, Action action, AccountSelection selection) {
@@ -59,10 +61,11 @@ final class AccountFields {
         this.selection = selection;
         ui = page.controls("accounts");
         boolean hasRanges = page.session().has(Trait.RANGE_PERMISSIONS);
-        kind = ui.choice("keys", hasRanges ? List.of(Kind.values()) : List.of(Kind.PREFIX, Kind.KEY));
+        kind = ui.choice("keys", hasRanges ? List.of(Kind.values()) : List.of(Kind.PREFIX, Kind.KEY, Kind.ALL));
         access = ui.choice("may", List.of(Access.READ_WRITE, Access.READ, Access.WRITE));
         keyField = Nodes.grow(ui.input("first", ""));
         end = Nodes.grow(ui.input("end", ui.text("end")));
+        replaces = ui.id("replaces", new CheckBox(ui.text("replaces")));
         ui.id("name", name);
         switch (action) {
             case ENABLE -> {
@@ -81,11 +84,12 @@ final class AccountFields {
             case SET_ROLES -> addRoles("roles", selection.user().orElseThrow().roles());
             case ADD_ROLE -> {
                 form.input(ui.text("name.role"), name);
-                addPermission();
+                addPermission("keys.optional");
             }
             case GRANT -> {
                 form.focusing(keyField);
-                addPermission();
+                addPermission("keys");
+                addGrantPreview();
             }
             case REVOKE ->
                 form.paragraph(PermissionTexts.describe(
@@ -101,12 +105,6 @@ final class AccountFields {
     }
 
     AccountForm read() {
-        Bytes start = Bytes.parse(keyField.getText());
-        Keys keys = switch (kind.getValue()) {
-            case KEY -> new Keys.Key(start);
-            case PREFIX -> new Keys.Prefix(start);
-            case RANGE -> new Keys.Range(start, Bytes.parse(end.getText()));
-        };
         return new AccountForm(
                 name.getText().strip(),
                 password.getText(),
@@ -115,12 +113,39 @@ final class AccountFields {
                         .filter(CheckBox::isSelected)
                         .map(CheckBox::getText)
                         .collect(Collectors.toSet()),
-                new Permission(keys, access.getValue()));
+                permission(),
+                replaces.isSelected());
+    }
+
+    /** Returns the entered permission. Empty fields mean none, although etcd would take them for all keys. */
+    private Optional<Permission> permission() {
+        Bytes start = Bytes.parse(keyField.getText());
+        Bytes limit = kind.getValue() == Kind.RANGE ? Bytes.parse(end.getText()) : Bytes.EMPTY;
+        if (kind.getValue() != Kind.ALL && start.isEmpty() && limit.isEmpty()) {
+            return Optional.empty();
+        }
+        Keys keys = switch (kind.getValue()) {
+            case KEY -> isV2Pattern() ? new Keys.Prefix(start.slice(0, start.size() - 1)) : new Keys.Key(start);
+            case PREFIX -> new Keys.Prefix(start);
+            case RANGE -> new Keys.Range(start, limit);
+            case ALL -> new Keys.Prefix(Bytes.EMPTY);
+        };
+        return Optional.of(new Permission(keys, access.getValue()));
+    }
+
+    private boolean endsInStar() {
+        return kind.getValue() != Kind.ALL && keyField.getText().endsWith("*");
+    }
+
+    /** In v2, a key that ends in a star is the notation for a prefix. */
+    private boolean isV2Pattern() {
+        return kind.getValue() == Kind.KEY && endsInStar() && !page.session().has(Trait.RANGE_PERMISSIONS);
     }
 
     private void addSignIn() {
         ConnectionStatus status = page.cluster().statusProperty().get();
-        Optional<String> rejected = selection.currentUser().filter(_ -> status.needsLogin());
+        Optional<String> rejected =
+                page.session().access().credentials().map(Credentials::user).filter(_ -> status.needsLogin());
         name.setText(rejected.or(() -> selection.user().map(User::name)).orElse(""));
         String reason = status.failure()
                 .filter(EtcdException::mayNeedLogin)
@@ -149,7 +174,8 @@ final class AccountFields {
             String user = typed.strip();
             hint.setText(ui.text("prefix.hint", user.length(), AccountForm.ownRole(user, selection)));
         });
-        form.input(ui.text("prefix"), Nodes.column("field", Nodes.row("connect-row", keyField, access), hint));
+        form.input(
+                ui.text("prefix"), Nodes.column("field", Nodes.row("connect-row", keyField, access), hint, starHint()));
     }
 
     private void addRoles(String label, List<String> granted) {
@@ -164,20 +190,59 @@ final class AccountFields {
         }
     }
 
-    private void addPermission() {
-        KeyspaceSession session = page.session();
-        TreePath directory = page.cluster().selectedDirectory();
-        if (!directory.isRoot()) {
-            keyField.setText(directory.toString() + session.access().separator());
-        } else if (session.has(Trait.TEXT_PATHS)) {
-            keyField.setText(directory.toString());
-        }
+    private void addPermission(String label) {
         kind.setMinWidth(Region.USE_PREF_SIZE);
         kind.valueProperty().subscribe(now -> {
+            Nodes.show(keyField, now != Kind.ALL);
             Nodes.show(end, now == Kind.RANGE);
-            keyField.setPromptText(now == Kind.PREFIX ? ui.text("keys.all") : "");
+            keyField.setPromptText(now == Kind.PREFIX ? ui.text("prefix.prompt") : "");
         });
-        form.input(ui.text("keys"), Nodes.row("connect-row", kind, keyField, end))
+        form.input(ui.text(label), Nodes.row("connect-row", kind, keyField, end))
+                .add(starHint())
                 .input(ui.text("may"), access);
+    }
+
+    private Label starHint() {
+        Label hint = ui.label("star", "remark");
+        onPermissionChange(() -> hint.setText(endsInStar() && !isV2Pattern() ? ui.text("star") : ""));
+        return hint;
+    }
+
+    private void addGrantPreview() {
+        VBox preview = Nodes.column("field");
+        form.add(replaces).add(preview);
+        onPermissionChange(() -> {
+            boolean isValid =
+                    read().validate(Action.GRANT, selection.accountsOrUnknown()).isEmpty();
+            Nodes.show(preview, isValid);
+            if (!isValid) {
+                Nodes.show(replaces, false);
+                return;
+            }
+            Grant grant = new Grant(selection.role(), permission().orElseThrow(), replaces.isSelected());
+            Nodes.show(replaces, grant.isNarrower());
+            preview.getChildren().setAll(permissions("before", grant.before()), permissions("after", grant.after()));
+        });
+    }
+
+    private Node permissions(String label, List<Permission> permissions) {
+        List<String> lines = permissions.isEmpty()
+                ? List.of(ui.text("may.nothing"))
+                : permissions.stream()
+                        .map(one -> PermissionTexts.describe(one, ui.texts()))
+                        .toList();
+        return RequestDialog.field(ui.text(label), RequestDialog.paths(lines, ui.texts()));
+    }
+
+    /** Runs the update now, and after each change of the permission's fields. */
+    private void onPermissionChange(Runnable update) {
+        List.of(
+                        kind.valueProperty(),
+                        keyField.textProperty(),
+                        end.textProperty(),
+                        access.valueProperty(),
+                        replaces.selectedProperty())
+                .forEach(field -> field.subscribe((_, _) -> update.run()));
+        update.run();
     }
 }

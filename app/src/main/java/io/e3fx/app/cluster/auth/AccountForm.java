@@ -21,9 +21,16 @@ import java.util.Set;
  * @param name the new user or role, or the user who signs in
  * @param confirmation the password confirmation
  * @param roles the roles that the user should have
- * @param permission the permission to grant; for a new user, an empty prefix means none
+ * @param permission the permission to grant; empty if no keys were entered
+ * @param replaces whether the permission replaces the role's permission for the same keys, instead of adding to it
  */
-record AccountForm(String name, String password, String confirmation, Set<String> roles, Permission permission) {
+record AccountForm(
+        String name,
+        String password,
+        String confirmation,
+        Set<String> roles,
+        Optional<Permission> permission,
+        boolean replaces) {
 
     /** A reason why the input is invalid. */
     enum Violation {
@@ -48,7 +55,7 @@ record AccountForm(String name, String password, String confirmation, Set<String
                 validateName().or(() -> validateUnique(accounts.user(name))).or(this::validatePassword);
             case ADD_ROLE ->
                 validateName().or(() -> validateUnique(accounts.role(name))).or(this::validateKeys);
-            case GRANT -> validateKeys();
+            case GRANT -> permission.isEmpty() ? Optional.of(Violation.KEYS) : validateKeys();
             case DISABLE, SET_ROLES, REMOVE_USER, REVOKE, REMOVE_ROLE -> Optional.empty();
         };
     }
@@ -72,12 +79,11 @@ record AccountForm(String name, String password, String confirmation, Set<String
     }
 
     private Optional<Violation> validateKeys() {
-        return switch (permission.keys()) {
-            case Keys.Key(Bytes key) when key.isEmpty() -> Optional.of(Violation.KEYS);
+        return permission.flatMap(entered -> switch (entered.keys()) {
             case Keys.Range(Bytes first, Bytes end)
             when !end.isEmpty() && first.compareTo(end) >= 0 -> Optional.of(Violation.ORDER);
             case Keys.Key _, Keys.Prefix _, Keys.Range _ -> Optional.empty();
-        };
+        });
     }
 
     /** Returns the changes to apply, in order. The input must be valid, and the action's target must be selected. */
@@ -92,10 +98,10 @@ record AccountForm(String name, String password, String confirmation, Set<String
                 List<AccountChange> changes = new ArrayList<>();
                 changes.add(new AccountChange.AddUser(credentials()));
                 changes.addAll(roleChanges(new User(name, List.of())));
-                if (!permission.keys().equals(new Keys.Prefix(Bytes.EMPTY))) {
+                if (permission.isPresent()) {
                     String own = ownRole(name, selection);
                     changes.add(new AccountChange.AddRole(own));
-                    changes.add(new AccountChange.GrantPermission(own, permission));
+                    changes.add(new AccountChange.GrantPermission(own, permission.get()));
                     changes.add(new AccountChange.GrantRole(name, own));
                 }
                 yield changes;
@@ -104,8 +110,12 @@ record AccountForm(String name, String password, String confirmation, Set<String
             case SET_ROLES -> roleChanges(selection.user().orElseThrow());
             case REMOVE_USER -> List.of(new AccountChange.RemoveUser(user));
             case ADD_ROLE ->
-                List.of(new AccountChange.AddRole(name), new AccountChange.GrantPermission(name, permission));
-            case GRANT -> List.of(new AccountChange.GrantPermission(role, permission));
+                permission.isEmpty()
+                        ? List.of(new AccountChange.AddRole(name))
+                        : List.of(
+                                new AccountChange.AddRole(name),
+                                new AccountChange.GrantPermission(name, permission.get()));
+            case GRANT -> new Grant(selection.role(), permission.orElseThrow(), replaces).changes();
             case REVOKE ->
                 List.of(new AccountChange.RevokePermission(
                         role,
@@ -153,18 +163,25 @@ record AccountForm(String name, String password, String confirmation, Set<String
 
     /**
      * Returns the changes that enable authentication. They first ensure that the root user exists, has the root role
-     * and has the given password.
+     * and has the given password. An existing root is deleted and added again: if it was added with
+     * {@code --no-password}, etcd would ignore a new password, and reveals that only once authentication is enabled.
      */
     static List<AccountChange> enableAuthChanges(Accounts accounts, String password) {
         Credentials root = new Credentials(Role.ROOT, password);
         Optional<User> user = accounts.user(Role.ROOT);
         List<AccountChange> changes = new ArrayList<>();
-        changes.add(user.isPresent() ? new AccountChange.SetPassword(root) : new AccountChange.AddUser(root));
+        if (user.isPresent()) {
+            changes.add(new AccountChange.RemoveUser(Role.ROOT));
+        }
+        changes.add(new AccountChange.AddUser(root));
         if (accounts.role(Role.ROOT).isEmpty()) {
             changes.add(new AccountChange.AddRole(Role.ROOT));
         }
-        if (user.filter(existing -> existing.roles().contains(Role.ROOT)).isEmpty()) {
-            changes.add(new AccountChange.GrantRole(Role.ROOT, Role.ROOT));
+        changes.add(new AccountChange.GrantRole(Role.ROOT, Role.ROOT));
+        for (String role : user.map(User::roles).orElse(List.of())) {
+            if (!role.equals(Role.ROOT)) {
+                changes.add(new AccountChange.GrantRole(Role.ROOT, role));
+            }
         }
         changes.add(new AccountChange.Enable());
         return changes;

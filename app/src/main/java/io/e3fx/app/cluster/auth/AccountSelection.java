@@ -45,6 +45,16 @@ record AccountSelection(
         return accounts.orElse(Accounts.UNKNOWN);
     }
 
+    AccountSelection withAccounts(Accounts current) {
+        return new AccountSelection(Optional.of(current), currentUser, isReadOnly, user, line);
+    }
+
+    /** Returns the selected role as {@link #accounts} has it. A role must be selected. */
+    Role role() {
+        Role selected = line.orElseThrow().role();
+        return accountsOrUnknown().role(selected.name()).orElse(selected);
+    }
+
     List<String> usersOf(String role) {
         return accountsOrUnknown().users().stream()
                 .filter(one -> one.roles().contains(role))

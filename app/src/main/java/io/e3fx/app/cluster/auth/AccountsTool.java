@@ -18,6 +18,7 @@ import io.e3fx.app.ui.Poll;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.auth.PasswordCheck;
 import io.e3fx.client.auth.Role;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
@@ -104,9 +105,14 @@ public final class AccountsTool implements Tool {
             AccountForm input = fields.read();
             background.change(
                     () -> send(action, selection, input),
-                    _ -> {
+                    password -> {
+                        if (password.equals(Optional.of(PasswordCheck.IGNORED))) {
+                            result.accept(Optional.of(
+                                    page.text("accounts.SET_PASSWORD.ignored", action.targetName(selection))));
+                            return;
+                        }
                         result.accept(Optional.empty());
-                        done(action, selection, input);
+                        done(action, selection, input, password.equals(Optional.of(PasswordCheck.UNVERIFIED)));
                     },
                     failure -> {
                         boolean isRejected =
@@ -123,19 +129,25 @@ public final class AccountsTool implements Tool {
         });
     }
 
-    private boolean send(Action action, AccountSelection selection, AccountForm input)
+    /** Applies the action. If it changes a password, returns whether that works. */
+    private Optional<PasswordCheck> send(Action action, AccountSelection selection, AccountForm input)
             throws EtcdException, InterruptedException {
         if (action == Action.SIGN_IN) {
             ClusterAccounts.checkLogin(connectionAs(input.credentials(), selection));
         }
-        accounts.apply(input.changes(action, selection));
-        return true;
+        // These actions rewrite a user or a permission, which may have changed since the last poll.
+        boolean rewrites = action == Action.ENABLE || action == Action.GRANT;
+        accounts.apply(input.changes(action, rewrites ? selection.withAccounts(accounts.read()) : selection));
+        return action == Action.SET_PASSWORD
+                ? Optional.of(
+                        accounts.checkNewPassword(new Credentials(action.targetName(selection), input.password())))
+                : Optional.empty();
     }
 
-    private void done(Action action, AccountSelection selection, AccountForm form) {
+    private void done(Action action, AccountSelection selection, AccountForm form, boolean isUnverified) {
         String name = form.name().isEmpty() ? action.targetName(selection) : form.name();
-        boolean isOwnPassword =
-                action == Action.SET_PASSWORD && selection.currentUser().equals(Optional.of(name));
+        Optional<String> passwordUser = page.session().access().credentials().map(Credentials::user);
+        boolean isOwnPassword = action == Action.SET_PASSWORD && passwordUser.equals(Optional.of(name));
         if (action == Action.SIGN_IN && page.cluster().statusProperty().get().needsLogin()) {
             page.host().reopen(connectionAs(form.credentials(), selection), AppCommand.REFRESH);
         } else if (action == Action.SIGN_IN) {
@@ -145,7 +157,7 @@ public final class AccountsTool implements Tool {
             String user = isOwnPassword ? name : Role.ROOT;
             page.host().reopen(connectionAs(new Credentials(user, form.password()), selection), OPEN);
         } else {
-            page.host().toast(page.text("accounts." + action + ".done", name));
+            page.host().toast(page.text("accounts." + action + (isUnverified ? ".unverified" : ".done"), name));
             poll.refresh(() -> view.orElseThrow().showCreated(action, name));
         }
     }

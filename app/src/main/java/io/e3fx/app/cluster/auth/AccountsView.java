@@ -236,7 +236,7 @@ final class AccountsView extends BorderPane {
                     || now.disabledReason(action).isPresent());
             Nodes.show(button, isLive && applies(action));
         });
-        String enabled = currentUser.map(user -> ui.text("on.as", user)).orElse(ui.text("on"));
+        String enabled = currentUser.map(this::signedInAs).orElse(ui.text("on"));
         state.setText(now.accounts()
                 .map(read -> read.isEnabled() ? enabled : ui.text("off"))
                 .orElse(poll.failureProperty().get().isPresent() ? "" : page.text("tree.loading")));
@@ -247,6 +247,13 @@ final class AccountsView extends BorderPane {
                 .map(one -> ui.text("obstacle." + one));
         note.setText(
                 ui.texts().join(Stream.concat(poll.failureProperty().get().map(page::describe).stream(), obstacles)));
+    }
+
+    private String signedInAs(String user) {
+        if (page.session().access().certificateUser().isEmpty()) {
+            return ui.text("on.as", user);
+        }
+        return ui.text(accounts().user(user).isPresent() ? "on.certificate" : "on.unconfirmed", user);
     }
 
     private boolean applies(Action action) {

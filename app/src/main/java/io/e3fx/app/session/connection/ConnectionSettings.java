@@ -330,6 +330,11 @@ public record ConnectionSettings(
         return Trait.of(api).contains(trait);
     }
 
+    /** Returns the client certificate's CN, which etcd takes as the user name unless there are credentials. */
+    public Optional<String> certificateUser() {
+        return credentials.isPresent() ? Optional.empty() : tls.flatMap(Tls::commonName);
+    }
+
     /** Returns a short title with the user and the address. */
     public String title() {
         String address = endpoints.getFirst().authority();
@@ -365,6 +370,7 @@ public record ConnectionSettings(
                 endpoints,
                 tunnelSuffix(),
                 credentials.map(Credentials::user),
+                certificateUser(),
                 start,
                 separator,
                 cautions.contains(WriteCaution.READ_ONLY));

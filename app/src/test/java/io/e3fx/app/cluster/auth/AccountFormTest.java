@@ -24,9 +24,11 @@ class AccountFormTest {
     private static final User ANN = new User("ann", List.of("a", "b"));
     private static final Accounts NOW =
             new Accounts(false, Accounts.Scope.ALL, List.of(ANN), List.of(new Role("a", List.of())));
+    private static final AccountForm NO_KEYS = new AccountForm("bob", "x", "x", Set.of(), Optional.empty(), false);
 
     private static AccountForm form(String name, String password, String confirmation, Keys keys) {
-        return new AccountForm(name, password, confirmation, Set.of("b", "c"), new Permission(keys, Access.READ));
+        return new AccountForm(
+                name, password, confirmation, Set.of("b", "c"), Optional.of(new Permission(keys, Access.READ)), false);
     }
 
     private static Optional<Violation> user(String name, String password, String confirmation) {
@@ -52,7 +54,7 @@ class AccountFormTest {
     void validatesRoleNameAndKeyRange() {
         assertThat(role("r", new Keys.Prefix(Bytes.of("")))).isEmpty();
         assertThat(role("a", new Keys.Prefix(Bytes.of("")))).contains(Violation.TAKEN);
-        assertThat(role("r", new Keys.Key(Bytes.of("")))).contains(Violation.KEYS);
+        assertThat(NO_KEYS.validate(Action.GRANT, NOW)).contains(Violation.KEYS);
         assertThat(role("r", new Keys.Range(Bytes.of(""), Bytes.of("")))).isEmpty();
         assertThat(role("r", new Keys.Range(Bytes.of("a"), Bytes.of("b")))).isEmpty();
         assertThat(role("r", new Keys.Range(Bytes.of("b"), Bytes.of("b")))).contains(Violation.ORDER);
@@ -70,7 +72,7 @@ class AccountFormTest {
     }
 
     @Test
-    void enablingAuthCreatesMissingRootUserAndRole() {
+    void enablingAuthCreatesOrRecreatesRoot() {
         Credentials root = new Credentials("root", "x");
         assertThat(AccountForm.enableAuthChanges(NOW, "x"))
                 .containsExactly(
@@ -81,10 +83,15 @@ class AccountFormTest {
         Accounts made = new Accounts(
                 false,
                 Accounts.Scope.ALL,
-                List.of(new User("root", List.of("root"))),
+                List.of(new User("root", List.of("a", "root"))),
                 List.of(new Role("root", List.of())));
         assertThat(AccountForm.enableAuthChanges(made, "x"))
-                .containsExactly(new AccountChange.SetPassword(root), new AccountChange.Enable());
+                .containsExactly(
+                        new AccountChange.RemoveUser("root"),
+                        new AccountChange.AddUser(root),
+                        new AccountChange.GrantRole("root", "root"),
+                        new AccountChange.GrantRole("root", "a"),
+                        new AccountChange.Enable());
     }
 
     @Test
@@ -97,8 +104,7 @@ class AccountFormTest {
                         new AccountChange.AddRole("bob-role-2"),
                         new AccountChange.GrantPermission("bob-role-2", APP),
                         new AccountChange.GrantRole("bob", "bob-role-2"));
-        assertThat(form("bob", "x", "x", new Keys.Prefix(Bytes.EMPTY)).changes(Action.ADD_USER, now))
-                .noneMatch(AccountChange.GrantPermission.class::isInstance);
+        assertThat(NO_KEYS.changes(Action.ADD_USER, now)).noneMatch(AccountChange.GrantPermission.class::isInstance);
     }
 
     @Test

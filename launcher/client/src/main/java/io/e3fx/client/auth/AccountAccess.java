@@ -1,5 +1,6 @@
 package io.e3fx.client.auth;
 
+import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 
 /**
@@ -16,6 +17,11 @@ public interface AccountAccess {
      */
     default WritableKeys writableKeys() throws EtcdException, InterruptedException {
         return WritableKeys.ALL;
+    }
+
+    /** Checks a password that has just been set. The v2 API needs no check, because it never ignores one. */
+    default PasswordCheck checkNewPassword(Credentials user) throws InterruptedException {
+        return PasswordCheck.ACCEPTED;
     }
 
     /** Applies a change. Requires the root role while authentication is enabled. */

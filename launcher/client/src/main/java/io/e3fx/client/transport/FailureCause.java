@@ -53,6 +53,8 @@ public enum FailureCause {
     PERMISSION_DENIED(Outcome.REJECTED, "permission denied"),
     NO_USER(Outcome.REJECTED, "user name is empty"),
     WRONG_PASSWORD(Outcome.REJECTED, "authentication failed"),
+    /** The user was added with {@code --no-password}, so only a client certificate authenticates it. */
+    PASSWORDLESS_USER(Outcome.REJECTED, "password was given for no password user"),
     /** The token has expired, or predates a change of users or roles. */
     OUTDATED_TOKEN(Outcome.REJECTED, "invalid auth token", "revision of auth store is old"),
     AUTH_DISABLED(Outcome.REJECTED, "authentication is not enabled"),

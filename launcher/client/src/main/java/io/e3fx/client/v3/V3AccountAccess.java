@@ -2,12 +2,14 @@ package io.e3fx.client.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.auth.PasswordCheck;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.Permission.Keys;
@@ -42,6 +44,8 @@ import java.util.List;
 /** A client of the Auth service. Thread-safe. */
 final class V3AccountAccess implements AccountAccess {
 
+    private static final Accounts HIDDEN = new Accounts(true, Accounts.Scope.NONE, List.of(), List.of());
+
     private final V3Calls calls;
 
     V3AccountAccess(V3Calls calls) {
@@ -61,6 +65,11 @@ final class V3AccountAccess implements AccountAccess {
                     .value()
                     .getRolesList();
         } catch (RejectedException rejected) {
+            // etcd ignores a certificate's CN without --client-cert-auth, and the CN need not name a user.
+            boolean isUnknownUser = rejected.is(FailureCause.NO_USER) || rejected.is(FailureCause.ACCOUNT_NOT_FOUND);
+            if (isAuthEnabled && isUnknownUser && calls.credentials().isEmpty()) {
+                return HIDDEN;
+            }
             if (!isAuthEnabled || !rejected.is(Reason.PERMISSION_DENIED)) {
                 throw rejected;
             }
@@ -75,12 +84,17 @@ final class V3AccountAccess implements AccountAccess {
         return ReadableKeys.writable(calls);
     }
 
+    @Override
+    public PasswordCheck checkNewPassword(Credentials user) throws InterruptedException {
+        return calls.checkPassword(user.user(), user.password());
+    }
+
     /** Reads the current user's account and roles, which needs no special permission. */
     private Accounts readOwnAccount() throws EtcdException, InterruptedException {
-        if (calls.credentials().isEmpty()) {
-            return new Accounts(true, Accounts.Scope.NONE, List.of(), List.of());
+        if (calls.userName().isEmpty()) {
+            return HIDDEN;
         }
-        User user = user(calls.credentials().get().user());
+        User user = user(calls.userName().get());
         return new Accounts(true, Accounts.Scope.OWN, List.of(user), lookUpAll(user.roles(), this::role));
     }
 

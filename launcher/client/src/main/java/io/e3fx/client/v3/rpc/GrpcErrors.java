@@ -117,7 +117,7 @@ public final class GrpcErrors {
             case COMPACTED -> Reason.COMPACTED;
             case LEASE_NOT_FOUND -> Reason.LEASE_NOT_FOUND;
             case NO_SPACE -> Reason.NO_SPACE;
-            case PERMISSION_DENIED, NO_USER, WRONG_PASSWORD -> Reason.PERMISSION_DENIED;
+            case PERMISSION_DENIED, NO_USER, WRONG_PASSWORD, PASSWORDLESS_USER -> Reason.PERMISSION_DENIED;
             default -> isUnauthorized ? Reason.PERMISSION_DENIED : Reason.REJECTED;
         };
     }

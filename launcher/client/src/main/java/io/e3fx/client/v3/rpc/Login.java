@@ -123,7 +123,7 @@ final class Login {
                     .call(endpoint, V3Method.AUTHENTICATE, request, Optional.empty(), () -> {})
                     .getToken()));
         } catch (GrpcException e) {
-            if (e.is(FailureCause.WRONG_PASSWORD)) {
+            if (e.is(FailureCause.WRONG_PASSWORD) || e.is(FailureCause.PASSWORDLESS_USER)) {
                 reject(e);
             }
             if (!e.is(FailureCause.AUTH_DISABLED)) {

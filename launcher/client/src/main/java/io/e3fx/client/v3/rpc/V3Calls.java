@@ -12,6 +12,7 @@ import io.e3fx.client.OtherClusterException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.auth.PasswordCheck;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
@@ -23,6 +24,7 @@ import io.e3fx.client.transport.RequestBudget.Permit;
 import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.transport.Routing;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.ResponseHeader;
@@ -339,6 +341,24 @@ public final class V3Calls {
         var _ = execute(true, endpoint -> asUser(endpoint, V3Method.AUTHENTICATE, token -> token));
     }
 
+    /** Tries a login. It does not use this connection's token, which a change of the password may have revoked. */
+    public PasswordCheck checkPassword(String user, String password) throws InterruptedException {
+        Login none = new Login(Optional.empty(), transport, scheduler());
+        V3Calls guest = new V3Calls(
+                List.of(rotation.current()), options, transport, none, readableKeys, database, learners, versions);
+        try {
+            var _ = guest.call(
+                    V3Method.AUTHENTICATE,
+                    AuthenticateRequest.newBuilder()
+                            .setName(user)
+                            .setPassword(password)
+                            .build());
+            return PasswordCheck.ACCEPTED;
+        } catch (EtcdException failure) {
+            return failure.is(FailureCause.PASSWORDLESS_USER) ? PasswordCheck.IGNORED : PasswordCheck.UNVERIFIED;
+        }
+    }
+
     /** An open stream and its first message, which has already been read. */
     public record Opened<A extends Message>(V3Transport.Responses<A> response, Reply<A> first) {}
 
@@ -527,7 +547,7 @@ public final class V3Calls {
     }
 
     /** Returns the user name that the cluster sees, taken from the credentials or else from the client certificate. */
-    Optional<String> userName() {
+    public Optional<String> userName() {
         return options.credentials().map(Credentials::user).or(options::certificateUser);
     }
 

@@ -37,6 +37,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /** The {@code auth}, {@code user} and {@code role} commands. */
@@ -66,6 +67,7 @@ final class V3AuthCommands {
             session.send(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
         }
         session.output().line("Authentication Enabled");
+        warnings(session, V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder()).afterEnable();
     }
 
     static void disable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -110,10 +112,9 @@ final class V3AuthCommands {
         String name = session.arguments()
                 .positionals(1, "user passwd command requires user name as its argument")
                 .getFirst();
-        Message response = session.send(
-                V3Method.CHANGE_PASSWORD,
-                AuthUserChangePasswordRequest.newBuilder().setName(name).setPassword(newPassword(name, session)));
-        session.output().printResult(response, "Password updated");
+        var request = AuthUserChangePasswordRequest.newBuilder().setName(name).setPassword(newPassword(name, session));
+        session.output().printResult(session.send(V3Method.CHANGE_PASSWORD, request), "Password updated");
+        warnings(session, V3Method.CHANGE_PASSWORD, request).afterPasswordChange(name, request.getPassword());
     }
 
     /** Prompts for the password twice. With {@code --interactive=false}, reads the first word of standard input. */
@@ -296,12 +297,12 @@ final class V3AuthCommands {
                 .setPermType(Permission.Type.valueOf(type))
                 .setKey(range.key())
                 .setRangeEnd(range.end());
-        Message response = session.send(
-                V3Method.GRANT_PERMISSION,
-                AuthRoleGrantPermissionRequest.newBuilder()
-                        .setName(words.getFirst())
-                        .setPerm(permission));
-        session.output().printResult(response, "Role " + words.getFirst() + " updated");
+        String role = words.getFirst();
+        var request = AuthRoleGrantPermissionRequest.newBuilder().setName(role).setPerm(permission);
+        V3AuthWarnings warnings = warnings(session, V3Method.GRANT_PERMISSION, request);
+        Optional<Permission.Type> replaced = warnings.replacedBy(role, request.getPerm());
+        session.output().printResult(session.send(V3Method.GRANT_PERMISSION, request), "Role " + role + " updated");
+        warnings.afterGrant(role, request.getPerm(), replaced);
     }
 
     static void revokePermission(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -319,6 +320,11 @@ final class V3AuthCommands {
                         .setRangeEnd(range.end()));
         String what = range.end().isEmpty() ? "key " + words.get(1) : "range " + range(words.get(1), range.end());
         session.output().printResult(response, "Permission of " + what + " is revoked from role " + words.getFirst());
+    }
+
+    private static V3AuthWarnings warnings(V3Session session, V3Method<?> method, Message.Builder change)
+            throws EtcdException, V3CommandException, InterruptedException {
+        return new V3AuthWarnings(session.callsFor(method, change), session.console());
     }
 
     private static String name(V3Session session, String problem) throws V3CommandException {

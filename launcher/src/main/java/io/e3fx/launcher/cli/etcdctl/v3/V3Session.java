@@ -137,7 +137,8 @@ final class V3Session implements AutoCloseable {
                 lease);
     }
 
-    private V3Calls callsFor(V3Method<?> method, Message.Builder request)
+    /** Returns the calls for work that belongs to this request. The app previews the command by that request. */
+    V3Calls callsFor(V3Method<?> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
         return embeddedConnection.isPresent() ? embeddedConnection.get().callsFor(method, request.build()) : calls();
     }

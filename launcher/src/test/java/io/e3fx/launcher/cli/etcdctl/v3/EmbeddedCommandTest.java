@@ -2,8 +2,10 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.v3.rpc.V3Method;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +34,14 @@ class EmbeddedCommandTest {
                 .isInstanceOfSatisfying(
                         EmbeddedCommand.Planned.class,
                         plan -> assertThat(plan.name()).isEqualTo(name));
+    }
+
+    @Test
+    void previewsAGrantByItsWriteAlthoughItReadsFirst() {
+        assertThat(preview("role grant-permission r read a"))
+                .isInstanceOfSatisfying(
+                        EmbeddedCommand.Planned.class,
+                        plan -> assertThat(plan.method()).isEqualTo(V3Method.GRANT_PERMISSION));
     }
 
     private static EmbeddedCommand.Preview preview(String line) {

@@ -1,0 +1,80 @@
+package io.e3fx.launcher.cli.etcdctl.v3;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.auth.PasswordCheck;
+import io.e3fx.client.auth.Role;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.messages.AuthRoleGetRequest;
+import io.e3fx.messages.Permission;
+import java.util.Optional;
+
+/**
+ * Warns of auth changes that etcd acknowledges although they may not do what the user meant. The warnings go to
+ * standard error, so that the output and the exit status stay etcdctl's.
+ */
+record V3AuthWarnings(V3Calls calls, Console console) {
+
+    void afterEnable() throws InterruptedException {
+        if (calls.checkPassword(Role.ROOT, "") == PasswordCheck.IGNORED) {
+            warn("root was added with --no-password, so it can log in only with a client certificate whose CN is root,"
+                    + " at a member that runs with --client-cert-auth");
+        }
+    }
+
+    void afterPasswordChange(String user, String password) throws InterruptedException {
+        PasswordCheck check = calls.checkPassword(user, password);
+        if (check == PasswordCheck.IGNORED) {
+            warn("etcd ignored the password, because " + user + " was added with --no-password;"
+                    + " to give it one, delete the user and add it again");
+        } else if (check == PasswordCheck.UNVERIFIED && console.isTerminal()) {
+            warn("the password could not be verified by a login; etcd ignores it if " + user
+                    + " was added with --no-password");
+        }
+    }
+
+    /**
+     * Reads the type of the permission that the grant will replace. etcd considers only the role's first permission
+     * with the same start key.
+     */
+    Optional<Permission.Type> replacedBy(String role, Permission granted) throws EtcdException, InterruptedException {
+        try {
+            return calls
+                    .call(
+                            V3Method.ROLE,
+                            AuthRoleGetRequest.newBuilder().setRole(role).build())
+                    .value()
+                    .getPermList()
+                    .stream()
+                    .filter(held -> held.getKey().equals(granted.getKey()))
+                    .findFirst()
+                    .filter(held -> held.getRangeEnd().equals(granted.getRangeEnd()))
+                    .map(Permission::getPermType);
+        } catch (RejectedException _) {
+            // The grant itself reports a missing role or a denial.
+            return Optional.empty();
+        }
+    }
+
+    void afterGrant(String role, Permission granted, Optional<Permission.Type> replaced) {
+        Permission.Type type = granted.getPermType();
+        if (type != Permission.Type.READWRITE && replaced.orElse(type) != type) {
+            warn("the permission of role %s for these keys was %s and is now only %s; grant readwrite to allow both"
+                    .formatted(role, replaced.orElseThrow(), type));
+        }
+        if (ByteRange.of(granted.getKey(), granted.getRangeEnd()).equals(ByteRange.ALL)) {
+            warn("this permission covers all keys");
+        }
+        if (granted.getKey().endsWith(ByteString.copyFromUtf8("*"))) {
+            warn("etcd takes * literally; to grant all keys with a prefix, omit the * and use --prefix");
+        }
+    }
+
+    private void warn(String text) {
+        console.err().println("Warning: " + text);
+    }
+}

@@ -50,7 +50,10 @@ class SpooledFileTest {
     void streamedYamlHasTheSameKeysAsYamlReadInMemory(String text) throws Exception {
         Path file = Files.writeString(folder.resolve("x.yaml"), text);
         FileContents expected = KeyFiles.read(file, '/');
-        assertThat(read(file, "")).containsExactlyInAnyOrderElementsOf(expected.entries());
+        assertThat(read(file, ""))
+                .containsExactlyInAnyOrderElementsOf(expected.entries().stream()
+                        .map(entry -> new FileEntry(entry.name(), entry.value(), entry.ttl()))
+                        .toList());
         try (SpooledFile keys = new SpooledFile(file)) {
             assertThat(keys.losses()).isEqualTo(expected.losses());
         }

@@ -35,6 +35,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.application.Platform;
@@ -156,7 +157,7 @@ class BulkBenchmark {
         return etcd;
     }
 
-    private static String key(int number) {
+    static String key(int number) {
         return "/a/%03d/%04d".formatted(number / 10_000, number % 10_000);
     }
 
@@ -219,17 +220,31 @@ class BulkBenchmark {
                 .matches(TaskReport::isAllDone);
     }
 
-    /** Times the work. Every 50 ms, another client puts a key, and the FX thread gets a task; both count from when they were due. */
     private static void measure(String what, int keys, FarEtcd etcd, Executable work) throws Throwable {
-        Queue<Long> puts = new ConcurrentLinkedQueue<>();
         Queue<Long> pauses = new ConcurrentLinkedQueue<>();
+        Timing timing = time(etcd, due -> Platform.runLater(() -> pauses.add(System.nanoTime() - due)), work);
+        TABLE.put(
+                what,
+                String.format(Locale.ROOT, "%,d keys", keys),
+                "%.1f s; put %,d ms; window %,d ms",
+                timing.seconds(),
+                timing.putMillis(),
+                p99Millis(pauses));
+    }
+
+    /** The duration of some work, and the p99 of the puts during it. */
+    record Timing(double seconds, long putMillis) {}
+
+    /** Times the work. Every 50 ms, another client puts a key, and {@code onProbe} receives when that was due. */
+    static Timing time(FarEtcd etcd, LongConsumer onProbe, Executable work) throws Throwable {
+        Queue<Long> puts = new ConcurrentLinkedQueue<>();
         long startNanos = System.nanoTime();
         double seconds;
         try (ExecutorService clients = Executors.newCachedThreadPool();
                 ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
             Runnable probe = () -> {
                 long dueNanos = System.nanoTime();
-                Platform.runLater(() -> pauses.add(System.nanoTime() - dueNanos));
+                onProbe.accept(dueNanos);
                 var _ = clients.submit(() -> {
                     try {
                         etcd.put("/other", "");
@@ -243,13 +258,7 @@ class BulkBenchmark {
             work.execute();
             seconds = (System.nanoTime() - startNanos) / 1e9;
         }
-        TABLE.put(
-                what,
-                String.format(Locale.ROOT, "%,d keys", keys),
-                "%.1f s; put %,d ms; window %,d ms",
-                seconds,
-                p99Millis(puts),
-                p99Millis(pauses));
+        return new Timing(seconds, p99Millis(puts));
     }
 
     private static long p99Millis(Queue<Long> nanos) {

@@ -33,6 +33,8 @@ class CutLinkWindowTest extends KitWindow {
         put("/other", "");
         cluster.compact(cluster.revision());
         reconnect();
+        assertThat(texts()).contains("It started in " + cluster.endpoints().getFirst());
+        driver.click("#interrupted-same");
         assertThat(texts()).contains("Deleted 100 keys. Nothing is left").doesNotContain("may have been changed");
         assertThat(driver.isUsable("#interrupted-continue")).isFalse();
         driver.click("#interrupted-undo");
@@ -74,6 +76,20 @@ class CutLinkWindowTest extends KitWindow {
         driver.click("#changes-continue");
 
         assertThat(get("/done/99")).isEqualTo("job 99");
+    }
+
+    @Test
+    void unprovenTaskIsLeftForItsOwnCluster() {
+        select(AppCommand.DELETE);
+        confirmAndCut();
+        put("/other", "");
+        cluster.compact(cluster.revision());
+        reconnect();
+
+        driver.click("#interrupted-other");
+
+        assertThat(texts()).doesNotContain("Interrupted");
+        assertThat(home.resolve("journal")).isDirectoryContaining("glob:**.unfinished");
     }
 
     private void moveAndCut() {

@@ -200,6 +200,7 @@ class ImportExportWindowTest extends KitWindow {
 
         cluster.delete("other");
         cluster.compact(cluster.revision());
+        driver.advance(Duration.ofSeconds(5));
         driver.click("Continue");
         kit.clock().advance(Duration.ofSeconds(1));
         driver.expect("all keys", () -> cluster.entries().size() == 601);

@@ -9,7 +9,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.keyspace.plan.PlanSize;
+import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.QuotaGuard;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.health.MemberFacts;
@@ -170,8 +170,12 @@ public final class Availability {
     }
 
     /** Returns the member that a write of this size would take past its quota, as of the last poll. */
-    Optional<PlanSize.Overflow> overflow(PlanSize size) {
-        return size.overflow(members.getValue().members().stream()
+    Optional<Growth.Overflow> overflow(Growth growth) {
+        if (growth.onlyDeletes() && isOutOfSpace()) {
+            // The alarm is already active, and deleting is the way out.
+            return Optional.empty();
+        }
+        return growth.overflow(members.getValue().members().stream()
                 .filter(_ -> cluster.session().maintenance().isPresent())
                 .flatMap(member -> member.status().stream()
                         .map(status -> status.orQuota(cluster.session()

@@ -12,7 +12,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.plan.PlanSize;
+import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import java.util.List;
@@ -157,14 +157,19 @@ public final class Safeguard {
     }
 
     /** Runs a change of this size. If it will not fit the quota, runs {@code anyway} instead if the user insists. */
-    public void beforeWriting(PlanSize size, Runnable change, Runnable anyway) {
+    public void beforeWriting(Growth growth, Runnable change, Runnable anyway) {
+        boolean deletes = growth.onlyDeletes();
         availability
-                .overflow(size)
+                .overflow(growth)
                 .ifPresentOrElse(
-                        overflow -> new Form(host.window(), Icon.WARNING, context.texts(), "overflow")
+                        overflow -> new Form(
+                                        host.window(),
+                                        Icon.WARNING,
+                                        context.texts(),
+                                        deletes ? "overflow.delete" : "overflow")
                                 .destructive()
                                 .paragraph(overflow.describe(context.texts()))
-                                .paragraph(text("overflow.advice"))
+                                .paragraph(text(deletes ? "overflow.delete.advice" : "overflow.advice"))
                                 .confirm(anyway),
                         change);
     }

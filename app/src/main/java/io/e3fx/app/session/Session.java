@@ -94,6 +94,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final MemberProbes probes;
     private final HealthProbe health;
     private final ProcessTunnel.Hold tunnel;
+    private volatile ObservedCluster lastPoll = ObservedCluster.NOTHING;
 
     /**
      * Creates a session, which does not connect until {@link #start()}. Listeners are called on the session's threads.
@@ -161,6 +162,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         this.probes = new MemberProbes(facts, executor, clock);
         this.health = new HealthProbe(probeClient, facts, clock, HealthProbe.INTERVAL);
         Consumer<ObservedCluster> probing = view -> {
+            lastPoll = view;
             probes.refresh(view);
             health.setSparing(watch.pace().isHidden());
             health.refresh(view, round -> executor.execute(() -> checkHealth(round)));
@@ -381,9 +383,12 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public Optional<QuotaGuard> newQuotaGuard() {
-        return pollClient instanceof V3Client v3
-                ? Optional.of(new DatabaseGauge(v3, facts::metrics).newGuard())
-                : Optional.empty();
+        if (!(pollClient instanceof V3Client v3)) {
+            return Optional.empty();
+        }
+        DatabaseGauge gauge = new DatabaseGauge(v3, facts::metrics);
+        gauge.useMembers(lastPoll);
+        return Optional.of(gauge.newGuard());
     }
 
     @Override

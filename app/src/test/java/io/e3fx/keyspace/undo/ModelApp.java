@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.keyspace.run.Evidence;
 import io.e3fx.keyspace.run.JournalFolder;
 import io.e3fx.keyspace.task.TaskLabel;
 import java.io.IOException;
@@ -50,7 +51,9 @@ final class ModelApp implements AutoCloseable {
     void settle(Predicate<LoggedEntry> isDue) throws EtcdException, InterruptedException {
         for (LoggedEntry entry : holder.journal().logged()) {
             if (isDue.test(entry)) {
-                assertThat(keys.settle(entry)).as("the history is recognized").isTrue();
+                assertThat(keys.settle(entry, /* isClusterConfirmed= */ true))
+                        .as("the history is recognized")
+                        .isEqualTo(Evidence.CONFIRMED);
             }
         }
     }

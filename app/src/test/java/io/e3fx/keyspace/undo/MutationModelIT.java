@@ -90,6 +90,25 @@ abstract class MutationModelIT {
         }
     }
 
+    @Test
+    void interruptedTasksAreNotContinuedInAClone(@TempDir Path folder) throws Exception {
+        long first = Long.getLong("e3fx.model.seed", new Random().nextInt(1_000_000));
+        try (OneMember member = startMember(folder).awaitReady();
+                OneMember other = member.twin(folder.resolve("twin")).awaitReady();
+                ModelCluster cluster = new ModelCluster(member.url());
+                ModelCluster twin = new ModelCluster(other.url());
+                ModelLink link = new ModelLink(member.url(), ClientOptions.defaults());
+                ModelLink twinLink = new ModelLink(other.url(), ClientOptions.defaults())) {
+            for (long seed = first; seed < first + Integer.getInteger("e3fx.model.seeds", 10); seed++) {
+                try {
+                    new ModelClones(cluster, link, twin, twinLink).run(seed, folder);
+                } catch (AssertionError | Exception failure) {
+                    throw new AssertionError("-De3fx.model.seed=" + seed, failure);
+                }
+            }
+        }
+    }
+
     private static void copyToV2StaysInItsDestination(ModelCluster cluster, Session session) throws Exception {
         List.of("/odd/d", "/odd//d", "/odd/x/../../outside").forEach(key -> cluster.put(key, key, 0));
         try (TestKit kit = new TestKit()) {

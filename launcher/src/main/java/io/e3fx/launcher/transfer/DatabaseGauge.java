@@ -2,7 +2,13 @@ package io.e3fx.launcher.transfer;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.members.EnteredAddresses;
+import io.e3fx.client.members.MemberObserver;
+import io.e3fx.client.members.ObservedCluster;
+import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v3.V3Client;
@@ -16,9 +22,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 
 /**
- * Measures the database at each of a client's endpoints, for one task. What Status does not reveal comes from the
+ * Measures the database of each member that responds, for one task. What Status does not reveal comes from the
  * member's metrics: the quota before etcd 3.6, and the size if the user may not call Status. Thread-safe.
  */
 public final class DatabaseGauge implements QuotaGuard.Gauge {
@@ -44,10 +51,36 @@ public final class DatabaseGauge implements QuotaGuard.Gauge {
     /** Status is not repeated where it was rejected, because etcd counts each rejection as a failed call. */
     private final Set<Endpoint> denied = ConcurrentHashMap.newKeySet();
 
+    private volatile List<Endpoint> members = List.of();
+
+    /** Creates a gauge that measures the client's endpoints until it is given the members. */
     public DatabaseGauge(V3Client client, MetricsSource metrics) {
         this.client = client;
         this.metrics = metrics;
         this.scheduler = client.calls().scheduler();
+    }
+
+    /** Measures these members from now on. That includes learners, which raise NOSPACE like voters. */
+    public void useMembers(ObservedCluster cluster) {
+        List<ObservedMember> reached = cluster.members().stream()
+                .filter(member -> member.observedState().isUp())
+                .toList();
+        reached.stream()
+                .filter(member -> member.isLearner() && member.status().isEmpty())
+                .forEach(member -> denied.add(member.address()));
+        members = reached.stream().map(ObservedMember::address).distinct().toList();
+    }
+
+    /** Locates the members, for a caller that does not poll them. The client must not track the cluster's identity. Blocks. */
+    public void discoverMembers() throws InterruptedException {
+        MemberObserver observer = new MemberObserver(
+                new MemberPoller(client, scheduler),
+                new EnteredAddresses(client.endpoints(), Map.of()),
+                TwinCheck.of(client),
+                _ -> Optional.empty());
+        try (ExecutorService threads = scheduler.executor("members")) {
+            useMembers(observer.poll(threads, response -> response, _ -> {}));
+        }
     }
 
     public QuotaGuard newGuard() {
@@ -56,16 +89,15 @@ public final class DatabaseGauge implements QuotaGuard.Gauge {
 
     @Override
     public List<Database> read() throws InterruptedException {
-        List<Endpoint> due = client.endpoints().stream().filter(this::isDue).toList();
-        List<Optional<Database>> found = client.keys()
-                .inBulk()
-                .map(due.isEmpty() ? client.endpoints() : due, member -> {
-                    Optional<Database> database = denied.contains(member) ? fromMetrics(member) : fromStatus(member);
-                    if (database.isEmpty() && isDue(member)) {
-                        failedNanos.put(member, scheduler.nanoTime());
-                    }
-                    return database;
-                });
+        List<Endpoint> all = members.isEmpty() ? client.endpoints() : members;
+        List<Endpoint> due = all.stream().filter(this::isDue).toList();
+        List<Optional<Database>> found = client.keys().inBulk().map(due.isEmpty() ? all : due, member -> {
+            Optional<Database> database = denied.contains(member) ? fromMetrics(member) : fromStatus(member);
+            if (database.isEmpty() && isDue(member)) {
+                failedNanos.put(member, scheduler.nanoTime());
+            }
+            return database;
+        });
         return found.stream().flatMap(Optional::stream).toList();
     }
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class QuotaGuardIT {
     private static final int QUOTA_BYTES = 16 << 20;
+
+    @Test
+    void gaugeFindsTheMembersThatAreNotEndpoints(@TempDir Path folder) throws Exception {
+        try (RealEtcdCluster etcd = RealEtcdCluster.start(folder, 2);
+                V3Client client = new V3Client(etcd.endpoints().subList(0, 1), ClientOptions.defaults())) {
+            DatabaseGauge gauge = new DatabaseGauge(client, DatabaseGauge.MetricsSource.NONE);
+            gauge.discoverMembers();
+
+            assertThat(gauge.read()).hasSize(2);
+        }
+    }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

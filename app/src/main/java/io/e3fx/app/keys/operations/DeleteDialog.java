@@ -61,9 +61,6 @@ final class DeleteDialog extends RequestDialog {
         boolean isOutOfSpace();
     }
 
-    /** etcd needs about a second to delete this many keys in one transaction. */
-    private static final int STALLING_KEYS = 100_000;
-
     private final List<KeyNode> nodes;
     private final KeyAccess access;
     private final PageContext context;
@@ -71,6 +68,8 @@ final class DeleteDialog extends RequestDialog {
     private final Label message = Nodes.paragraph("", "dialog-sentence");
     private final CheckBox unguarded = new CheckBox();
     private final VBox unguardedOffer;
+    private final CheckBox oneTransaction = new CheckBox();
+    private final VBox oneTransactionOffer;
     private final Latest counting;
     private OptionalLong revision = OptionalLong.empty();
     private Plan plan;
@@ -113,7 +112,12 @@ final class DeleteDialog extends RequestDialog {
             Nodes.show(unguardedMessage, isSelected);
         }));
         unguarded.disableProperty().bind(action().disableProperty());
-        append(message, unguardedMessage, unguardedOffer);
+        oneTransaction.setId("delete-one-transaction");
+        oneTransaction.setText(texts.get("delete.oneTransaction"));
+        oneTransactionOffer =
+                Nodes.column("field", oneTransaction, Nodes.paragraph(texts.get("delete.stalls"), "remark"));
+        Nodes.show(oneTransactionOffer, false);
+        append(message, unguardedMessage, oneTransactionOffer, unguardedOffer);
         if (isOneKey()) {
             String condition = texts.get(
                     "delete.key.sentence", Texts.number(nodes.getFirst().modRevision()));
@@ -130,7 +134,7 @@ final class DeleteDialog extends RequestDialog {
         if (!isOneKey()) {
             owned = Optional.empty();
             close();
-            actions.deleteAll(plan, unguarded.isSelected());
+            actions.deleteAll(oneTransaction.isSelected() ? plan.inOneTransaction() : plan, unguarded.isSelected());
             return;
         }
         action().setDisable(true);
@@ -197,8 +201,12 @@ final class DeleteDialog extends RequestDialog {
             List<Node> parts = content().getChildren();
             parts.add(parts.indexOf(message), new KeyCheckList("delete", lines, cleared, context.texts()));
         }
+        Nodes.show(oneTransactionOffer, preview.isLarge());
+        scope().add(oneTransaction.selectedProperty().subscribe((_, _) -> message.setText(description.get())));
         scope().add(cleared.rowsProperty().subscribe(rows -> {
             plan = preview.planWithout(rows);
+            oneTransaction.setDisable(!canBeAtomic());
+            oneTransaction.setSelected(oneTransaction.isSelected() && canBeAtomic());
             showMessage(description.get(), !(preview.count() instanceof DeleteCount.PartlyUnreadable));
             if (plan.tally().equals(KeyTally.NONE)) {
                 action().setText(context.texts().get("differences.noneSelected"));
@@ -218,10 +226,15 @@ final class DeleteDialog extends RequestDialog {
         if (access.revisions().isEmpty()) {
             return plan.deletes().size() > 1 ? texts.get("plan.notAtomic") : "";
         }
-        boolean stallsWrites = plan.tally().count(KeyTally.Effect.DELETE) >= STALLING_KEYS;
-        return plan.deletesPrefixes() && !plan.needsSeveralTransactions()
-                ? texts.join(texts.get("delete.atomic"), stallsWrites ? texts.get("delete.stalls") : "")
-                : PlanWarnings.atomicity(plan, texts);
+        if (!canBeAtomic()) {
+            return PlanWarnings.atomicity(plan, texts);
+        }
+        boolean isBatched = owned.orElseThrow().isLarge() && !oneTransaction.isSelected();
+        return texts.get(isBatched ? "delete.batched" : "delete.atomic");
+    }
+
+    private boolean canBeAtomic() {
+        return plan.deletesPrefixes() && !plan.needsSeveralTransactions();
     }
 
     private void showMessage(String text, boolean isCounted) {

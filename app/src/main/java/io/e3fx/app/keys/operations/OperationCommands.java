@@ -183,12 +183,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                     public void deleteAll(Plan plan, boolean isUnguarded) {
                         TreePath first = nodes.getFirst().path();
                         Function<KeyAccess, Job> work = applying(plan, /* ignoresQuota= */ false);
-                        run(
+                        Runnable delete = () -> run(
                                 new TaskLabel(
                                         Activity.DELETE, nodes.size() == 1 ? first.toString() : first + ", \u2026"),
                                 plan.tally(),
                                 task -> work.apply(isUnguarded ? task.withUnguardedDeletes() : task),
                                 () -> cluster.keys().reveal(first.parent()));
+                        page.safeguard().beforeWriting(plan.size().growth(), delete, delete);
                     }
                 })
                 .show();
@@ -279,7 +280,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     public void run(TaskLabel label, Plan plan, Runnable whenAllDone) {
         page.safeguard()
                 .beforeWriting(
-                        plan.size(),
+                        plan.size().growth(),
                         () -> run(label, plan.tally(), applying(plan, /* ignoresQuota= */ false), whenAllDone),
                         () -> run(label, plan.tally(), applying(plan, /* ignoresQuota= */ true), whenAllDone));
     }
@@ -287,8 +288,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private Function<KeyAccess, Job> applying(Plan plan, boolean ignoresQuota) {
         return keys -> monitor -> {
             try (plan) {
-                return new PlanRun(TreePlanner.destination(keys), plan, LIMITS, context.clock())
-                        .run(monitor, ignoresQuota);
+                Job job = new PlanRun(TreePlanner.destination(keys), plan, LIMITS, context.clock());
+                return (ignoresQuota ? job.ignoringQuota() : job).run(monitor);
             }
         };
     }

@@ -7,6 +7,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Poll;
 import io.e3fx.client.EtcdException;
+import io.e3fx.keyspace.run.Evidence;
 import io.e3fx.keyspace.run.Pass;
 import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.run.RunSummary.Phase;
@@ -15,14 +16,17 @@ import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.LoggedEntry;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javafx.scene.control.Button;
 
 /**
  * Settles the runs that an outage or the end of the app has interrupted, and shows a banner that offers to continue or
- * undo the newest. Confined to the FX thread.
+ * undo the newest. If nothing proves that a run took place in this cluster, the banner asks first.
+ * Confined to the FX thread.
  */
 final class InterruptedRuns {
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
@@ -35,7 +39,16 @@ final class InterruptedRuns {
     private final Button resume;
     private final Button undo;
     private final Button dismiss;
+    private final Button otherCluster;
+    private final Button sameCluster;
     private final Poll<Boolean> settling;
+
+    /** The numbers of the unsettled entries whose cluster the user is asked about. */
+    private final Set<Long> unproven = new HashSet<>();
+
+    /** The numbers of the unsettled entries whose cluster the user has confirmed. */
+    private final Set<Long> confirmed = new HashSet<>();
+
     private boolean hasRecovered;
 
     InterruptedRuns(Page page, UndoViewModel changes, TasksViewModel tasks, ChangeTexts texts) {
@@ -49,10 +62,13 @@ final class InterruptedRuns {
         undo = ui.button(
                 "undo", () -> newest().ifPresent(entry -> commands.undoOrRedo(entry.number(), Direction.UNDO)));
         dismiss = ui.button("dismiss", () -> newest().ifPresent(changes::dismiss));
+        otherCluster = ui.button("other", () -> newest().ifPresent(this::release));
+        sameCluster = ui.button("same", () -> newest().ifPresent(this::confirm));
         banner.setId("interrupted");
         settling = new Poll<>(page.context().background(), _ -> RETRY_PAUSE, () -> {
-            List<LoggedEntry> entries = entries(Phase.UNSETTLED);
-            return () -> settle(entries);
+            List<LoggedEntry> entries = entriesToSettle();
+            Set<Long> numbers = Set.copyOf(confirmed);
+            return () -> settle(entries, numbers);
         });
     }
 
@@ -83,34 +99,72 @@ final class InterruptedRuns {
     }
 
     /** Runs in the background. */
-    private boolean settle(List<LoggedEntry> entries) throws EtcdException, InterruptedException {
+    private boolean settle(List<LoggedEntry> entries, Set<Long> confirmedNumbers)
+            throws EtcdException, InterruptedException {
         for (LoggedEntry entry : entries) {
-            if (entry.log().summary().phase() == Phase.UNSETTLED
-                    && !changes.keys().settle(entry)) {
-                page.context()
-                        .background()
-                        .mailbox()
-                        .post(() -> page.host()
-                                .warn(page.text(
-                                        "interrupted.otherHistory",
-                                        texts.task(entry.passLabel()),
-                                        entry.log().file().location())));
+            if (entry.log().summary().phase() == Phase.UNSETTLED) {
+                Evidence evidence = changes.keys().settle(entry, confirmedNumbers.contains(entry.number()));
+                page.context().background().mailbox().post(() -> checked(entry, evidence));
             }
         }
         return true;
+    }
+
+    private void checked(LoggedEntry entry, Evidence evidence) {
+        switch (evidence) {
+            case CONFIRMED -> confirmed.remove(entry.number());
+            case CONTRADICTED -> warn("interrupted.otherHistory", entry);
+            case NONE -> unproven.add(entry.number());
+        }
+        update();
+    }
+
+    private void confirm(LoggedEntry entry) {
+        unproven.remove(entry.number());
+        confirmed.add(entry.number());
+        update();
+    }
+
+    private void release(LoggedEntry entry) {
+        page.context().background().execute(() -> changes.keys().release(entry));
+        warn("interrupted.released", entry);
+    }
+
+    private void warn(String name, LoggedEntry entry) {
+        page.host()
+                .warn(page.text(
+                        name,
+                        texts.task(entry.passLabel()),
+                        entry.log().file().location(),
+                        entry.log().addresses()));
+    }
+
+    private List<LoggedEntry> entriesToSettle() {
+        return entries(Phase.UNSETTLED).stream()
+                .filter(entry -> !unproven.contains(entry.number()))
+                .toList();
     }
 
     private void update() {
         entries(Phase.INTERRUPTED)
                 .forEach(entry ->
                         tasks.correct(entry.passLabel(), entry.summary().report()));
-        settling.activeProperty().set(!entries(Phase.UNSETTLED).isEmpty());
+        settling.activeProperty().set(!entriesToSettle().isEmpty());
         newest().ifPresentOrElse(this::show, banner::hide);
     }
 
     private void show(LoggedEntry entry) {
         RunSummary run = entry.summary();
         String title = page.text("interrupted.title", texts.task(entry.passLabel()));
+        if (unproven.contains(entry.number())) {
+            banner.display(
+                    Banner.Tone.WARNING,
+                    title,
+                    page.text("interrupted.unproven", entry.log().addresses()),
+                    otherCluster,
+                    sameCluster);
+            return;
+        }
         if (run.phase() == Phase.UNSETTLED) {
             String cause = settling.failureProperty().get().map(page::describe).orElse("");
             banner.display(

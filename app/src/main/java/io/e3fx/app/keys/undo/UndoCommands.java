@@ -7,6 +7,7 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.run.RunSummary;
+import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
@@ -132,6 +133,11 @@ public final class UndoCommands implements UndoViewModel.Prompts {
         } else {
             page.host().warn(message);
         }
+    }
+
+    @Override
+    public void checkSpace(Growth growth, Runnable proceed, Runnable anyway) {
+        page.safeguard().beforeWriting(growth, proceed, anyway);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.run.LogStore;
+import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
@@ -42,6 +43,11 @@ public final class UndoViewModel implements AutoCloseable {
 
         /** Confirms an undo or redo, or proceeds immediately if no confirmation is needed. */
         default void confirm(Direction direction, JournalEntry entry, Runnable proceed) {
+            proceed.run();
+        }
+
+        /** Proceeds if the cluster has the space. Otherwise warns, and runs {@code anyway} if the user insists. */
+        default void checkSpace(Growth growth, Runnable proceed, Runnable anyway) {
             proceed.run();
         }
 
@@ -151,8 +157,9 @@ public final class UndoViewModel implements AutoCloseable {
 
     private void start(JournalEntry entry, Direction direction, Prompts prompts) {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
-        start(
+        startIfItFits(
                 new TaskLabel(activity, entry.label().subject()),
+                entry.growth(direction),
                 access -> new UndoRun(access, entry, direction),
                 report -> prompts.showResult(direction, entry, report),
                 prompts);
@@ -161,8 +168,25 @@ public final class UndoViewModel implements AutoCloseable {
     /** Continues an interrupted or cancelled run. */
     void resume(LoggedEntry entry, Consumer<TaskReport> whenDone, Prompts prompts) {
         if (!isRunning && entry.log().summary().canContinue()) {
-            start(entry.passLabel(), access -> access.continuation(entry), whenDone, prompts);
+            startIfItFits(
+                    entry.passLabel(),
+                    entry.summary().growth(entry.summary().pass()),
+                    access -> access.continuation(entry),
+                    whenDone,
+                    prompts);
         }
+    }
+
+    private void startIfItFits(
+            TaskLabel label,
+            Growth growth,
+            Function<JournaledKeys, Job> work,
+            Consumer<TaskReport> whenDone,
+            Prompts prompts) {
+        prompts.checkSpace(
+                growth,
+                () -> start(label, work, whenDone, prompts),
+                () -> start(label, work.andThen(Job::ignoringQuota), whenDone, prompts));
     }
 
     private void start(

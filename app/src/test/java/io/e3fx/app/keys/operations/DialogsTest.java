@@ -147,8 +147,11 @@ class DialogsTest {
         var actions = new Nothing(OptionalLong.of(Long.MAX_VALUE));
         robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, actions).show());
         assertThat(robot.lookup("#delete-sentence").queryLabeled().getText())
-                .contains("10,001 keys", "is atomic")
+                .contains("10,001 keys", "in batches")
                 .doesNotContain("cannot be undone");
+        CheckBox atomic = robot.lookup("#delete-one-transaction").query();
+        robot.interact(atomic::fire);
+        assertThat(robot.lookup("#delete-sentence").queryLabeled().getText()).contains("is atomic");
         ListView<Integer> list = robot.lookup("#delete-items").queryListView();
         robot.interact(() -> {
             list.requestFocus();
@@ -157,6 +160,7 @@ class DialogsTest {
         robot.type(KeyCode.SPACE);
         assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 10,000 keys");
         assertThat(robot.lookup("#delete-sentence").queryLabeled().getText()).contains("not atomic");
+        assertThat(atomic.isSelected()).isFalse();
     }
 
     @Test

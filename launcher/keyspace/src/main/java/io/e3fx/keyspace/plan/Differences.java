@@ -13,6 +13,7 @@ import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
+import io.e3fx.keyspace.task.Growth;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class Differences implements AutoCloseable {
     private final Plan plan;
     private final List<PlanItem<KeyEntry>> puts;
     private final List<PlanItem<KeyEntry>> extras;
+    private final long extraKeyBytes;
     private final BitSet uncertainRows;
     private final BitSet blankedRows;
     private final int[] rowsByKey;
@@ -38,14 +40,20 @@ public final class Differences implements AutoCloseable {
 
     /** Creates a comparison that does not list the keys found only at the destination. */
     public Differences(Plan plan, Losses losses) {
-        this(plan, List.of(), new BitSet(), IntStream.range(0, plan.keyCount()), losses);
+        this(plan, List.of(), 0, new BitSet(), IntStream.range(0, plan.keyCount()), losses);
     }
 
     private Differences(
-            Plan plan, List<PlanItem<KeyEntry>> extras, BitSet uncertainRows, IntStream rowsByKey, Losses losses) {
+            Plan plan,
+            List<PlanItem<KeyEntry>> extras,
+            long extraKeyBytes,
+            BitSet uncertainRows,
+            IntStream rowsByKey,
+            Losses losses) {
         this.plan = plan;
         this.puts = plan.puts();
         this.extras = extras;
+        this.extraKeyBytes = extraKeyBytes;
         this.uncertainRows = uncertainRows;
         this.rowsByKey = rowsByKey.toArray();
         this.losses = losses;
@@ -85,6 +93,7 @@ public final class Differences implements AutoCloseable {
                 .map(PlanItem::target)
                 .collect(Collectors.toSet());
         List<PlanItem<KeyEntry>> found = files.create(new PlanItemCodec());
+        long keyBytes = 0;
         BitSet uncertain = new BitSet();
         IntStream.Builder order = IntStream.builder();
         int row = 0;
@@ -99,10 +108,12 @@ public final class Differences implements AutoCloseable {
                 order.add(puts.size() + found.size());
                 uncertain.set(puts.size() + found.size(), key.blocker().isPresent());
                 found.add(key);
+                keyBytes += key.target().bytes().size();
             }
         }
         IntStream.range(row, puts.size()).forEach(order);
-        return new Differences(plan.withUnreadableTargets(unreadable), found, uncertain, order.build(), losses);
+        return new Differences(
+                plan.withUnreadableTargets(unreadable), found, keyBytes, uncertain, order.build(), losses);
     }
 
     private Optional<Key> target(int row) {
@@ -187,7 +198,9 @@ public final class Differences implements AutoCloseable {
         deleted.and(selected);
         Supplier<List<Write>> deletes = () -> LazyList.of(
                 deleted.stream(), row -> extras.get(row - puts.size()).source().deleteIfUnchanged());
-        return plan.only(selected, new PlannedDeletes(deletes, deleted.cardinality(), 0, Optional.empty()));
+        Growth growth = Growth.ofDeletes(deleted.cardinality(), extraKeyBytes / Math.max(1, extras.size()));
+        return plan.only(
+                selected, new PlannedDeletes(deletes, deleted.cardinality(), 0, Optional.empty(), growth, false));
     }
 
     /** Returns the plan that applies the differences of the given keys. Blocks. */

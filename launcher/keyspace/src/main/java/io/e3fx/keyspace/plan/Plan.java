@@ -13,6 +13,7 @@ import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.plan.PutIndex.Mark;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
+import io.e3fx.keyspace.task.StoredSize;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class Plan implements AutoCloseable {
     }
 
     /** etcd's default {@code --max-txn-ops}. */
-    public static final int MAX_TXN_OPS = 128;
+    public static final int MAX_TXN_OPS = StoredSize.MAX_TXN_OPS;
 
     private static final int OP_OVERHEAD_BYTES = 64;
 
@@ -131,6 +132,15 @@ public final class Plan implements AutoCloseable {
 
     public Plan with(OnExisting policy) {
         return new Plan(origin, puts, deletes, policy, files);
+    }
+
+    /** Returns a plan that deletes even large directories atomically, instead of in batches. */
+    public Plan inOneTransaction() {
+        return new Plan(origin, puts, deletes.inOneTransaction(), onExisting, files);
+    }
+
+    boolean forcesOneTransaction() {
+        return deletes.forcesOneTransaction();
     }
 
     Plan withUnreadableTargets(List<KeyRange> ranges) {
@@ -244,9 +254,9 @@ public final class Plan implements AutoCloseable {
         return (hasKeys ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE))).plus(deletes.tally());
     }
 
-    /** Returns the size of the puts that the plan would send. */
+    /** Returns the size of the puts that the plan would send, and the space that all its writes take. */
     public PlanSize size() {
-        return puts.index().size(writtenRows());
+        return puts.index().size(writtenRows()).plus(deletes.growth());
     }
 
     /** Whether the plan needs more than one transaction, with etcd's default limits and without conflicts. */
@@ -261,7 +271,7 @@ public final class Plan implements AutoCloseable {
         long valueBytes = puts.index().valueBytes(written);
         long keyBytes = (size().bytes() - valueBytes) * (kind() == Kind.MOVE ? 6 : 3);
         boolean isTooLarge =
-                valueBytes + keyBytes + OP_OVERHEAD_BYTES * (putOps + deleteOps) > PlanSize.MAX_REQUEST_BYTES;
+                valueBytes + keyBytes + OP_OVERHEAD_BYTES * (putOps + deleteOps) > StoredSize.MAX_REQUEST_BYTES;
         return written.intersects(puts.rows(Mark.VACATED)) || (written.cardinality() + deleteOps > 1 && isTooLarge);
     }
 

@@ -52,15 +52,9 @@ public final class PlanRun implements Job {
 
     @Override
     public TaskReport run(Monitor monitor) {
-        return run(monitor, /* ignoresQuota= */ false);
-    }
 
-    /** Runs the plan. Only a user who has accepted the risk of NOSPACE may ignore the quota. */
-    public TaskReport run(Monitor monitor, boolean ignoresQuota) {
         MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
-        if (ignoresQuota) {
-            task.ignoreQuota();
-        }
+
         if (plan.isStopped()) {
             task.stop();
         }
@@ -92,7 +86,7 @@ public final class PlanRun implements Job {
                 .otherSteps(
                         new Destination.Puts(List.of(), List.of(), isMove(), source -> ttl(source, now)), task::skip);
         plan.emptiedDirectories().forEach(run::addEmptied);
-        run.addDeletes(plan.deletes());
+        run.addDeletes(plan.deletes(), plan.forcesOneTransaction());
     }
 
     private void putWithoutTransactions(MutationTask task) {

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.KeyTally;
 import java.util.List;
 import java.util.Optional;
@@ -11,19 +12,32 @@ import java.util.function.Supplier;
  *
  * @param writes returns a list that may be on disk
  * @param count the number of keys that they remove; absent until they have been counted
+ * @param growth the space that their tombstones take; none until they have been listed
+ * @param forcesOneTransaction whether the user wants even large directories deleted atomically
  */
-public record PlannedDeletes(Supplier<List<Write>> writes, int keyCount, int prefixCount, Optional<DeleteCount> count) {
+public record PlannedDeletes(
+        Supplier<List<Write>> writes,
+        int keyCount,
+        int prefixCount,
+        Optional<DeleteCount> count,
+        Growth growth,
+        boolean forcesOneTransaction) {
     static final PlannedDeletes NONE = of(List.of());
 
     static PlannedDeletes of(List<Write> deletes) {
         List<Write> writes = List.copyOf(deletes);
         int prefixes = (int)
                 writes.stream().filter(Write.DeletePrefix.class::isInstance).count();
-        return new PlannedDeletes(() -> writes, writes.size() - prefixes, prefixes, Optional.empty());
+        return new PlannedDeletes(
+                () -> writes, writes.size() - prefixes, prefixes, Optional.empty(), Growth.NONE, false);
     }
 
     PlannedDeletes with(DeleteCount counted) {
-        return new PlannedDeletes(writes, keyCount, prefixCount, Optional.of(counted));
+        return new PlannedDeletes(writes, keyCount, prefixCount, Optional.of(counted), growth, forcesOneTransaction);
+    }
+
+    PlannedDeletes inOneTransaction() {
+        return new PlannedDeletes(writes, keyCount, prefixCount, count, growth, true);
     }
 
     KeyTally tally() {

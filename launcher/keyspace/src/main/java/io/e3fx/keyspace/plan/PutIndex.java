@@ -120,13 +120,13 @@ final class PutIndex {
         for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
             long putBytes = (long) keyBytes[row] + valueBytes[row];
             bytes += putBytes;
-            oversizedCount += putBytes > PlanSize.MAX_REQUEST_BYTES ? 1 : 0;
-            stored.add(putBytes);
+            oversizedCount += putBytes > StoredSize.MAX_REQUEST_BYTES ? 1 : 0;
+            stored.addPut(putBytes);
             if (origin.kind() == Plan.Kind.MOVE) {
-                stored.add(keyBytes[row]);
+                stored.addDelete(keyBytes[row]);
             }
         }
-        return new PlanSize(bytes, stored.bytes(), oversizedCount);
+        return new PlanSize(bytes, stored.growth(), oversizedCount);
     }
 
     /** Adds up the rows or the other rows, whichever are fewer. Usually those are next to none. */

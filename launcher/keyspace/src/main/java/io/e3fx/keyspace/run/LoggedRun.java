@@ -55,6 +55,7 @@ public final class LoggedRun {
     private final RunLog log;
     private final MutationTask task;
     private final List<Step> block = new ArrayList<>();
+    private final DeleteLoad load = new DeleteLoad();
     private long blockBytes;
     private Key lastKey = Key.EMPTY;
     private boolean stopsAtExistingKey;
@@ -74,7 +75,7 @@ public final class LoggedRun {
         RunLog log = RunLog.create(LogFile.temporary(), new TaskLabel(TaskLabel.Activity.WRITE, ""), "");
         try {
             RunContext context =
-                    new RunContext(keys, bulk, "", InstantSource.fixed(Instant.EPOCH), RunContext.OwnRevisions.NONE);
+                    new RunContext(keys, bulk, InstantSource.fixed(Instant.EPOCH), RunContext.OwnRevisions.NONE);
             new LoggedRun(context, log, task).run(script);
         } finally {
             log.close();
@@ -180,8 +181,13 @@ public final class LoggedRun {
         log.append(new Directory(source, List.of()));
     }
 
-    /** Reads what the guarded deletes would remove, and adds a step for each key that is unchanged. */
-    public void addDeletes(Iterable<Write> deletes) throws EtcdException, InterruptedException {
+    /**
+     * Reads what the guarded deletes would remove, and adds a step for each key that is unchanged.
+     *
+     * @param forcesOneTransaction whether even {@linkplain DeleteLoad#isLarge large} directories are deleted as a whole
+     */
+    public void addDeletes(Iterable<Write> deletes, boolean forcesOneTransaction)
+            throws EtcdException, InterruptedException {
         List<Write.DeletePrefix> prefixes = new ArrayList<>();
         Map<Key, Guard> guards = new LinkedHashMap<>();
         for (Write delete : deletes) {
@@ -203,7 +209,12 @@ public final class LoggedRun {
             }
         }
         addKeys(guards);
-        context.bulk().map(prefixes, prefix -> new DirectoryScan(prefix).read()).forEach(log::append);
+        List<Directory> directories = context.bulk().map(prefixes, prefix -> new DirectoryScan(prefix).read());
+        if (load.isLarge() && !forcesOneTransaction) {
+            prefixes.forEach(this::addEmptied);
+        } else {
+            directories.forEach(log::append);
+        }
     }
 
     private void addKeys(Map<Key, Guard> guards) throws EtcdException, InterruptedException {
@@ -248,6 +259,8 @@ public final class LoggedRun {
         public void entry(KeyEntry entry) {
             if (entry.modRevision() <= directory.revision()) {
                 page.add(entry);
+                load.addKey(entry.key());
+                load.addValue(entry.valueBytes());
                 return;
             }
             isBusy = true;

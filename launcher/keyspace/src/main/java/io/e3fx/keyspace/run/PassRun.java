@@ -66,7 +66,7 @@ public final class PassRun {
 
     private boolean settle() {
         attempt(() -> {
-            if (!new Settlement(context, log).run()) {
+            if (new Settlement(context, log).run(!log.needsProof()) != Evidence.CONFIRMED) {
                 task.fail(new TaskFailure.OtherHistory(log.firstKey()), 0);
             }
             return true;

@@ -11,11 +11,9 @@ import java.time.InstantSource;
  * What the passes over a {@link RunLog} work with.
  *
  * @param keys writes to a v3 cluster
- * @param addresses how that cluster is reached
  * @param ownRevisions remembers what the passes of this tab have written
  */
-public record RunContext(
-        KeyValues keys, BulkReads<?> bulk, String addresses, InstantSource clock, OwnRevisions ownRevisions) {
+public record RunContext(KeyValues keys, BulkReads<?> bulk, InstantSource clock, OwnRevisions ownRevisions) {
     /** Keys whose runs are kept for undo. */
     public interface Journaled {
         RunContext runContext();

@@ -38,6 +38,7 @@ public final class RunLog {
 
     private final LogFile file;
     private final StepStates states = new StepStates();
+    private final StepSizes sizes = new StepSizes();
 
     /** The offsets of the records with steps, by the index of their first step. */
     private final NavigableMap<Integer, Long> blocks = new TreeMap<>();
@@ -57,6 +58,7 @@ public final class RunLog {
     private long lastRevision;
     private int skippedCount;
     private boolean isClosed;
+    private boolean needsProof;
     private volatile boolean isAbandoned;
     private volatile RunSummary summary;
     private volatile Consumer<RunSummary> listener = _ -> {};
@@ -95,6 +97,7 @@ public final class RunLog {
             throw LogParser.corrupt(log.writtenBytes);
         }
         log.phase = Phase.UNSETTLED;
+        log.needsProof = true;
         log.publish();
         return log;
     }
@@ -160,7 +163,13 @@ public final class RunLog {
         return firstKeys.isEmpty() ? Key.EMPTY : firstKeys.getFirst().getFirst();
     }
 
-    String addresses() {
+    /** Whether the log comes from an earlier tab, and has not been settled in this one. */
+    synchronized boolean needsProof() {
+        return needsProof;
+    }
+
+    /** The addresses of the connection in which the run started. */
+    public String addresses() {
         return header.addresses();
     }
 
@@ -189,6 +198,7 @@ public final class RunLog {
             case LogRecord.Header _ -> {}
             case LogRecord.Steps(var steps) -> {
                 blocks.put(states.size(), offset);
+                sizes.add(states.size(), steps);
                 steps.forEach(step -> states.add(step.kind()));
                 steps.stream()
                         .limit(NAMED_STEPS - firstKeys.size())
@@ -246,6 +256,7 @@ public final class RunLog {
     /** Ends a pass or a settlement. A pass that its closing tab has cancelled counts as interrupted. */
     void end(Phase next) {
         synchronized (this) {
+            needsProof = false;
             phase = isAbandoned && next == Phase.CANCELLED ? Phase.INTERRUPTED : next;
             phase = openSpans().findAny().isPresent() ? Phase.UNSETTLED : phase;
             store();
@@ -311,6 +322,7 @@ public final class RunLog {
                 openCount,
                 skippedCount,
                 named,
+                phase == Phase.RUNNING ? Map.of() : sizes.growths(states),
                 writtenBytes);
     }
 

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.run;
 
 import io.e3fx.client.Key;
+import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
@@ -29,6 +30,7 @@ public record RunSummary(
         int openCount,
         int skippedCount,
         Map<StepState, List<Key>> firstKeys,
+        Map<Pass, Growth> growths,
         long fileBytes) {
     public enum Phase {
         RUNNING,
@@ -66,6 +68,11 @@ public record RunSummary(
     /** Returns the effects of running a pass now, assuming no conflicts. */
     public KeyTally planned(Pass next) {
         return tally(next, next::takes);
+    }
+
+    /** Returns the space that running a pass now would need; none while one is running. */
+    public Growth growth(Pass next) {
+        return growths.getOrDefault(next, Growth.NONE);
     }
 
     /** Whether a pass would only delete keys, and so works when the space quota is exceeded. */

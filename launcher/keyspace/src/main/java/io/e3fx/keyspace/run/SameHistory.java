@@ -18,20 +18,15 @@ import java.util.stream.Stream;
 record SameHistory(RunContext context, RunLog log) {
     private static final int SAMPLED_STEPS = 8;
 
-    /** The state that the log knows a key to have had at a revision. */
-    private record Fact(Key key, long revision, Optional<KeyEntry> entry) {}
-
-    private enum Finding {
-        CONFIRMED,
-        CONTRADICTED,
-        NO_EVIDENCE
-    }
-
     /**
-     * The cluster must have reached the log's revisions, and contradict none of a sample of its facts. If compaction has
-     * left nothing that confirms one, the addresses must be the same as well. Blocks.
+     * The state that the log knows a key to have had at a revision.
+     *
+     * @param isOwnWrite false for a state from before the run, which a clone has too
      */
-    boolean holds() throws EtcdException, InterruptedException {
+    private record Fact(Key key, long revision, Optional<KeyEntry> entry, boolean isOwnWrite) {}
+
+    /** Checks a sample of the log's facts. Any of them can rule the cluster out, but only a write confirms it. Blocks. */
+    Evidence evidence() throws EtcdException, InterruptedException {
         List<Fact> facts = sample().boxed().flatMap(this::facts).toList();
         long newest = LongStream.concat(
                         facts.stream().mapToLong(Fact::revision),
@@ -39,11 +34,13 @@ record SameHistory(RunContext context, RunLog log) {
                 .max()
                 .orElse(0);
         if (context.revisions().current() < newest) {
-            return false;
+            return Evidence.CONTRADICTED;
         }
-        List<Finding> findings = context.bulk().map(facts, this::check);
-        return !findings.contains(Finding.CONTRADICTED)
-                && (findings.contains(Finding.CONFIRMED) || log.addresses().equals(context.addresses()));
+        List<Evidence> findings = context.bulk().map(facts, this::check);
+        if (findings.contains(Evidence.CONTRADICTED)) {
+            return Evidence.CONTRADICTED;
+        }
+        return findings.contains(Evidence.CONFIRMED) ? Evidence.CONFIRMED : Evidence.NONE;
     }
 
     /** Returns evenly spaced steps, and the one that was written last. */
@@ -60,17 +57,24 @@ record SameHistory(RunContext context, RunLog log) {
         StepState state = log.state(step);
         for (Step.Edit edit : log.step(step).edits()) {
             Key key = edit.write().key();
-            edit.before().ifPresent(old -> facts.add(new Fact(key, old.modRevision(), edit.before())));
+            edit.before().ifPresent(old -> facts.add(new Fact(key, old.modRevision(), edit.before(), false)));
             if (revision > 0 && state != StepState.UNPROVABLE) {
-                facts.add(new Fact(key, revision, state == StepState.UNDONE ? edit.before() : edit.after(revision, 0)));
+                facts.add(new Fact(
+                        key, revision, state == StepState.UNDONE ? edit.before() : edit.after(revision, 0), true));
             }
         }
         return facts.stream();
     }
 
-    private Finding check(Fact fact) throws EtcdException, InterruptedException {
+    private Evidence check(Fact fact) throws EtcdException, InterruptedException {
         try {
-            return compare(fact, context.revisions().at(fact.revision()).get(fact.key()));
+            Optional<KeyEntry> found = context.revisions().at(fact.revision()).get(fact.key());
+            if (found.isPresent() || fact.entry().isPresent()) {
+                return compare(fact, found);
+            }
+            boolean wasDeletedThen =
+                    context.revisions().at(fact.revision() - 1).get(fact.key()).isPresent();
+            return wasDeletedThen ? Evidence.CONFIRMED : Evidence.NONE;
         } catch (EtcdException failure) {
             if (!failure.is(EtcdException.Reason.COMPACTED)) {
                 throw failure;
@@ -78,15 +82,16 @@ record SameHistory(RunContext context, RunLog log) {
         }
         Optional<KeyEntry> unchanged =
                 context.bulk().keys().get(fact.key()).filter(entry -> entry.modRevision() <= fact.revision());
-        return unchanged.isPresent() ? compare(fact, unchanged) : Finding.NO_EVIDENCE;
+        return unchanged.isPresent() ? compare(fact, unchanged) : Evidence.NONE;
     }
 
-    private static Finding compare(Fact fact, Optional<KeyEntry> found) {
-        if (found.isEmpty()) {
-            return fact.entry().isEmpty() ? Finding.NO_EVIDENCE : Finding.CONTRADICTED;
-        }
-        boolean isEqual = found.get().modRevision() == fact.revision()
+    private static Evidence compare(Fact fact, Optional<KeyEntry> found) {
+        boolean isEqual = found.isPresent()
+                && found.get().modRevision() == fact.revision()
                 && found.get().value().equals(fact.entry().flatMap(KeyEntry::value));
-        return isEqual ? Finding.CONFIRMED : Finding.CONTRADICTED;
+        if (!isEqual) {
+            return Evidence.CONTRADICTED;
+        }
+        return fact.isOwnWrite() ? Evidence.CONFIRMED : Evidence.NONE;
     }
 }

@@ -15,27 +15,39 @@ import java.util.stream.Collectors;
 /** Finds out what became of the open transactions of a log, and records that. It never writes to the cluster. */
 public record Settlement(RunContext context, RunLog log) {
     /**
-     * Settles a log in which no pass is running. Blocks.
+     * Settles a log in which no pass is running. The log changes only if the result is {@code CONFIRMED}. Blocks.
      *
-     * @return false, with nothing settled, if the run was interrupted and the cluster does not have its history
+     * @param isClusterConfirmed whether the cluster needs no proof; it is still rejected if it contradicts the log
      */
-    public boolean run() throws EtcdException, InterruptedException {
+    public Evidence run(boolean isClusterConfirmed) throws EtcdException, InterruptedException {
         Phase phase = log.summary().phase();
-        boolean wasInterrupted = phase == Phase.UNSETTLED || phase == Phase.INTERRUPTED;
-        if (wasInterrupted && !new SameHistory(context, log).holds()) {
-            return false;
+        Evidence evidence = phase == Phase.COMPLETE ? Evidence.CONFIRMED : new SameHistory(context, log).evidence();
+        if (evidence == Evidence.CONTRADICTED) {
+            return evidence;
         }
-        if (settleOpen() || phase == Phase.UNSETTLED) {
+        List<Finding> findings = findOpen();
+        boolean isProven = evidence == Evidence.CONFIRMED || findings.stream().anyMatch(Finding::provesWrite);
+        if (!isProven && !isClusterConfirmed) {
+            return Evidence.NONE;
+        }
+        if (settle(findings) || phase == Phase.UNSETTLED) {
             log.end(Phase.INTERRUPTED);
         }
-        return true;
+        return Evidence.CONFIRMED;
     }
 
     /** Returns whether any transaction was applied. The others are checked again later, because they could still arrive. */
     boolean settleOpen() throws EtcdException, InterruptedException {
+        return settle(findOpen());
+    }
+
+    private List<Finding> findOpen() throws EtcdException, InterruptedException {
+        return context.bulk().map(log.open(), sent -> find(sent, units(sent)));
+    }
+
+    private boolean settle(List<Finding> findings) throws EtcdException, InterruptedException {
         List<Transaction> open = log.open();
         // A unit's guards depend on the state of its step, so nothing is marked until all is read.
-        List<Finding> findings = context.bulk().map(open, sent -> find(sent, units(sent)));
         List<Finding> parts = new ArrayList<>();
         for (Finding whole : findings) {
             if (whole.fate() instanceof Revisions.Fate.Applied) {
@@ -64,7 +76,12 @@ public record Settlement(RunContext context, RunLog log) {
     }
 
     /** What became of some or all units of a transaction. */
-    private record Finding(Transaction sent, List<Unit> units, Revisions.Fate fate) {}
+    private record Finding(Transaction sent, List<Unit> units, Revisions.Fate fate) {
+        /** Without a revision, the keys are merely absent. */
+        boolean provesWrite() {
+            return fate instanceof Revisions.Fate.Applied(long revision) && revision > 0;
+        }
+    }
 
     private Finding find(Transaction sent, List<Unit> units) throws EtcdException, InterruptedException {
         List<Write> writes =

@@ -25,4 +25,24 @@ public interface Job {
 
     /** Runs the job and blocks until it has finished. */
     TaskReport run(Monitor monitor);
+
+    /** Returns this job without a quota guard, for a user who has accepted the risk of NOSPACE. */
+    default Job ignoringQuota() {
+        return monitor -> run(new Monitor() {
+            @Override
+            public boolean isCancelled() {
+                return monitor.isCancelled();
+            }
+
+            @Override
+            public void progress(int doneCount, int totalCount) {
+                monitor.progress(doneCount, totalCount);
+            }
+
+            @Override
+            public void logged(int keyCount) {
+                monitor.logged(keyCount);
+            }
+        });
+    }
 }

@@ -37,7 +37,7 @@ public final class MutationTask {
     private final int maxInFlight;
     private final List<TaskFailure> failures = new ArrayList<>();
     private final Map<Key, Integer> keyCounts = new ConcurrentHashMap<>();
-    private Optional<QuotaGuard> quotaGuard;
+    private final Optional<QuotaGuard> quotaGuard;
     private KeyTally tally = KeyTally.NONE;
     private int doneCount;
     private int totalCount;
@@ -52,11 +52,6 @@ public final class MutationTask {
         this.monitor = monitor;
         this.maxInFlight = maxInFlight;
         this.quotaGuard = monitor.newQuotaGuard();
-    }
-
-    /** Lets the task write past the quota. Call it before the first write. */
-    public void ignoreQuota() {
-        quotaGuard = Optional.empty();
     }
 
     /**

@@ -10,20 +10,17 @@ import java.util.OptionalLong;
 
 /**
  * Watches the databases grow during one task, and rejects the round of transactions that could raise NOSPACE. It
- * measures more often as the space runs out. Deletes always pass, because they are how space is freed. Confined to one
- * thread.
+ * measures more often as the space runs out. Deletes count, but always pass, because they are how space is freed.
+ * Confined to one thread.
  */
 public final class QuotaGuard {
     /** The default of etcd's {@code --quota-backend-bytes}. */
     public static final long DEFAULT_QUOTA_BYTES = 2L << 30;
 
-    /** A task that writes no more than this is like a single save, and costs no measurement. */
-    private static final long UNWATCHED_BYTES = 16 << 10;
-
     private static final long MAX_RESERVE_BYTES = 16 << 20;
 
-    /** What etcd adds to the size of each put when it checks a transaction against the quota. */
-    private static final int PUT_OVERHEAD_BYTES = 256;
+    /** Larger values need adjacent pages, which the free pages of a database may not offer. */
+    private static final int SINGLE_PAGE_VALUE_BYTES = 1024;
 
     /** A backend commit copies the last leaf of the key tree, which holds up to this many values however large they are. */
     private static final int COPIED_VALUES = 4;
@@ -43,7 +40,12 @@ public final class QuotaGuard {
      * @param bytes the allocated size, which etcd compares with the quota
      * @param quotaBytes absent if unknown; {@link Long#MAX_VALUE} if disabled
      */
-    public record Database(long bytes, long bytesInUse, OptionalLong quotaBytes) {}
+    public record Database(long bytes, long bytesInUse, OptionalLong quotaBytes) {
+        /** Before 3.4, etcd reports only the allocated size. */
+        long usedBytes() {
+            return bytesInUse > 0 ? bytesInUse : bytes;
+        }
+    }
 
     /** Measures the members that respond and reveal their size. */
     @FunctionalInterface
@@ -85,18 +87,20 @@ public final class QuotaGuard {
             lastRoundBytes = 0;
         }
         List<Write> writes = transactions.stream().flatMap(List::stream).toList();
-        if (writes.stream().allMatch(Write::isDelete)) {
-            return Optional.empty();
-        }
+
         StoredSize size = new StoredSize();
         for (Write write : writes) {
-            size.add((long) write.key().bytes().size() + write.value().size());
+            size.addPut(bytes(write));
             maxValueBytes = Math.max(maxValueBytes, write.value().size());
         }
         long maxOps = transactions.stream().mapToLong(List::size).max().orElseThrow();
-        Optional<Database> full = estimatedBytes + size.bytes() <= UNWATCHED_BYTES
+        boolean passes =
+                writes.stream().allMatch(Write::isDelete) || estimatedBytes + size.bytes() <= Growth.SMALL_BYTES;
+        long requestBytes =
+                transactions.stream().mapToLong(QuotaGuard::chargedBytes).max().orElseThrow();
+        Optional<Database> full = passes
                 ? Optional.empty()
-                : findFull(size.bytes() + PUT_OVERHEAD_BYTES * maxOps);
+                : findFull(size.bytes() + StoredSize.PUT_OVERHEAD_BYTES * maxOps, requestBytes);
         lastRoundBytes = full.isEmpty() ? size.bytes() : 0;
         estimatedBytes += lastRoundBytes;
         return full.map(
@@ -109,29 +113,38 @@ public final class QuotaGuard {
         lastRoundBytes = 0;
     }
 
-    private Optional<Database> findFull(long roundBytes) throws InterruptedException {
+    private static long chargedBytes(List<Write> transaction) {
+        return transaction.stream()
+                .mapToLong(write -> bytes(write) + StoredSize.PUT_OVERHEAD_BYTES)
+                .sum();
+    }
+
+    private Optional<Database> findFull(long roundBytes, long requestBytes) throws InterruptedException {
         boolean isRecent = measuredNanos.isPresent()
                 && scheduler.since(measuredNanos.getAsLong()).compareTo(MAX_AGE) < 0;
-        if (isRecent && overflowing(roundBytes, MAX_GROWTH_FACTOR).isEmpty()) {
+        if (isRecent && overflowing(roundBytes, requestBytes, MAX_GROWTH_FACTOR).isEmpty()) {
             return Optional.empty();
         }
         measure();
-        if (!unmeasured.isEmpty() && overflowing(roundBytes, 2 * growthFactor).isPresent()) {
+        if (!unmeasured.isEmpty()
+                && overflowing(roundBytes, requestBytes, 2 * growthFactor).isPresent()) {
             // Too little space is left to rely on an estimate of the recent rounds.
             scheduler.sleep(COMMIT_DELAY);
             measure();
         }
-        return overflowing(roundBytes, growthFactor);
+        return overflowing(roundBytes, requestBytes, growthFactor);
     }
 
-    private Optional<Database> overflowing(long roundBytes, double factor) {
+    private Optional<Database> overflowing(long roundBytes, long requestBytes, double factor) {
         long unmeasuredBytes =
                 unmeasured.stream().mapToLong(Round::estimatedBytes).sum();
-        double growth = factor * (roundBytes + unmeasuredBytes) + COPIED_VALUES * maxValueBytes;
+        long storedBytes = (long) (factor * (roundBytes + unmeasuredBytes)) + COPIED_VALUES * maxValueBytes;
+        Growth growth = new Growth(storedBytes, maxValueBytes > SINGLE_PAGE_VALUE_BYTES ? storedBytes : requestBytes);
         long unknownQuota = assumesDefaultQuota ? DEFAULT_QUOTA_BYTES : Long.MAX_VALUE;
         return databases.stream()
-                .filter(member -> bytes(member) + growth
-                        >= usableBytes(member.quotaBytes().orElse(unknownQuota)))
+                .filter(member -> growth.overflow(
+                                bytes(member), bytesInUse(), member.quotaBytes().orElse(unknownQuota))
+                        .isPresent())
                 .findFirst();
     }
 
@@ -153,9 +166,13 @@ public final class QuotaGuard {
             assumesDefaultQuota = found.stream().allMatch(member -> member.bytes() < DEFAULT_QUOTA_BYTES * 9 / 10);
         }
         growthFactor = Math.clamp(
-                (double) (bytesInUse() - initialBytesInUse) / Math.max(UNWATCHED_BYTES, estimatedBytes),
+                (double) (bytesInUse() - initialBytesInUse) / Math.max(Growth.SMALL_BYTES, estimatedBytes),
                 1,
                 MAX_GROWTH_FACTOR);
+    }
+
+    private static long bytes(Write write) {
+        return (long) write.key().bytes().size() + write.value().size();
     }
 
     /** A member that lags will soon hold as much as the others. */
@@ -163,11 +180,7 @@ public final class QuotaGuard {
         return Math.max(member.bytes(), bytesInUse());
     }
 
-    /** Before 3.4, etcd reports only the allocated size. */
     private long bytesInUse() {
-        return databases.stream()
-                .mapToLong(member -> member.bytesInUse() > 0 ? member.bytesInUse() : member.bytes())
-                .max()
-                .orElse(0);
+        return databases.stream().mapToLong(Database::usedBytes).max().orElse(0);
     }
 }

@@ -18,12 +18,14 @@ import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.DeleteCount.AtLeast;
 import io.e3fx.keyspace.plan.DeleteCount.Exact;
 import io.e3fx.keyspace.plan.DeleteCount.PartlyUnreadable;
+import io.e3fx.keyspace.run.DeleteLoad;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.v2.V2Destination;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -33,6 +35,7 @@ import java.util.stream.IntStream;
 public final class DeleteCounter {
     private final List<Write> deletes;
     private final Consumer<ReadProgress> progress;
+    private final DeleteLoad load = new DeleteLoad();
     private int doneCount;
     private int totalCount;
 
@@ -78,8 +81,13 @@ public final class DeleteCounter {
             List<KeyEntry> inside = files.create(new KeyEntryCodec());
             IntStream.Builder owners = IntStream.builder();
             singles.forEach(owners::add);
+            long keyBytes = singles.stream()
+                    .mapToLong(i -> deletes.get(i).key().bytes().size())
+                    .sum();
             for (Spool.Item<KeyEntry> item : found) {
                 inside.add(item.entry());
+                load.addKey(item.entry().key());
+                keyBytes += item.entry().key().bytes().size();
                 owners.add((int) item.rank());
             }
             List<Write> keys = new LazyList<>(
@@ -87,7 +95,30 @@ public final class DeleteCounter {
                     i -> i < singles.size()
                             ? deletes.get(singles.get(i))
                             : inside.get(i - singles.size()).deleteIfUnchanged());
-            return new DeletePreview(deletes, new Exact(keys.size(), 0, true), keys, owners.build(), files);
+            boolean isLarge =
+                    bulk.map(prefixes, index -> exceedsLoad(bulk.keys(), index)).contains(true);
+            return new DeletePreview(
+                    deletes, new Exact(keys.size(), 0, true), keys, owners.build(), keyBytes, isLarge, files);
+        }
+    }
+
+    /** Reads the values of a directory until the delete is known to be large, because etcd does not report sizes. */
+    private boolean exceedsLoad(KeyAccess keys, int index) throws EtcdException, InterruptedException {
+        if (load.isLarge()) {
+            return true;
+        }
+        Walk walk = Walk.subtree(TreePath.deletedBy((Write.DeletePrefix) deletes.get(index)));
+        SelectionScan scan = new SelectionScan(walk, false, _ -> {}, (_, row) -> {
+            load.addValue(row.entry().valueBytes());
+            if (load.isLarge()) {
+                throw new CancellationException();
+            }
+        });
+        try {
+            var _ = scan.read(keys);
+            return false;
+        } catch (CancellationException _) {
+            return true;
         }
     }
 

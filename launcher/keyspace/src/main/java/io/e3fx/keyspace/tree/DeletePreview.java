@@ -7,6 +7,7 @@ import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlannedDeletes;
+import io.e3fx.keyspace.task.Growth;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +25,19 @@ public final class DeletePreview implements AutoCloseable {
     private final int[] keyCounts;
     private final BitSet prefixes = new BitSet();
     private final DiskLists files;
+    private final long keyBytes;
+    private final boolean isLarge;
 
-    DeletePreview(List<Write> deletes, DeleteCount count, List<Write> keys, IntStream owners, DiskLists files) {
+    DeletePreview(
+            List<Write> deletes,
+            DeleteCount count,
+            List<Write> keys,
+            IntStream owners,
+            long keyBytes,
+            boolean isLarge,
+            DiskLists files) {
+        this.keyBytes = keyBytes;
+        this.isLarge = isLarge;
         this.deletes = deletes;
         this.count = count;
         this.keys = keys;
@@ -47,11 +59,20 @@ public final class DeletePreview implements AutoCloseable {
                 new DeleteCount.Exact(deletes.size(), 0, true),
                 deletes,
                 IntStream.range(0, deletes.size()),
+                deletes.stream()
+                        .mapToLong(delete -> delete.key().bytes().size())
+                        .sum(),
+                false,
                 new DiskLists());
     }
 
     static DeletePreview unlisted(List<Write> deletes, DeleteCount count) {
-        return new DeletePreview(deletes, count, List.of(), IntStream.empty(), new DiskLists());
+        return new DeletePreview(deletes, count, List.of(), IntStream.empty(), 0, false, new DiskLists());
+    }
+
+    /** Whether the directories are so large that they are deleted in batches by default. */
+    public boolean isLarge() {
+        return isLarge;
     }
 
     public DeleteCount count() {
@@ -68,14 +89,22 @@ public final class DeletePreview implements AutoCloseable {
         BitSet kept = cleared.get(0, owners.length);
         BitSet whole = prefixes.get(0, deletes.size());
         kept.stream().forEach(row -> whole.clear(owners[row]));
+        int total = owners.length - kept.cardinality();
+        Growth growth = Growth.ofDeletes(total, keyBytes / Math.max(1, owners.length));
         if (kept.isEmpty()) {
             int prefixCount = whole.cardinality();
             return Plan.deleting(
-                    new PlannedDeletes(() -> deletes, deletes.size() - prefixCount, prefixCount, Optional.of(count)),
+                    new PlannedDeletes(
+                            () -> deletes,
+                            deletes.size() - prefixCount,
+                            prefixCount,
+                            Optional.of(count),
+                            growth,
+                            false),
                     List.of(),
                     files);
         }
-        int total = owners.length - kept.cardinality();
+
         int singles = total - whole.stream().map(owner -> keyCounts[owner]).sum();
         Optional<DeleteCount> rest = Optional.of(new DeleteCount.Exact(total, 0, true));
         List<Write.DeletePrefix> emptied = prefixes.stream()
@@ -84,7 +113,9 @@ public final class DeletePreview implements AutoCloseable {
                 .filter(Write::isGuarded)
                 .toList();
         return Plan.deleting(
-                new PlannedDeletes(() -> writes(whole, kept), singles, whole.cardinality(), rest), emptied, files);
+                new PlannedDeletes(() -> writes(whole, kept), singles, whole.cardinality(), rest, growth, false),
+                emptied,
+                files);
     }
 
     private List<Write> writes(BitSet whole, BitSet kept) {

@@ -3,7 +3,9 @@ package io.e3fx.keyspace.undo;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Stored;
+import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.StoredSize;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import java.time.Instant;
@@ -124,6 +126,17 @@ record HeldEntry(long number, TaskLabel label, PVector<JournalEntry.Item> items,
         return items.stream()
                 .filter(item -> isPending(item, direction))
                 .allMatch(item -> item.change().target(direction).isEmpty());
+    }
+
+    @Override
+    public Growth growth(Direction direction) {
+        StoredSize size = new StoredSize();
+        for (Item item : items) {
+            if (isPending(item, direction)) {
+                size.addChange(item.change().key(), item.change().target(direction));
+            }
+        }
+        return size.growth();
     }
 
     @Override

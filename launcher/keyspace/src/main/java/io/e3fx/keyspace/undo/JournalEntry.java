@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.Key;
+import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.undo.Journal.Direction;
@@ -76,4 +77,7 @@ public sealed interface JournalEntry permits HeldEntry, LoggedEntry {
 
     /** Returns the effects of the undo or redo, assuming no conflicts. */
     KeyTally tally(Direction direction);
+
+    /** Returns the space that the undo or redo needs. */
+    Growth growth(Direction direction);
 }

@@ -59,10 +59,6 @@ public final class JournalHolder {
         return groups.getAndAdd(count);
     }
 
-    String addresses() {
-        return store.addresses();
-    }
-
     RunLog newLog(long number, TaskLabel label) {
         RunLog log = RunLog.create(store.create(), label, store.addresses());
         track(number, log);

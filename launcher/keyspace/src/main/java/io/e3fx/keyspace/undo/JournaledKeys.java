@@ -19,6 +19,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.UnguardedDeletes;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.keyspace.request.ApiRequest;
+import io.e3fx.keyspace.run.Evidence;
 import io.e3fx.keyspace.run.PassRun;
 import io.e3fx.keyspace.run.RunContext;
 import io.e3fx.keyspace.run.RunLog;
@@ -169,7 +170,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
 
     @Override
     public RunContext runContext() {
-        return new RunContext(keys, keys.inBulk(), journalHolder.addresses(), clock, ownWrites);
+        return new RunContext(keys, keys.inBulk(), clock, ownWrites);
     }
 
     @Override
@@ -186,14 +187,20 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
     /**
      * Finds out what the interrupted run of an entry has applied. Blocks.
      *
-     * @return false if the cluster has another history; the entry is then removed, but its file stays
+     * @param isClusterConfirmed whether the user has said that the run took place in this cluster
+     * @return {@code NONE} if the user must be asked; {@code CONTRADICTED} if the entry has been {@linkplain #release released}
      */
-    public boolean settle(LoggedEntry entry) throws EtcdException, InterruptedException {
-        boolean isSettled = new Settlement(runContext(), entry.log()).run();
-        if (!isSettled) {
-            journalHolder.remove(entry);
+    public Evidence settle(LoggedEntry entry, boolean isClusterConfirmed) throws EtcdException, InterruptedException {
+        Evidence evidence = new Settlement(runContext(), entry.log()).run(isClusterConfirmed);
+        if (evidence == Evidence.CONTRADICTED) {
+            release(entry);
         }
-        return isSettled;
+        return evidence;
+    }
+
+    /** Removes the entry of an unfinished run, and leaves its file for the cluster in which it started. Blocks. */
+    public void release(LoggedEntry entry) {
+        journalHolder.remove(entry);
     }
 
     JournalHolder journalHolder() {

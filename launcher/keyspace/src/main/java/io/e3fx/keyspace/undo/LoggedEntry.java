@@ -7,6 +7,7 @@ import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.run.RunSummary.Phase;
 import io.e3fx.keyspace.run.Step;
 import io.e3fx.keyspace.run.StepState;
+import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.undo.Journal.Direction;
@@ -119,6 +120,11 @@ public record LoggedEntry(long number, RunLog log, RunSummary summary) implement
     @Override
     public boolean onlyDeletes(Direction direction) {
         return summary.onlyDeletes(direction.pass());
+    }
+
+    @Override
+    public Growth growth(Direction direction) {
+        return summary.growth(direction.pass());
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
@@ -18,6 +19,7 @@ import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.DeleteCounter;
+import io.e3fx.keyspace.tree.DeletePreview;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TtlRun;
@@ -53,6 +55,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LoggedRunTest {
@@ -67,6 +70,7 @@ class LoggedRunTest {
     private final List<String> unreadable = new ArrayList<>();
     private IntConsumer onProgress = _ -> {};
     private boolean isDiskFull;
+    private boolean isCancelled;
     private long quotaBytes = Long.MAX_VALUE;
     private JournalHolder journal;
 
@@ -242,12 +246,65 @@ class LoggedRunTest {
         other.put("/later", "");
         restart("");
 
-        assertThat(journaled(other).settle(entry())).isFalse();
+        assertThat(journaled(other).settle(entry(), true)).isEqualTo(Evidence.CONTRADICTED);
 
         assertThat(journal.journal().entries()).isEmpty();
         restart("through another address");
-        assertThat(journaled().settle(entry())).isTrue();
+        assertThat(journaled().settle(entry(), false)).isEqualTo(Evidence.CONFIRMED);
         assertThat(entry().summary().report().applied()).isEqualTo(KeyTally.of(Effect.MOVE, 64));
+    }
+
+    @Test
+    void cancelledRunIsNotContinuedAfterARestore() throws Exception {
+        onProgress = done -> isCancelled = done > 0;
+        run(move());
+        onProgress = _ -> {};
+        isCancelled = false;
+        KitKeys restored = new KitKeys(kit, ApiVersion.V3);
+        restored.putMany(200, i -> "/a/" + i, "secret");
+        restored.put("/later", "");
+
+        assertThat(run(journaled(restored).continuation(entry())).failures())
+                .singleElement()
+                .isInstanceOf(TaskFailure.OtherHistory.class);
+        assertThat(restored.paths()).noneMatch(path -> path.startsWith("/b"));
+    }
+
+    /** Each key has 8 bytes, so the first case with values has exactly 32 MiB. */
+    @ParameterizedTest
+    @CsvSource({
+        "10000, 0, false, false",
+        "10001, 0, true, false",
+        "10001, 0, true, true",
+        "256, 131064, false, false",
+        "256, 131065, true, false"
+    })
+    void largeDeleteRunsInBatchesByDefault(int count, int valueBytes, boolean isLarge, boolean isForced)
+            throws Exception {
+        keys.putMany(count, i -> "/d/" + (10_000 + i), "x".repeat(valueBytes));
+        long revision = keys.cluster().revision();
+        DeletePreview preview = kit.clock()
+                .call(() -> DeleteCounter.preview(
+                        keys, List.of(TreePath.of("/d").deleteAll(OptionalLong.of(revision))), _ -> {}));
+        Plan plan = preview.planWithout(new BitSet());
+
+        assertThat(preview.isLarge()).isEqualTo(isLarge);
+        assertThat(run(isForced ? plan.inOneTransaction() : plan).applied())
+                .isEqualTo(KeyTally.of(Effect.DELETE, count));
+        assertThat(keys.cluster().revision() > revision + 1).isEqualTo(isLarge && !isForced);
+    }
+
+    @Test
+    void deleteAndItsUndoKnowTheirSpace() throws Exception {
+        keys.putMany(200, i -> "/a/" + i, "x".repeat(1000));
+        Plan plan = DeleteCounter.preview(keys, delete().deletes(), _ -> {}).planWithout(new BitSet());
+        assertThat(plan.size().growth().storedBytes()).isBetween(10_000L, 20_000L);
+
+        run(plan);
+        assertThat(entry().growth(Direction.UNDO).storedBytes()).isBetween(200_000L, 300_000L);
+        undo();
+        assertThat(entry().growth(Direction.UNDO)).isEqualTo(Growth.NONE);
+        assertThat(entry().growth(Direction.REDO).storedBytes()).isBetween(10_000L, 20_000L);
     }
 
     @Test
@@ -275,6 +332,8 @@ class LoggedRunTest {
         restart("");
 
         assertThat(entry().summary().openCount()).isEqualTo(64);
+        assertThat(journaled().settle(entry(), false)).isEqualTo(Evidence.NONE);
+        assertThat(journaled().settle(entry(), true)).isEqualTo(Evidence.CONFIRMED);
         assertThat(run(journaled().continuation(entry())).applied()).isEqualTo(KeyTally.of(Effect.MOVE, 200));
         assertThat(keys.value("/b/199")).contains("secret");
     }
@@ -335,7 +394,7 @@ class LoggedRunTest {
                 .call(() -> job.run(new Job.Monitor() {
                     @Override
                     public boolean isCancelled() {
-                        return false;
+                        return isCancelled;
                     }
 
                     @Override

@@ -94,6 +94,19 @@ class QuotaGuardTest {
     }
 
     @Test
+    void freePagesTakeSmallValuesAndTombstones() throws Exception {
+        List<Database> compacted = List.of(new Database(QUOTA - 200_000, 1 << 20, OptionalLong.of(QUOTA)));
+        QuotaGuard guard = new QuotaGuard(() -> compacted, kit.clock());
+        List<Write> small = Collections.nCopies(128, Write.put(Key.of("a"), Bytes.of("x".repeat(500)), Ttl.NONE));
+
+        assertThat(guard.check(Collections.nCopies(16, small))).isEmpty();
+        assertThat(guard.check(ROUND)).isPresent();
+        Growth deletes = Growth.ofDeletes(100_000, 50);
+        assertThat(deletes.overflow(compacted)).isEmpty();
+        assertThat(deletes.overflow(List.of(database(QUOTA * 9 / 10, QUOTA)))).isPresent();
+    }
+
+    @Test
     void unknownSizeDoesNotStopTheTask() throws Exception {
         assertThat(new QuotaGuard(List::of, kit.clock()).check(ROUND)).isEmpty();
     }

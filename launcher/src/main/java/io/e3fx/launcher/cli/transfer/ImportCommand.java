@@ -239,7 +239,10 @@ public final class ImportCommand implements Callable<Integer> {
             switch (step) {
                 case PLAN -> run.preview(check);
                 case GUARD -> guard.prepare();
-                case QUOTA -> members = gauge.read();
+                case QUOTA -> {
+                    gauge.discoverMembers();
+                    members = gauge.read();
+                }
             }
             return step;
         });
@@ -279,7 +282,7 @@ public final class ImportCommand implements Callable<Integer> {
         print("Size: " + Sizes.text(size.bytes()) + " of keys and values"
                 + (isQuotaKnown ? "" : "; the cluster does not reveal its quota, so they may not fit"));
         size.warning(ENGLISH).ifPresent(context::warn);
-        Optional<String> overflow = size.overflow(members).map(found -> found.describe(ENGLISH));
+        Optional<String> overflow = size.growth().overflow(members).map(found -> found.describe(ENGLISH));
         if (overflow.isPresent() && !ignoresQuota) {
             throw rejected(overflow.get() + " Free space or raise the quota, or pass --ignore-quota to write anyway.");
         }

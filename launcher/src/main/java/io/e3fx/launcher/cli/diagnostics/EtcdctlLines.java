@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.diagnostics;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.os.OperatingSystem;
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +21,12 @@ record EtcdctlLines(Map<String, String> environment, List<String> options) {
         return line(List.of("e3fx", "etcdctl"), members, arguments);
     }
 
-    /** Uses etcd's own program, for a command that e3fx lacks. */
-    String ofOriginal(List<ObservedMember> members, String... arguments) {
-        return line(List.of("etcdctl"), members, arguments);
+    /** Uses etcd's own program, for a command that e3fx lacks. Empty if the connection needs a TLS server name, which that program lacks. */
+    Optional<String> ofOriginal(List<ObservedMember> members, String... arguments) {
+        if (options.stream().anyMatch(option -> option.startsWith("--tls-server-name="))) {
+            return Optional.empty();
+        }
+        return Optional.of(line(List.of("etcdctl"), members, arguments));
     }
 
     private String line(List<String> program, List<ObservedMember> members, String... arguments) {

@@ -40,6 +40,13 @@ class HealthReportTest {
     private boolean checksConsistency = true;
 
     @Test
+    void printsNoCommandWithAnOptionThatEtcdctlLacks() {
+        EtcdctlLines named = new EtcdctlLines(Map.of(), List.of("--tls-server-name=etcd.prod.svc"));
+        assertThat(named.ofOriginal(List.of(), "downgrade", "cancel")).isEmpty();
+        assertThat(ETCDCTL.ofOriginal(List.of(), "downgrade", "cancel")).isPresent();
+    }
+
+    @Test
     void reportsConsistentWhenCompactedToCurrentRevision() throws Exception {
         cluster.put("/a", "1");
         cluster.compact(cluster.revision());

@@ -1,5 +1,6 @@
 package io.e3fx.client;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,9 @@ public enum EtcdDefect {
 
     private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
 
+    /** The first release of each line that denies Status to users without the root role (CVE-2026-33413). */
+    private static final List<String> FIRST_TO_DENY_STATUS = List.of("3.4.42", "3.5.28", "3.6.0");
+
     private final int patchOf34;
     private final int patchOf35;
     private final int patchOf36;
@@ -24,6 +28,11 @@ public enum EtcdDefect {
         this.patchOf34 = patchOf34;
         this.patchOf35 = patchOf35;
         this.patchOf36 = patchOf36;
+    }
+
+    /** Whether every release that denies Status to a signed-in user has the fix. */
+    boolean isFixedIfStatusIsDenied() {
+        return FIRST_TO_DENY_STATUS.stream().allMatch(this::isFixedIn);
     }
 
     /** Whether a server that reports this version is known to have the fix. A pre-release or an empty version is not. */

@@ -26,6 +26,25 @@ class EtcdDefectTest {
     }
 
     @Test
+    void aDeniedStatusProvesTheFixOnlyForOneMemberOnOneConnection() {
+        Endpoint address = Endpoint.parse("http://etcd.invalid");
+        MemberVersions versions = new MemberVersions();
+        versions.denied(address);
+        versions.responded(address, 1);
+        assertThat(versions.needsStatus(address)).isFalse();
+        assertThat(versions.isFixedAt(address, EtcdDefect.READ_ONLY_TXN_PANICS)).isTrue();
+        assertThat(versions.isFixedAt(address, EtcdDefect.UPDATE_PROMOTES_LEARNER))
+                .isFalse();
+
+        versions.lost(address);
+        assertThat(versions.isFixedAt(address, EtcdDefect.READ_ONLY_TXN_PANICS)).isFalse();
+
+        versions.denied(address);
+        versions.responded(address, 2);
+        assertThat(versions.isFixedAt(address, EtcdDefect.READ_ONLY_TXN_PANICS)).isFalse();
+    }
+
+    @Test
     void everyMemberBehindAnAddressNeedsTheFix() {
         Endpoint balancer = Endpoint.parse("http://balancer.invalid");
         MemberVersions versions = new MemberVersions();

@@ -50,7 +50,8 @@ public enum FailureCause {
     DOWNGRADE_CONFLICT(Outcome.REJECTED, "downgrade job", "not found during downgrade"),
 
     // Users and roles
-    PERMISSION_DENIED(Outcome.REJECTED, "permission denied"),
+    /** Denied by etcd's roles, and not by a proxy or by the member's file system. */
+    PERMISSION_DENIED(Outcome.REJECTED, "etcdserver: permission denied", "auth: permission denied"),
     NO_USER(Outcome.REJECTED, "user name is empty"),
     WRONG_PASSWORD(Outcome.REJECTED, "authentication failed"),
     /** The user was added with {@code --no-password}, so only a client certificate authenticates it. */

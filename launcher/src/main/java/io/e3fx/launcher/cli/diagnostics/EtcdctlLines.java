@@ -3,10 +3,10 @@ package io.e3fx.launcher.cli.diagnostics;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.os.OperatingSystem;
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**

@@ -51,7 +51,10 @@ final class Remedies {
             case Finding.Uncompacted(long revision, var _) -> compact(revision - revision / 10);
             case Finding.Learners(var names) -> promote(names);
             case Finding.DowngradeEnabled _ ->
-                steps("cancel", etcdctl.ofOriginal(oneVoter(), "downgrade", "cancel").stream().toList());
+                steps(
+                        "cancel",
+                        etcdctl.ofOriginal(oneVoter(), "downgrade", "cancel").stream()
+                                .toList());
             default -> Steps.NONE;
         };
     }

@@ -263,8 +263,12 @@ public final class V3Calls {
         if (versions.needsStatus(endpoint)) {
             try {
                 var _ = at(endpoint, V3Method.STATUS, StatusRequest.getDefaultInstance());
-            } catch (RejectedException | UnexpectedReplyException _) {
-                versions.withheld(endpoint);
+            } catch (RejectedException | UnexpectedReplyException failure) {
+                if (failure.is(FailureCause.PERMISSION_DENIED)) {
+                    versions.denied(endpoint);
+                } else {
+                    versions.withheld(endpoint);
+                }
             }
         }
         return versions.isFixedAt(endpoint, defect);

@@ -103,7 +103,7 @@ public final class AotTrainingRun extends Application {
                 page -> page.keys()
                         .treeProperty()
                         .get()
-                        .entry(TreePath.of("/config"))
+                        .entry(TreePath.of("/flags"))
                         .isPresent(),
                 page -> page.keys().reveal(KEY));
         when(page -> page.editor().stateProperty().get().shown().isPresent(), page -> page.run(SearchTool.OPEN));

@@ -52,8 +52,7 @@ public final class Browser extends Application {
         if (Thread.getDefaultUncaughtExceptionHandler() instanceof AppLog) {
             Thread.setDefaultUncaughtExceptionHandler(wiring.log());
         }
-        stage.setOnCloseRequest(request -> {
-            request.consume();
+        wiring.window().onQuit(() -> {
             wiring.close(Platform::exit);
             // Close all windows now, because JavaFX can crash on exit if a child window is still open.
             List.copyOf(Window.getWindows()).reversed().forEach(Window::hide);

@@ -193,7 +193,7 @@ class Pictures {
 
     private void keys() throws Exception {
         run(AppCommand.LOAD_SAMPLES);
-        driver.await("the samples", START, () -> driver.shows("/config"));
+        driver.await("the samples", START, () -> driver.isInTree("/leases"));
         for (String key :
                 List.of("/leases/jobs/nightly-report", "/flags/maintenance", "/services/checkout", DATABASE)) {
             show(key);
@@ -466,7 +466,7 @@ class Pictures {
                 () -> driver.hasWorkspace() && !driver.workspace().equals(before));
         driver.await("live", START, () -> showsText("status.live"));
         run(AppCommand.LOAD_SAMPLES);
-        driver.await("the samples", START, () -> driver.shows("/config"));
+        driver.await("the samples", START, () -> driver.isInTree("/leases"));
         show("/config");
         run(AppCommand.COPY_TO_CLUSTER);
         driver.await("the plan", () -> driver.isUsable("#transfer-place"));

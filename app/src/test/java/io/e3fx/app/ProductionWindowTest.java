@@ -78,7 +78,7 @@ class ProductionWindowTest extends KitWindow {
         driver.robot().interact(() -> wiring.window().openRemote(at(member(1))));
         driver.settle();
 
-        driver.choose(AppCommand.LOAD_SAMPLES);
+        deleteDirectory();
 
         driver.expect("the confirmation", () -> driver.showsPartly("not yet known whether"));
         members.release();

@@ -130,6 +130,7 @@ class WindowOnDisplay {
     @Test
     void movesKeyByDraggingAndUndoesIt() throws Exception {
         drag(driver.label("key"), driver.label("/to"));
+        driver.click("#dialog-action");
         driver.awaitCluster("the target key exists", () -> read("/to/key").contains("\"value\":\"the value\""));
         driver.awaitCluster("the source key is deleted", () -> read("/from/key").contains("\"errorCode\":100"));
         driver.click("#toast-action");
@@ -141,6 +142,7 @@ class WindowOnDisplay {
         driver.robot().press(KeyCode.CONTROL);
         drag(driver.label("key"), driver.label("/to"));
         driver.robot().release(KeyCode.CONTROL);
+        driver.click("#dialog-action");
         driver.awaitCluster("the target key exists", () -> read("/to/key").contains("\"value\":\"the value\""));
         driver.await("the notification is shown", () -> driver.isUsable("#toast-action"));
         assertThat(read("/from/key")).contains("\"value\":\"the value\"");
@@ -152,6 +154,7 @@ class WindowOnDisplay {
         Label source = new Label("a file");
         driver.robot().interact(() -> showSource(source, file));
         drag(source, driver.label("/to"));
+driver.click("#dialog-action");
         driver.awaitCluster(
                 "the file is imported as a key", () -> read("/to/motd.txt").contains("\"value\":\"be kind\""));
     }

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.shell.workspace.RunningTasks;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.page.ConnectionStatus;
@@ -37,9 +38,11 @@ final class ClusterTabs implements AutoCloseable {
 
     private final TabPane pane = new TabPane();
     private final Tab welcome;
+    private final RunningTasks runningTasks;
     private final Texts texts;
 
-    ClusterTabs(WelcomePage page, Texts texts) {
+    ClusterTabs(WelcomePage page, RunningTasks runningTasks, Texts texts) {
+this.runningTasks = runningTasks;
         this.texts = texts;
         welcome = new Tab(texts.get("welcome.tab"), page);
         welcome.setGraphic(new IconView(Icon.HOME));
@@ -163,7 +166,10 @@ final class ClusterTabs implements AutoCloseable {
                     .filter(colour -> colour != Connection.Colour.NONE)
                     .<Node>map(ConnectionsView::mark)
                     .orElseGet(() -> new IconView(Icon.CLUSTER)));
-            tab.setOnClosed(_ -> closeContent(tab));
+            tab.setOnCloseRequest(request -> {
+request.consume();
+requestClose(tab);
+});
             tab.setUserData(new Place(access.identity(), connection));
             tab.setContent(pages.get());
             showTotal(tab);
@@ -234,10 +240,11 @@ final class ClusterTabs implements AutoCloseable {
 
     /** Closes the selected tab, unless it is the welcome page. */
     void closeSelected() {
-        Tab tab = pane.getSelectionModel().getSelectedItem();
-        if (tab.isClosable()) {
-            close(tab);
-        }
+        requestClose(pane.getSelectionModel().getSelectedItem());
+    }
+
+    private void requestClose(Tab tab) {
+        pages(tab).ifPresent(pages -> runningTasks.beforeClosing(pages, () -> close(tab)));
     }
 
     /** Closes the tab of this title, if there is one. */

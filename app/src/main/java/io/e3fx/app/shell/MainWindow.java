@@ -1,5 +1,7 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.shell.workspace.RunningTasks;
+import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.snapshot.OpenSnapshotDialog;
@@ -80,6 +82,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private final Diagnostics diagnostics;
     private final ConnectionCommands connections;
     private final WelcomePage welcome;
+    private final RunningTasks runningTasks;
     private final ClusterTabs tabs;
     private final CommandPalette palette;
     private final CommandTable commands = new CommandTable();
@@ -111,7 +114,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 () -> run(AppCommand.OPEN_SNAPSHOT),
                 line -> copy(line, context.texts().get("copied.line.CURL")),
                 context);
-        this.tabs = new ClusterTabs(welcome, context.texts());
+        this.runningTasks = new RunningTasks(this, context);
+this.tabs = new ClusterTabs(welcome, runningTasks, context.texts());
         ObservableValue<Optional<Workspace>> shown = tabs.workspaceProperty();
         MenuModel menu = new MenuModel(
                 context.texts(),
@@ -178,6 +182,14 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         connections.reopen(settingsStore.settings().clusters().open());
         subscriptions.add(tabs.onChange(() -> settingsStore.rememberOpen(tabs.connections())));
         clusters.adopt(local::show);
+    }
+
+    /** Sets the action of Quit and of the window's close button. While a task is running, the user must confirm it. */
+    public void onQuit(Runnable quit) {
+        stage.setOnCloseRequest(request -> {
+            request.consume();
+            runningTasks.beforeQuitting(tabs.all(), quit);
+        });
     }
 
     /** Opens a cluster in its own tab and saves its address, but no secrets. */
@@ -337,7 +349,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 .toList();
         Consumer<Workspace> shown = other -> {
             tabs.show(other.cluster());
-            action.accept(other);
+            preview(other, action, () -> tabs.show(page.cluster()));
         };
         if (others.size() == 1) {
             shown.accept(others.getFirst());
@@ -352,6 +364,27 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                     .input(choice.getAccessibleText(), choice)
                     .confirm(() -> shown.accept(others.get(clusters.indexOf(choice.getValue()))));
         }
+    }
+
+    @Override
+    public void onOtherApi(Consumer<Workspace> action) {
+        preview(showOtherApi(), action, this::showOtherApi);
+    }
+
+    /** Opens a preview, and goes back if it or a later confirmation is closed without starting a task. */
+    private void preview(Workspace destination, Consumer<Workspace> open, Runnable goBack) {
+        long tasksBefore = destination.startedTaskCount();
+        open.accept(destination);
+        if (!Dialogs.isAnyOpen(stage)) {
+            // The destination has rejected the action, and its warning refers to that tab.
+            return;
+        }
+        Dialogs.afterLastCloses(stage, context.background().mailbox(), () -> {
+            if (destination.startedTaskCount() == tasksBefore && workspace().equals(Optional.of(destination))) {
+                goBack.run();
+                focusPage();
+            }
+        });
     }
 
     @Override

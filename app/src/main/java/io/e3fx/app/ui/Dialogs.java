@@ -1,5 +1,8 @@
 package io.e3fx.app.ui;
 
+import java.util.Optional;
+import javafx.stage.Stage;
+import javafx.stage.WindowEvent;
 import io.e3fx.icons.Icon;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBar;
@@ -58,6 +61,29 @@ public final class Dialogs {
         // Disable uniform sizing, which would keep the button from growing when the user zooms in.
         ButtonBar.setButtonUniformSize(dialog.getDialogPane().lookupButton(ButtonType.CLOSE), false);
         dialog.show();
+    }
+
+    public static boolean isAnyOpen(Window owner) {
+        return firstOpen(owner).isPresent();
+    }
+
+    /**
+     * Runs the action once the owner has no dialog, unless the owner has closed too. This also waits for a dialog that
+     * another one opens as it closes.
+     */
+    public static void afterLastCloses(Window owner, FxMailbox mailbox, Runnable action) {
+        Optional<Window> dialog = firstOpen(owner);
+        if (dialog.isPresent()) {
+            dialog.get().addEventHandler(WindowEvent.WINDOW_HIDDEN, _ -> mailbox.post(() -> afterLastCloses(owner, mailbox, action)));
+        } else if (owner.isShowing()) {
+            action.run();
+        }
+    }
+
+    private static Optional<Window> firstOpen(Window owner) {
+        return Window.getWindows().stream()
+                .filter(window -> window instanceof Stage stage && owner.equals(stage.getOwner()))
+                .findFirst();
     }
 
     static Node head(Icon icon, String title) {

@@ -249,6 +249,9 @@ class WorkspaceTest {
         }
 
         @Override
+        public void onOtherApi(Consumer<Workspace> action) {}
+
+        @Override
         public void onOtherCluster(Workspace page, Consumer<Workspace> action) {}
     }
 }

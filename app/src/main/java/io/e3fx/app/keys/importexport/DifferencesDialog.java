@@ -52,7 +52,7 @@ final class DifferencesDialog extends RequestDialog {
         super(
                 page.host().window(),
                 side.isFixed() ? Icon.REVERT : Icon.COPY,
-                page.text(side.name() + ".title"),
+                page.text(side.name() + ".title", page.host().title(page.cluster())),
                 page.text("differences.look"),
                 page.text("cancel"));
         this.side = side;

@@ -1,5 +1,10 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.client.kv.Guard;
+import io.e3fx.app.v2.V2Writes;
+import io.e3fx.client.EtcdException;
+import java.util.Set;
+import java.util.HashSet;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
@@ -65,16 +70,35 @@ public final class SampleKeys {
 
     private SampleKeys() {}
 
-    /** Creates the sample keys that do not exist yet, and returns how many were created. Blocks. */
-    public static int write(KeyAccess keys) {
+    /**
+     * Creates the sample keys that do not exist yet, and returns how many were created. Blocks.
+     *
+     * @param hasDirectories whether to create the directories explicitly, so that an undo removes them too
+     */
+    public static int write(KeyAccess keys, boolean hasDirectories) throws EtcdException {
+        Set<TreePath> directories = new HashSet<>();
         int created = 0;
         for (Sample sample : SAMPLES) {
-            created += keys.create(TreePath.of(sample.key()).key(), Bytes.of(sample.value()), sample.ttl())
-                            instanceof WriteOutcome.Applied
-                    ? 1
-                    : 0;
+            TreePath path = TreePath.of(sample.key());
+            if (hasDirectories) {
+                createDirectory(keys, path.parent(), directories);
+            }
+            created += switch (keys.create(path.key(), Bytes.of(sample.value()), sample.ttl())) {
+                case WriteOutcome.Applied _ -> 1;
+                case WriteOutcome.Conflict _ -> 0;
+                case WriteOutcome.Rejected(var failure) -> throw failure;
+                case WriteOutcome.Unknown(var failure) -> throw failure;
+            };
         }
         return created;
+    }
+
+    private static void createDirectory(KeyAccess keys, TreePath directory, Set<TreePath> visited) {
+        if (!directory.isRoot() && visited.add(directory)) {
+            createDirectory(keys, directory.parent(), visited);
+            // The directory may exist. Any other failure recurs when its first key is created.
+            var _ = keys.write(V2Writes.putDirectory(directory, Ttl.NONE, Guard.Existence.MUST_NOT_EXIST));
+        }
     }
 
     private static Sample permanent(String key, String value) {

@@ -33,7 +33,7 @@ import javafx.stage.Window;
 
 /**
  * Asks where to move or copy keys, and previews the plan before applying it. A single key whose target does not exist
- * is transferred without a preview.
+ * is transferred without a preview, but only if the user has entered its destination here.
  */
 final class TransferDialog extends RequestDialog {
 
@@ -267,7 +267,7 @@ final class TransferDialog extends RequestDialog {
     private void onPlanned(Preview preview) {
         endReading();
         owned = Optional.of(preview);
-        if (preview.plan().canSkipPreview()) {
+        if (!request.isComplete() && preview.plan().canSkipPreview()) {
             accept(preview.plan().with(OnExisting.STOP));
         } else {
             show(preview.plan(), preview.rows());

@@ -80,10 +80,17 @@ final class WriteDialog extends RequestDialog {
         scope().add(value::close);
 
         ttl.setPromptText(page.text("ttl.prompt"));
-        shown.filter(node -> node instanceof KeyRow).ifPresent(node -> {
-            node.value().ifPresent(value::set);
-            prevIndex.setText(Long.toString(node.modRevision()));
-        });
+        if (shown.orElse(null) instanceof KeyRow row) {
+            row.value().ifPresent(value::set);
+            prevIndex.setText(Long.toString(row.modRevision()));
+            if (row.lease() == 0) {
+                // A v2 put without a TTL makes the key permanent. Detaching a v3 key has its own confirmation.
+                row.remainingTtl().ifPresent(left -> ttl.setText(Long.toString(left.toSeconds())));
+            }
+        } else {
+            // Without a condition, the empty form would blank a value that the user has not seen.
+            prevExist.setValue(PrevExist.FALSE);
+        }
         line.setId("write-line");
         response.setId("write-response");
         Nodes.show(response, false);

@@ -111,6 +111,11 @@ public final class TasksViewModel implements AutoCloseable {
         return Optional.empty();
     }
 
+    /** The number of tasks so far, including those that have been cleared. */
+    public long startedCount() {
+ return lastNumber;
+}
+
     public void clearFinished() {
         tasks.removeIf(task -> !task.isRunning());
     }

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.client.kv.KeyCount;
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
@@ -83,6 +84,7 @@ final class CommandRules {
                         && counts.getValue()
                                 .serves(cluster.session().access().api().other()),
                 counts);
+        commands.offerWhen(AppCommand.LOAD_SAMPLES, computed(() -> cluster.memberActions().isLocal() || isEmpty(counts.getValue()), counts));
         commands.offerWhen(AppCommand.OTHER_API, hasOtherApi);
         commands.offerWhen(AppCommand.COPY_TO_OTHER_API, hasOtherApi);
         ObservableValue<Optional<String>> noDestination = computed(
@@ -120,6 +122,14 @@ final class CommandRules {
         REQUESTS.forEach(command -> require(isPresent, command));
         followSelection();
         followEditor();
+    }
+
+    /** Whether the whole cluster is known to have no keys. A connection that sees only a part of it cannot tell. */
+    private boolean isEmpty(KeyCounts counts) {
+        Optional<KeyCount> none = Optional.of(new KeyCount(0, KeyCount.Precision.EXACT));
+        return cluster.keys().top().isRoot()
+                && counts.serves(cluster.session().access().api())
+                && counts.served().values().stream().allMatch(none::equals);
     }
 
     private void followSelection() {

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.cluster.health.ClusterChoice;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Notice;
@@ -57,8 +58,6 @@ final class ConnectionRecovery {
     }
 
     private boolean isDialogOpen() {
-        return Window.getWindows().stream()
-                .anyMatch(window ->
-                        window instanceof Stage stage && page.host().window().equals(stage.getOwner()));
+        return Dialogs.isAnyOpen(page.host().window());
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.editor.EditorActions;
 import io.e3fx.app.keys.history.HistoryCommands;
@@ -27,7 +28,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     private final Page page;
     private final ShownCluster cluster;
-    private final KeyAccess access;
+    private final JournaledKeys access;
     private final SearchTool search;
     private final OperationCommands operations;
     private final Optional<HistoryCommands> history;
@@ -133,12 +134,13 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     private void writeSamples() {
+JournaledKeys keys = access.asOneEntry(new TaskLabel(TaskLabel.Activity.FILES, TreePath.ROOT.toString()));
         page.context()
                 .background()
                 .change(
-                        () -> SampleKeys.write(access),
+                        () -> SampleKeys.write(keys, hasDirectories()),
                         count -> {
-                            page.host().toast(page.text("samples.done", count));
+                            operations.done(page.text("samples.done", count), keys.entryNumber());
                             cluster.keys().reloadAll();
                         },
                         failure -> page.host().warn(page.describe(failure)));

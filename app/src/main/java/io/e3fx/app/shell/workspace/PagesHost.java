@@ -18,7 +18,13 @@ public interface PagesHost extends PageHost {
     /** Switches the selected tab to its other keyspace and returns that page. */
     Workspace showOtherApi();
 
-    /** Switches to another open cluster and runs the action on its page. If there are several, the user chooses one. */
+    /** Like {@link #onOtherCluster}, for the other keyspace of the selected tab. */
+    void onOtherApi(Consumer<Workspace> action);
+
+    /**
+     * Switches to another open cluster and runs the action, which opens a preview on its page. If there are several
+     * clusters, the user chooses one. Cancelling the preview returns to {@code page}.
+     */
     void onOtherCluster(Workspace page, Consumer<Workspace> action);
 
     /** Asks for a name and a size, and starts a local cluster with the data that {@link #openSnapshot} would show. */

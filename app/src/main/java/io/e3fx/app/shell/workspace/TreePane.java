@@ -126,16 +126,17 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.run(AppCommand.NEW_KEY)));
         showOther = Nodes.button(Icon.KEY, texts.get("keyspace.show", api.other()), switchKeyspace, Styles.ACCENT);
         showOther.setId("show-other-api");
+Button samples = commands.bind(
+                        AppCommand.LOAD_SAMPLES,
+                        Nodes.button(
+                                Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES)));
         empty.display(
                 Icon.KEY,
                 "",
                 "",
                 showOther,
                 firstKey,
-                commands.bind(
-                        AppCommand.LOAD_SAMPLES,
-                        Nodes.button(
-                                Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES))));
+                Nodes.shownWhen(samples, commands.offeredProperty(AppCommand.LOAD_SAMPLES)));
         if (cluster.session().isSnapshot()) {
             empty.display(Icon.KEY, "", "");
         }

@@ -328,6 +328,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         cluster.close();
     }
 
+    public long startedTaskCount() {
+ return cluster.tasks().startedCount();
+}
+
     public boolean isSnapshot() {
         return cluster.session().isSnapshot();
     }
@@ -436,9 +440,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
             return;
         }
         List<TreePath> keys = operations.selectedOrAll();
-        Workspace other = host.showOtherApi();
+        host.onOtherApi(other -> {
         other.availability.forgetAlarms();
-        other.operations.copyFrom(cluster, keys);
+        other.operations.copyFrom(cluster, keys);});
     }
 
     /** Without a selection, a copy takes the root's rows. These may lack keys while the watch is narrowed. */

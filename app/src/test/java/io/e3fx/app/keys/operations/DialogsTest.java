@@ -216,7 +216,8 @@ class DialogsTest {
     @Test
     void acceptsFilesDroppedOnTheRoot(FxRobot robot, @TempDir Path folder) throws Exception {
         List<Plan> started = drop(robot, Files.writeString(folder.resolve("a.json"), "{}"), TreePath.ROOT);
-        robot.lookup("#dialog-action").<Button>tryQuery().ifPresent(action -> robot.interact(action::fire));
+        assertThat(started).as("the plan is shown first").isEmpty();
+robot.clickOn("#dialog-action");
         assertThat(started).extracting(Plan::keyCount).containsExactly(1);
     }
 

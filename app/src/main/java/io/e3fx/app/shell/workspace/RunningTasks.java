@@ -1,0 +1,63 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.keys.undo.ChangeTexts;
+import io.e3fx.app.keys.undo.Task;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.PageHost;
+import io.e3fx.app.ui.Form;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.icons.Icon;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Asks before an action interrupts the running tasks of some tabs. Confined to the FX thread. */
+public final class RunningTasks {
+
+    private final PageHost host;
+    private final PageContext context;
+
+    public RunningTasks(PageHost host, PageContext context) {
+        this.host = host;
+        this.context = context;
+    }
+
+    public void beforeQuitting(List<ClusterPages> tabs, Runnable quit) {
+        confirm("tasks.quit", tabs, quit);
+    }
+
+    public void beforeClosing(ClusterPages tab, Runnable close) {
+        confirm("tasks.closeTab", List.of(tab), close);
+    }
+
+    private void confirm(String name, List<ClusterPages> tabs, Runnable action) {
+        List<ClusterViewModel> busy = tabs.stream()
+                .flatMap(tab -> tab.all().stream())
+                .map(Workspace::cluster)
+                .filter(cluster -> cluster.tasks().runningCountProperty().get() > 0)
+                .toList();
+        if (busy.isEmpty()) {
+            action.run();
+            return;
+        }
+        Texts texts = context.texts();
+        Form form = new Form(host.window(), Icon.WARNING, texts, name)
+                .destructive()
+                .add(RequestDialog.paths(busy.stream().flatMap(this::describe).toList(), texts))
+                .paragraph(texts.get("tasks.interrupt"));
+        busy.stream()
+                .map(cluster -> cluster.access().revisions().isPresent() ? "tasks.resumable" : "tasks.notResumable")
+                .distinct()
+                .map(texts::get)
+                .forEach(form::paragraph);
+        form.confirm(action);
+    }
+
+    private Stream<String> describe(ClusterViewModel cluster) {
+        ChangeTexts changes = new ChangeTexts(
+                context.texts(), context.failureMessages(), cluster.session().access().separator());
+        return cluster.tasks().tasks().stream()
+                .filter(Task::isRunning)
+                .map(task -> context.texts().get("tasks.inCluster", host.title(cluster), changes.task(task.label())));
+    }
+}

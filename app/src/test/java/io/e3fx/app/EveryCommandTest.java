@@ -1,0 +1,155 @@
+package io.e3fx.app;
+
+import javafx.scene.control.TextField;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.ApiVersion;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.PaletteAction;
+import io.e3fx.app.diagnostics.Diagnostics;
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.local.ClusterControl;
+import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.local.KeepRunningItem;
+import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.Hold;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.RadioMenuItem;
+import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import javafx.stage.WindowEvent;
+import org.junit.jupiter.api.Test;
+
+/** Runs every command of the menu bar and the palette with each kind of selection, and cancels what it opens. */
+class EveryCommandTest extends KitWindow {
+
+    /** The only commands that may write without a dialog. */
+    private static final List<String> WRITE_AT_ONCE =
+            labels(AppCommand.SAVE, ChangesTool.UNDO, ChangesTool.REDO, AppCommand.LOAD_SAMPLES);
+
+    /** These open a native file chooser or another program, which the test could not close. */
+    private static final List<String> LEAVE_THE_APP = labels(AppCommand.FILES, Diagnostics.MANUAL, Diagnostics.OPEN_LOG);
+
+    private final TestCluster other = kit.cluster();
+    private final List<Throwable> errors = new CopyOnWriteArrayList<>();
+    private final Set<String> cancelled = new HashSet<>();
+
+    @Override
+    ClusterControl localCluster(Path folder, ClusterTexts texts) {
+        return new KitClusterControl(folder, kit.cluster(), kit.clock());
+    }
+
+    @Test
+    void noCommandFailsOrWritesUnasked() {
+        put("/app/key", "{\"a\": 1}");
+        cluster.put("/app/leased", "up", cluster.grantLease(Duration.ofHours(1)));
+        kit.clock().onUncaughtException((_, error) -> errors.add(error));
+        driver.robot().interact(() -> {
+            wiring.window().onQuit(() -> {});
+            wiring.window().openRemote(other.endpoints());
+        });
+        connect();
+        List<MenuItem> commands = driver.menuItems().stream().filter(EveryCommandTest::isTested).toList();
+
+        for (String path : List.of("/app/key", "/app", "/app/leased", "")) {
+            Optional<TreePath> selection = path.isEmpty() ? Optional.empty() : Optional.of(TreePath.of(path));
+            commands.forEach(item -> check(item.getText(), selection, item::fire));
+            for (PaletteAction action : FxExtension.onFx(() -> driver.workspace().commands().paletteActions())) {
+                check(action.title(), selection, action.run());
+            }
+        }
+
+        assertThat(cancelled).containsAll(labels(AppCommand.DELETE, AppCommand.TTL, AppCommand.COPY_TO_CLUSTER, AppCommand.COPY_TO_OTHER_API));
+    }
+
+    private void check(String label, Optional<TreePath> selection, Runnable command) {
+        select(selection);
+        List<?> before = storedData();
+
+        driver.robot().interact(command);
+        for (Stage dialog : dialogs().reversed()) {
+            driver.robot().interact(() -> dialog.fireEvent(new WindowEvent(dialog, WindowEvent.WINDOW_CLOSE_REQUEST)));
+            cancelled.add(label);
+        }
+        if (FxExtension.onFx(() -> wiring.window().window().getScene().getFocusOwner() instanceof TextField)) {
+            driver.press(KeyCode.ESCAPE);
+        }
+
+        String what = label + " with " + selection;
+        assertThat(errors).as(what).isEmpty();
+        assertThat(dialogs()).as(what).isEmpty();
+        if (!WRITE_AT_ONCE.contains(label)) {
+            assertThat(storedData()).as(what).isEqualTo(before);
+        }
+    }
+
+    /** Returns to the selection, because the previous command may have left the key, the revision or the tab. */
+    private void select(Optional<TreePath> selection) {
+        if (!FxExtension.onFx(this::showsCluster)) {
+            connect();
+        }
+        Workspace page = driver.workspace();
+        if (FxExtension.onFx(() -> page.cluster().source().isPast())) {
+            driver.robot().interact(page.cluster()::readLive);
+        }
+        if (FxExtension.onFx(page.commands().checkedProperty(AppCommand.PRODUCTION)::get)) {
+            // The mark's confirmation would hide a write.
+            driver.choose(AppCommand.PRODUCTION);
+        }
+        if (FxExtension.onFx(page.commands().enabledProperty(AppCommand.REVERT)::get)) {
+            driver.choose(AppCommand.REVERT);
+        }
+        if (!FxExtension.onFx(page.keys().selectedProperty()::get).equals(selection)) {
+            driver.robot().interact(() -> selection.ifPresentOrElse(page.keys()::reveal, () -> page.keys().select(selection)));
+        }
+        assertThat(FxExtension.onFx(page.keys().selectedProperty()::get)).isEqualTo(selection);
+    }
+
+    private boolean showsCluster() {
+        return wiring.window().workspace()
+                .map(page -> page.cluster().session().access())
+                .filter(shown -> shown.api() == ApiVersion.V3 && shown.endpoints().equals(cluster.endpoints()))
+                .isPresent();
+    }
+
+    /** The keys, leases, alarms, accounts and members of both clusters. */
+    private List<?> storedData() {
+        return Stream.of(cluster.state(), other.state())
+                .map(state -> List.of(state.v2(), state.v3(), state.v3Auth(), state.membership()))
+                .toList();
+    }
+
+    private List<Stage> dialogs() {
+        return FxExtension.onFx(() -> Window.getWindows().stream()
+                .filter(window -> window instanceof Stage stage && stage.getOwner() != null)
+                .map(Stage.class::cast)
+                .toList());
+    }
+
+    private static boolean isTested(MenuItem item) {
+        boolean isPreference = item instanceof RadioMenuItem || item instanceof KeepRunningItem;
+        return !isPreference && !(item instanceof SeparatorMenuItem) && !LEAVE_THE_APP.contains(item.getText());
+    }
+
+    private static List<String> labels(AppCommand... commands) {
+        return Stream.of(commands).map(AppCommand::textKey).map(Texts.load()::get).toList();
+    }
+}

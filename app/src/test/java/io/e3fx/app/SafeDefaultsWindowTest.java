@@ -1,0 +1,144 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.ApiVersion;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.PaletteAction;
+import io.e3fx.app.diagnostics.Diagnostics;
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.local.ClusterControl;
+import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.local.KeepRunningItem;
+import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.Hold;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.RadioMenuItem;
+import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import javafx.stage.WindowEvent;
+import org.junit.jupiter.api.Test;
+
+/** Accepting or cancelling what the app offers does no harm. */
+class SafeDefaultsWindowTest extends KitWindow {
+
+    @Test
+    void quittingOrClosingTheTabDuringATaskAsksFirst() {
+        put("/jobs/a", "1");
+        connect();
+        AtomicInteger quits = new AtomicInteger();
+        driver.robot().interact(() -> wiring.window().onQuit(quits::incrementAndGet));
+        driver.choose(AppCommand.QUIT);
+        assertThat(quits).hasValue(1);
+        driver.reveal("/jobs");
+        driver.choose(AppCommand.DELETE);
+        Hold write = cluster.traffic().holdNextRequest(SentRequest::isWrite);
+        driver.click("#dialog-action");
+
+        driver.choose(AppCommand.QUIT);
+        driver.expect("the task", () -> driver.showsPartly("v3: Delete /jobs") && driver.hasFocus("#dialog-cancel"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.press(KeyCode.ESCAPE);
+        assertThat(quits).hasValue(1);
+        driver.choose(AppCommand.QUIT);
+        driver.click("Quit anyway");
+        assertThat(quits).hasValue(2);
+
+        driver.choose(AppCommand.OTHER_API);
+        driver.click(".marked-tab .tab-close-button");
+        driver.click("#dialog-cancel");
+        assertThat(driver.hasWorkspace()).isTrue();
+        driver.choose(AppCommand.CLOSE_TAB);
+        driver.click("Close anyway");
+        assertThat(driver.hasWorkspace()).isFalse();
+        write.release();
+    }
+
+    @Test
+    void previewsNameTheirDestinationAndCancelReturnsToTheSource() {
+        TestCluster production = cluster;
+        connect();
+        driver.choose(AppCommand.PRODUCTION);
+        Workspace destination = driver.workspace();
+        cluster = kit.cluster();
+        put("/a", "1");
+        connect();
+        Workspace source = driver.workspace();
+        driver.reveal("/a");
+
+        driver.choose(AppCommand.COMPARE_WITH);
+        driver.expect("the title", () -> driver.showsPartly("apply differences to " + wiring.window().title(source.cluster())));
+        driver.click("#dialog-cancel");
+
+        driver.choose(AppCommand.COPY_TO_OTHER_API);
+        driver.click("#dialog-cancel");
+        assertThat(driver.workspace()).isSameAs(source);
+
+        driver.choose(AppCommand.COPY_TO_CLUSTER);
+        driver.expect("the title", () -> driver.shows("Copy to " + wiring.window().title(destination.cluster())));
+        driver.click("#dialog-action");
+        assertThat(driver.workspace()).as("during the production confirmation").isSameAs(destination);
+        driver.click("#dialog-cancel");
+        assertThat(driver.workspace()).isSameAs(source);
+        assertThat(production.entries()).isEmpty();
+
+        driver.choose(AppCommand.COPY_TO_OTHER_API);
+        driver.click("#dialog-action");
+        driver.expect("the copy", () -> driver.isLive(ApiVersion.V2) && driver.isInTree("/a"));
+    }
+
+    @Test
+    void samplesNeedAnEmptyClusterAndAreOneUndoStep() {
+        MenuItem samples = driver.menuItem(AppCommand.LOAD_SAMPLES);
+        for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
+            openPage(api);
+            driver.advance(Duration.ofSeconds(3));
+            driver.click("Load sample keys");
+            driver.expect("the samples", () -> driver.showsToast("15 sample keys") && !samples.isVisible());
+            driver.choose(ChangesTool.UNDO);
+            driver.expect("an empty tree", () -> driver.shows("No keys yet"));
+        }
+        assertThat(cluster.entries()).isEmpty();
+
+        put("/real", "1");
+        driver.advance(Duration.ofSeconds(3));
+        driver.expect("no offer in v2", () -> !samples.isVisible() && !driver.shows("Load sample keys"));
+    }
+
+    @Test
+    void dialogsOnADirectoryLeaveTheKeyOfTheSameNameUnchanged() {
+        put("/app", "own");
+        put("/app/a", "1");
+        long revision = cluster.revision();
+        connect();
+        driver.reveal("/app");
+
+        driver.choose(AppCommand.WRITE);
+        driver.press(KeyCode.ENTER);
+        driver.expect("the conflict", () -> driver.isUsable("#dialog-problem"));
+        driver.click("#dialog-cancel");
+
+        driver.choose(AppCommand.TTL);
+        driver.type("60\n");
+        driver.expect("the reason", () -> driver.showsToast("director"));
+        assertThat(cluster.revision()).isEqualTo(revision);
+    }
+}

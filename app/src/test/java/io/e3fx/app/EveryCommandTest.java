@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +39,7 @@ import javafx.stage.Window;
 import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.Test;
 
-/** Runs every command of the menu bar and the palette with each kind of selection, and cancels what it opens. */
+/** Runs every command of the menu bar with each kind of selection, and cancels what it opens. */
 class EveryCommandTest extends KitWindow {
 
     /** The only commands that may write without a dialog. */
@@ -71,13 +72,16 @@ class EveryCommandTest extends KitWindow {
 
         for (String path : List.of("/app/key", "/app", "/app/leased", "")) {
             Optional<TreePath> selection = path.isEmpty() ? Optional.empty() : Optional.of(TreePath.of(path));
+            cancelled.clear();
             commands.forEach(item -> check(item.getText(), selection, item::fire));
-            for (PaletteAction action : FxExtension.onFx(() -> driver.workspace().commands().paletteActions())) {
-                check(action.title(), selection, action.run());
-            }
+            assertThat(cancelled).as("the dialogs for %s", selection).containsAll(selection.isPresent()
+                ? labels(AppCommand.DELETE, AppCommand.TTL, AppCommand.COPY_TO_CLUSTER, AppCommand.COPY_TO_OTHER_API)
+                : labels(AppCommand.NEW_KEY, AppCommand.WRITE));
         }
-
-        assertThat(cancelled).containsAll(labels(AppCommand.DELETE, AppCommand.TTL, AppCommand.COPY_TO_CLUSTER, AppCommand.COPY_TO_OTHER_API));
+        // The palette adds actions on members and accounts, which do not depend on the selection.
+        for (PaletteAction action : FxExtension.onFx(() -> driver.workspace().commands().paletteActions())) {
+            check(action.title(), Optional.empty(), action.run());
+        }
     }
 
     private void check(String label, Optional<TreePath> selection, Runnable command) {
@@ -107,6 +111,9 @@ class EveryCommandTest extends KitWindow {
             connect();
         }
         Workspace page = driver.workspace();
+        if (FxExtension.onFx(() -> page.lookup("#search-close")) instanceof Button close && FxExtension.onFx(close::isVisible)) {
+            driver.robot().interact(close::fire);
+        }
         if (FxExtension.onFx(() -> page.cluster().source().isPast())) {
             driver.robot().interact(page.cluster()::readLive);
         }

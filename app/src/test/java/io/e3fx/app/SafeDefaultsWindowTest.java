@@ -66,7 +66,8 @@ class SafeDefaultsWindowTest extends KitWindow {
         driver.click(".marked-tab .tab-close-button");
         driver.click("#dialog-cancel");
         assertThat(driver.hasWorkspace()).isTrue();
-        driver.choose(AppCommand.CLOSE_TAB);
+        driver.robot().interact(() -> driver.workspace().closeShownTab());
+driver.choose(AppCommand.CLOSE_TAB);
         driver.click("Close anyway");
         assertThat(driver.hasWorkspace()).isFalse();
         write.release();

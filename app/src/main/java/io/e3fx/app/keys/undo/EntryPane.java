@@ -136,6 +136,10 @@ public final class EntryPane extends VBox implements AutoCloseable {
     }
 
     private static Optional<Change> read(JournalEntry entry, int index) {
+        if (entry.items().isEmpty()) {
+            // The task has skipped all its keys.
+            return Optional.empty();
+        }
         try {
             return Optional.of(entry.items().get(index).change());
         } catch (UncheckedIOException _) {

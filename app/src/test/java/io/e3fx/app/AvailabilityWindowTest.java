@@ -160,7 +160,7 @@ class AvailabilityWindowTest extends KitWindow {
         cluster.commit(new V3Request.Disarm(cluster.member("m1").id().value(), Alarm.Kind.NOSPACE));
 
         driver.choose(AppCommand.COPY_TO_OTHER_API);
-driver.click("#dialog-action");
+        driver.click("#dialog-action");
 
         driver.expect("the copy", () -> get("/old").equals("1"));
     }

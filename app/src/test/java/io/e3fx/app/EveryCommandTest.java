@@ -1,39 +1,35 @@
 package io.e3fx.app;
 
-import javafx.scene.control.Button;
-import javafx.scene.control.TextField;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.ApiVersion;
-import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.diagnostics.Diagnostics;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.KeepRunningItem;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.testkit.Hold;
-import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import javafx.scene.control.Button;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
@@ -47,7 +43,8 @@ class EveryCommandTest extends KitWindow {
             labels(AppCommand.SAVE, ChangesTool.UNDO, ChangesTool.REDO, AppCommand.LOAD_SAMPLES);
 
     /** These open a native file chooser or another program, which the test could not close. */
-    private static final List<String> LEAVE_THE_APP = labels(AppCommand.FILES, Diagnostics.MANUAL, Diagnostics.OPEN_LOG);
+    private static final List<String> LEAVE_THE_APP =
+            labels(AppCommand.FILES, Diagnostics.MANUAL, Diagnostics.OPEN_LOG);
 
     private final TestCluster other = kit.cluster();
     private final List<Throwable> errors = new CopyOnWriteArrayList<>();
@@ -68,18 +65,27 @@ class EveryCommandTest extends KitWindow {
             wiring.window().openRemote(other.endpoints());
         });
         connect();
-        List<MenuItem> commands = driver.menuItems().stream().filter(EveryCommandTest::isTested).toList();
+        List<MenuItem> commands =
+                driver.menuItems().stream().filter(EveryCommandTest::isTested).toList();
 
         for (String path : List.of("/app/key", "/app", "/app/leased", "")) {
             Optional<TreePath> selection = path.isEmpty() ? Optional.empty() : Optional.of(TreePath.of(path));
             cancelled.clear();
             commands.forEach(item -> check(item.getText(), selection, item::fire));
-            assertThat(cancelled).as("the dialogs for %s", selection).containsAll(selection.isPresent()
-                ? labels(AppCommand.DELETE, AppCommand.TTL, AppCommand.COPY_TO_CLUSTER, AppCommand.COPY_TO_OTHER_API)
-                : labels(AppCommand.NEW_KEY, AppCommand.WRITE));
+            assertThat(cancelled)
+                    .as("the dialogs for %s", selection)
+                    .containsAll(
+                            selection.isPresent()
+                                    ? labels(
+                                            AppCommand.DELETE,
+                                            AppCommand.TTL,
+                                            AppCommand.COPY_TO_CLUSTER,
+                                            AppCommand.COPY_TO_OTHER_API)
+                                    : labels(AppCommand.NEW_KEY, AppCommand.WRITE));
         }
         // The palette adds actions on members and accounts, which do not depend on the selection.
-        for (PaletteAction action : FxExtension.onFx(() -> driver.workspace().commands().paletteActions())) {
+        for (PaletteAction action :
+                FxExtension.onFx(() -> driver.workspace().commands().paletteActions())) {
             check(action.title(), Optional.empty(), action.run());
         }
     }
@@ -110,8 +116,12 @@ class EveryCommandTest extends KitWindow {
         if (!FxExtension.onFx(this::showsCluster)) {
             connect();
         }
+        if (driver.workspace().cluster().session().access().api() == ApiVersion.V2) {
+            driver.choose(AppCommand.OTHER_API);
+        }
         Workspace page = driver.workspace();
-        if (FxExtension.onFx(() -> page.lookup("#search-close")) instanceof Button close && FxExtension.onFx(close::isVisible)) {
+        if (FxExtension.onFx(() -> page.lookup("#search-close")) instanceof Button close
+                && FxExtension.onFx(close::isVisible)) {
             driver.robot().interact(close::fire);
         }
         if (FxExtension.onFx(() -> page.cluster().source().isPast())) {
@@ -124,16 +134,22 @@ class EveryCommandTest extends KitWindow {
         if (FxExtension.onFx(page.commands().enabledProperty(AppCommand.REVERT)::get)) {
             driver.choose(AppCommand.REVERT);
         }
-        if (!FxExtension.onFx(page.keys().selectedProperty()::get).equals(selection)) {
-            driver.robot().interact(() -> selection.ifPresentOrElse(page.keys()::reveal, () -> page.keys().select(selection)));
+        Callable<Boolean> isReady = () -> page.cluster().statusProperty().get().isConnected()
+                && page.keys().selectedProperty().get().equals(selection)
+                && page.keys().selectedKeys().equals(selection.stream().toList());
+        if (!FxExtension.onFx(isReady)) {
+            driver.robot()
+                    .interact(() -> selection.ifPresentOrElse(
+                            page.keys()::reveal, () -> page.keys().select(selection)));
+            driver.expect("the selection " + selection, isReady);
         }
-        assertThat(FxExtension.onFx(page.keys().selectedProperty()::get)).isEqualTo(selection);
     }
 
     private boolean showsCluster() {
-        return wiring.window().workspace()
+        return wiring.window()
+                .workspace()
                 .map(page -> page.cluster().session().access())
-                .filter(shown -> shown.api() == ApiVersion.V3 && shown.endpoints().equals(cluster.endpoints()))
+                .filter(shown -> shown.endpoints().equals(cluster.endpoints()))
                 .isPresent();
     }
 
@@ -157,6 +173,9 @@ class EveryCommandTest extends KitWindow {
     }
 
     private static List<String> labels(AppCommand... commands) {
-        return Stream.of(commands).map(AppCommand::textKey).map(Texts.load()::get).toList();
+        return Stream.of(commands)
+                .map(AppCommand::textKey)
+                .map(Texts.load()::get)
+                .toList();
     }
 }

@@ -2,39 +2,19 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.ApiVersion;
-import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.page.PaletteAction;
-import io.e3fx.app.diagnostics.Diagnostics;
 import io.e3fx.app.keys.undo.ChangesTool;
-import io.e3fx.app.local.ClusterControl;
-import io.e3fx.app.local.ClusterTexts;
-import io.e3fx.app.local.KeepRunningItem;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.FxExtension;
-import io.e3fx.app.ui.Texts;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.CheckMenuItem;
-import javafx.scene.control.RadioMenuItem;
-import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
-import javafx.stage.Stage;
-import javafx.stage.Window;
-import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.Test;
 
 /** Accepting or cancelling what the app offers does no harm. */
@@ -67,7 +47,7 @@ class SafeDefaultsWindowTest extends KitWindow {
         driver.click("#dialog-cancel");
         assertThat(driver.hasWorkspace()).isTrue();
         driver.robot().interact(() -> driver.workspace().closeShownTab());
-driver.choose(AppCommand.CLOSE_TAB);
+        driver.choose(AppCommand.CLOSE_TAB);
         driver.click("Close anyway");
         assertThat(driver.hasWorkspace()).isFalse();
         write.release();
@@ -86,7 +66,10 @@ driver.choose(AppCommand.CLOSE_TAB);
         driver.reveal("/a");
 
         driver.choose(AppCommand.COMPARE_WITH);
-        driver.expect("the title", () -> driver.showsPartly("apply differences to " + wiring.window().title(source.cluster())));
+        driver.expect(
+                "the title",
+                () -> driver.showsPartly(
+                        "apply differences to " + wiring.window().title(source.cluster())));
         driver.click("#dialog-cancel");
 
         driver.choose(AppCommand.COPY_TO_OTHER_API);
@@ -94,7 +77,8 @@ driver.choose(AppCommand.CLOSE_TAB);
         assertThat(driver.workspace()).isSameAs(source);
 
         driver.choose(AppCommand.COPY_TO_CLUSTER);
-        driver.expect("the title", () -> driver.shows("Copy to " + wiring.window().title(destination.cluster())));
+        driver.expect(
+                "the title", () -> driver.shows("Copy to " + wiring.window().title(destination.cluster())));
         driver.click("#dialog-action");
         assertThat(driver.workspace()).as("during the production confirmation").isSameAs(destination);
         driver.click("#dialog-cancel");
@@ -108,9 +92,10 @@ driver.choose(AppCommand.CLOSE_TAB);
 
     @Test
     void samplesNeedAnEmptyClusterAndAreOneUndoStep() {
+        connect();
         MenuItem samples = driver.menuItem(AppCommand.LOAD_SAMPLES);
         for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
-            openPage(api);
+            driver.switchTo(api);
             driver.advance(Duration.ofSeconds(3));
             driver.click("Load sample keys");
             driver.expect("the samples", () -> driver.showsToast("15 sample keys") && !samples.isVisible());

@@ -154,7 +154,7 @@ class WindowOnDisplay {
         Label source = new Label("a file");
         driver.robot().interact(() -> showSource(source, file));
         drag(source, driver.label("/to"));
-driver.click("#dialog-action");
+        driver.click("#dialog-action");
         driver.awaitCluster(
                 "the file is imported as a key", () -> read("/to/motd.txt").contains("\"value\":\"be kind\""));
     }

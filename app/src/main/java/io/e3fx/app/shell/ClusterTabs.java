@@ -1,6 +1,5 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.shell.workspace.RunningTasks;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.page.ConnectionStatus;
@@ -8,6 +7,7 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.workspace.ClusterPages;
+import io.e3fx.app.shell.workspace.RunningTasks;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
@@ -42,7 +42,7 @@ final class ClusterTabs implements AutoCloseable {
     private final Texts texts;
 
     ClusterTabs(WelcomePage page, RunningTasks runningTasks, Texts texts) {
-this.runningTasks = runningTasks;
+        this.runningTasks = runningTasks;
         this.texts = texts;
         welcome = new Tab(texts.get("welcome.tab"), page);
         welcome.setGraphic(new IconView(Icon.HOME));
@@ -167,9 +167,9 @@ this.runningTasks = runningTasks;
                     .<Node>map(ConnectionsView::mark)
                     .orElseGet(() -> new IconView(Icon.CLUSTER)));
             tab.setOnCloseRequest(request -> {
-request.consume();
-requestClose(tab);
-});
+                request.consume();
+                requestClose(tab);
+            });
             tab.setUserData(new Place(access.identity(), connection));
             tab.setContent(pages.get());
             showTotal(tab);

@@ -1,7 +1,5 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.shell.workspace.RunningTasks;
-import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.snapshot.OpenSnapshotDialog;
@@ -26,8 +24,10 @@ import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.PagesHost;
+import io.e3fx.app.shell.workspace.RunningTasks;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PulseTimer;
@@ -115,7 +115,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 line -> copy(line, context.texts().get("copied.line.CURL")),
                 context);
         this.runningTasks = new RunningTasks(this, context);
-this.tabs = new ClusterTabs(welcome, runningTasks, context.texts());
+        this.tabs = new ClusterTabs(welcome, runningTasks, context.texts());
         ObservableValue<Optional<Workspace>> shown = tabs.workspaceProperty();
         MenuModel menu = new MenuModel(
                 context.texts(),

@@ -1,9 +1,7 @@
 package io.e3fx.app.ui;
 
-import java.util.Optional;
-import javafx.stage.Stage;
-import javafx.stage.WindowEvent;
 import io.e3fx.icons.Icon;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
@@ -17,7 +15,9 @@ import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Modality;
+import javafx.stage.Stage;
 import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 
 /** Creates dialogs, sizes them to their content, and keeps them on screen. */
 public final class Dialogs {
@@ -74,7 +74,10 @@ public final class Dialogs {
     public static void afterLastCloses(Window owner, FxMailbox mailbox, Runnable action) {
         Optional<Window> dialog = firstOpen(owner);
         if (dialog.isPresent()) {
-            dialog.get().addEventHandler(WindowEvent.WINDOW_HIDDEN, _ -> mailbox.post(() -> afterLastCloses(owner, mailbox, action)));
+            dialog.get()
+                    .addEventHandler(
+                            WindowEvent.WINDOW_HIDDEN,
+                            _ -> mailbox.post(() -> afterLastCloses(owner, mailbox, action)));
         } else if (owner.isShowing()) {
             action.run();
         }

@@ -1,17 +1,17 @@
 package io.e3fx.app.keys.operations;
 
-import io.e3fx.client.kv.Guard;
 import io.e3fx.app.v2.V2Writes;
-import io.e3fx.client.EtcdException;
-import java.util.Set;
-import java.util.HashSet;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Realistic sample keys for trying out the app. */
 public final class SampleKeys {

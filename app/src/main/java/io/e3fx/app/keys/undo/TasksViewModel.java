@@ -113,8 +113,8 @@ public final class TasksViewModel implements AutoCloseable {
 
     /** The number of tasks so far, including those that have been cleared. */
     public long startedCount() {
- return lastNumber;
-}
+        return lastNumber;
+    }
 
     public void clearFinished() {
         tasks.removeIf(task -> !task.isRunning());

@@ -1,6 +1,5 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.client.kv.KeyCount;
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
@@ -13,6 +12,7 @@ import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
+import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.tree.KeyNode;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +84,9 @@ final class CommandRules {
                         && counts.getValue()
                                 .serves(cluster.session().access().api().other()),
                 counts);
-        commands.offerWhen(AppCommand.LOAD_SAMPLES, computed(() -> cluster.memberActions().isLocal() || isEmpty(counts.getValue()), counts));
+        commands.offerWhen(
+                AppCommand.LOAD_SAMPLES,
+                computed(() -> cluster.memberActions().isLocal() || isEmpty(counts.getValue()), counts));
         commands.offerWhen(AppCommand.OTHER_API, hasOtherApi);
         commands.offerWhen(AppCommand.COPY_TO_OTHER_API, hasOtherApi);
         ObservableValue<Optional<String>> noDestination = computed(

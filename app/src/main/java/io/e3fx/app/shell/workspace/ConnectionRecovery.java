@@ -1,15 +1,13 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.cluster.health.ClusterChoice;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ClusterIdentity.Rollback;
 import java.util.Optional;
-import javafx.stage.Stage;
-import javafx.stage.Window;
 
 /**
  * Handles the failures that retrying cannot fix. Addresses of different clusters and rejected credentials each open a

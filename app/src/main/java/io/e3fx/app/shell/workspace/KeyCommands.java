@@ -1,6 +1,5 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.editor.EditorActions;
 import io.e3fx.app.keys.history.HistoryCommands;
@@ -15,9 +14,9 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.connection.Trait;
-import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.util.List;
 import java.util.Optional;
@@ -134,7 +133,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     private void writeSamples() {
-JournaledKeys keys = access.asOneEntry(new TaskLabel(TaskLabel.Activity.FILES, TreePath.ROOT.toString()));
+        JournaledKeys keys = access.asOneEntry(new TaskLabel(TaskLabel.Activity.FILES, TreePath.ROOT.toString()));
         page.context()
                 .background()
                 .change(

@@ -55,7 +55,9 @@ public final class RunningTasks {
 
     private Stream<String> describe(ClusterViewModel cluster) {
         ChangeTexts changes = new ChangeTexts(
-                context.texts(), context.failureMessages(), cluster.session().access().separator());
+                context.texts(),
+                context.failureMessages(),
+                cluster.session().access().separator());
         return cluster.tasks().tasks().stream()
                 .filter(Task::isRunning)
                 .map(task -> context.texts().get("tasks.inCluster", host.title(cluster), changes.task(task.label())));

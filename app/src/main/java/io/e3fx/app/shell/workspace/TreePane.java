@@ -126,10 +126,9 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.run(AppCommand.NEW_KEY)));
         showOther = Nodes.button(Icon.KEY, texts.get("keyspace.show", api.other()), switchKeyspace, Styles.ACCENT);
         showOther.setId("show-other-api");
-Button samples = commands.bind(
-                        AppCommand.LOAD_SAMPLES,
-                        Nodes.button(
-                                Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES)));
+        Button samples = commands.bind(
+                AppCommand.LOAD_SAMPLES,
+                Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES)));
         empty.display(
                 Icon.KEY,
                 "",

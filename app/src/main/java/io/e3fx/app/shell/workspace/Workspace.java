@@ -329,8 +329,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     public long startedTaskCount() {
- return cluster.tasks().startedCount();
-}
+        return cluster.tasks().startedCount();
+    }
 
     public boolean isSnapshot() {
         return cluster.session().isSnapshot();
@@ -441,8 +441,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         }
         List<TreePath> keys = operations.selectedOrAll();
         host.onOtherApi(other -> {
-        other.availability.forgetAlarms();
-        other.operations.copyFrom(cluster, keys);});
+            other.availability.forgetAlarms();
+            other.operations.copyFrom(cluster, keys);
+        });
     }
 
     /** Without a selection, a copy takes the root's rows. These may lack keys while the watch is narrowed. */

@@ -217,7 +217,7 @@ class DialogsTest {
     void acceptsFilesDroppedOnTheRoot(FxRobot robot, @TempDir Path folder) throws Exception {
         List<Plan> started = drop(robot, Files.writeString(folder.resolve("a.json"), "{}"), TreePath.ROOT);
         assertThat(started).as("the plan is shown first").isEmpty();
-robot.clickOn("#dialog-action");
+        robot.clickOn("#dialog-action");
         assertThat(started).extracting(Plan::keyCount).containsExactly(1);
     }
 

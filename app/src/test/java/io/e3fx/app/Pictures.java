@@ -41,6 +41,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.TabPane;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -193,7 +194,8 @@ class Pictures {
 
     private void keys() throws Exception {
         run(AppCommand.LOAD_SAMPLES);
-        driver.await("the samples", START, () -> driver.isInTree("/leases"));
+        driver.await("the samples", START, () -> driver.isUsable("#toast-action"));
+        driver.robot().interact(() -> ((Pane) node(".toasts")).getChildren().clear());
         for (String key :
                 List.of("/leases/jobs/nightly-report", "/flags/maintenance", "/services/checkout", DATABASE)) {
             show(key);
@@ -321,7 +323,12 @@ class Pictures {
     }
 
     private void conflictOfUndo() throws Exception {
-        put("/leases/sessions/4f9a", "{\"by\": \"someone else\"}\n");
+        assertThat(driver.workspace()
+                        .cluster()
+                        .access()
+                        .create(TreePath.of("/leases/sessions/7c21").key(), Bytes.of("{\"user\": \"ben\"}"), Ttl.NONE))
+                .isInstanceOf(WriteOutcome.Applied.class);
+        put("/leases/sessions/7c21", "{\"by\": \"someone else\"}\n");
         run(ChangesTool.UNDO);
         fire("#toast-action");
         driver.await("both values", () -> driver.isUsable("#difference"));

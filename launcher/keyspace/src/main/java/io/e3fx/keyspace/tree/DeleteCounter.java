@@ -25,22 +25,28 @@ import io.e3fx.keyspace.v2.V2Destination;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Finds the keys that a delete would remove from the key tree. */
+/**
+ * Finds the keys that a delete would remove from the key tree. It reads their values too, because etcd does not report
+ * sizes. Once the delete turns out to be {@linkplain DeleteLoad large}, it starts over without them.
+ */
 public final class DeleteCounter {
+    private static final class LargeDeleteException extends RuntimeException {}
+
     private final List<Write> deletes;
+    private final boolean isLarge;
     private final Consumer<ReadProgress> progress;
     private final DeleteLoad load = new DeleteLoad();
     private int doneCount;
     private int totalCount;
 
-    private DeleteCounter(List<Write> deletes, Consumer<ReadProgress> progress) {
+    private DeleteCounter(List<Write> deletes, boolean isLarge, Consumer<ReadProgress> progress) {
         this.deletes = deletes;
+        this.isLarge = isLarge;
         this.progress = progress;
     }
 
@@ -57,10 +63,16 @@ public final class DeleteCounter {
      */
     public static DeletePreview preview(KeyAccess access, List<Write> deletes, Consumer<ReadProgress> progress)
             throws EtcdException, InterruptedException {
-        DeleteCounter counter = new DeleteCounter(deletes, progress);
-        return access.revisions().isPresent()
-                ? DiskLists.fill(files -> counter.list(access.inBulk(), files))
-                : DeletePreview.unlisted(deletes, counter.countV2(access));
+        DeleteCounter small = new DeleteCounter(deletes, /* isLarge= */ false, progress);
+        if (access.revisions().isEmpty()) {
+            return DeletePreview.unlisted(deletes, small.countV2(access));
+        }
+        try {
+            return DiskLists.fill(files -> small.list(access.inBulk(), files));
+        } catch (LargeDeleteException _) {
+            DeleteCounter large = new DeleteCounter(deletes, /* isLarge= */ true, progress);
+            return DiskLists.fill(files -> large.list(access.inBulk(), files));
+        }
     }
 
     private DeletePreview list(BulkReads<KeyAccess> bulk, DiskLists files) throws EtcdException, InterruptedException {
@@ -86,7 +98,6 @@ public final class DeleteCounter {
                     .sum();
             for (Spool.Item<KeyEntry> item : found) {
                 inside.add(item.entry());
-                load.addKey(item.entry().key());
                 keyBytes += item.entry().key().bytes().size();
                 owners.add((int) item.rank());
             }
@@ -95,41 +106,24 @@ public final class DeleteCounter {
                     i -> i < singles.size()
                             ? deletes.get(singles.get(i))
                             : inside.get(i - singles.size()).deleteIfUnchanged());
-            boolean isLarge =
-                    bulk.map(prefixes, index -> exceedsLoad(bulk.keys(), index)).contains(true);
             return new DeletePreview(
                     deletes, new Exact(keys.size(), 0, true), keys, owners.build(), keyBytes, isLarge, files);
-        }
-    }
-
-    /** Reads the values of a directory until the delete is known to be large, because etcd does not report sizes. */
-    private boolean exceedsLoad(KeyAccess keys, int index) throws EtcdException, InterruptedException {
-        if (load.isLarge()) {
-            return true;
-        }
-        Walk walk = Walk.subtree(TreePath.deletedBy((Write.DeletePrefix) deletes.get(index)));
-        SelectionScan scan = new SelectionScan(walk, false, _ -> {}, (_, row) -> {
-            load.addValue(row.entry().valueBytes());
-            if (load.isLarge()) {
-                throw new CancellationException();
-            }
-        });
-        try {
-            var _ = scan.read(keys);
-            return false;
-        } catch (CancellationException _) {
-            return true;
         }
     }
 
     private Optional<PartlyUnreadable> scan(KeyAccess keys, int index, Spool<KeyEntry> found)
             throws EtcdException, InterruptedException {
         Write.DeletePrefix delete = (Write.DeletePrefix) deletes.get(index);
-        Walk walk = new Walk(List.of(TreePath.deletedBy(delete)), Walk.Mode.SUBTREE, false);
+        Walk walk = new Walk(List.of(TreePath.deletedBy(delete)), Walk.Mode.SUBTREE, !isLarge);
         AtomicReference<ReadProgress> last = new AtomicReference<>(new ReadProgress(ReadProgress.Stage.LOADING, 0, 1));
         SelectionScan scan = new SelectionScan(walk, false, now -> advance(last.getAndSet(now), now), (_, row) -> {
+            load.addKey(row.entry().key());
+            load.addValue(row.entry().valueBytes());
+            if (!isLarge && load.isLarge()) {
+                throw new LargeDeleteException();
+            }
             if (row.modRevision() <= delete.maxRevision().orElse(Long.MAX_VALUE)) {
-                found.add(row.path().bytes(), index, row.entry());
+                found.add(row.path().bytes(), index, withoutValue(row.entry()));
             }
         });
         // A user with a permission on the prefix /a/ may still be unable to read the key /a. Do not report that key as
@@ -138,6 +132,16 @@ public final class DeleteCounter {
                 .filter(range -> !range.contains(delete.key()))
                 .findFirst()
                 .map(range -> new PartlyUnreadable(delete, range));
+    }
+
+    private static KeyEntry withoutValue(KeyEntry entry) {
+        return new KeyEntry(
+                entry.key(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                entry.modRevision(),
+                entry.createRevision());
     }
 
     private synchronized void advance(ReadProgress before, ReadProgress now) {

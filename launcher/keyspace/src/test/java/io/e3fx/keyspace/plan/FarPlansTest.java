@@ -97,7 +97,7 @@ class FarPlansTest {
                         keys, journal, JournalLimits.defaults(), kit.clock(), _ -> {}, new OwnWrites())
                 .asOneEntry(new TaskLabel(TaskLabel.Activity.DELETE, "/s"));
 
-        assertThat(within(30, () -> DeleteCounter.count(journaled, deletes)))
+        assertThat(within(15, () -> DeleteCounter.count(journaled, deletes)))
                 .isEqualTo(new DeleteCount.Exact(KEYS, 0, true));
         TaskReport deleted =
                 run(75, new PlanRun(TreePlanner.destination(journaled), Plan.deleting(deletes), LIMITS, kit.clock()));

@@ -120,6 +120,16 @@ class AccessPageTest extends KitWindow {
         driver.expect("the error", () -> driver.showsPartly("etcd ignored the password"));
     }
 
+    @Test
+    void enterDoesNotDisableAuth() {
+        openAsRoot(access(ApiVersion.V3));
+        var before = cluster.state().v3Auth();
+        driver.click("#accounts-DISABLE");
+        assertThat(driver.showsPartly("Anyone who can reach the cluster")).isTrue();
+        driver.press(KeyCode.ENTER);
+        assertThat(cluster.state().v3Auth()).isEqualTo(before);
+    }
+
     private void openAsRoot(ConnectionSettings access) {
         cluster.addUser("bob", "/app/");
         cluster.enableAuth();

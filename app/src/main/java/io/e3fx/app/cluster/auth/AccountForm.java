@@ -171,6 +171,8 @@ record AccountForm(
         Optional<User> user = accounts.user(Role.ROOT);
         List<AccountChange> changes = new ArrayList<>();
         if (user.isPresent()) {
+            // If etcd rejects the password, such as one of over 72 bytes, it must do so while root still exists.
+            changes.add(new AccountChange.SetPassword(root));
             changes.add(new AccountChange.RemoveUser(Role.ROOT));
         }
         changes.add(new AccountChange.AddUser(root));

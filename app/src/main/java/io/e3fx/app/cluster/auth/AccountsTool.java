@@ -96,7 +96,7 @@ public final class AccountsTool implements Tool {
     private void showForm(Action action, AccountSelection selection) {
         Form form = page.form(
                 action.isRemoval() ? Icon.DELETE : Icon.USERS, "accounts." + action, action.targetName(selection));
-        if (action.isRemoval()) {
+        if (action.isRemoval() || action == Action.DISABLE) {
             form.destructive();
         }
         AccountFields fields = new AccountFields(page, form, action, selection);

@@ -87,6 +87,7 @@ class AccountFormTest {
                 List.of(new Role("root", List.of())));
         assertThat(AccountForm.enableAuthChanges(made, "x"))
                 .containsExactly(
+                        new AccountChange.SetPassword(root),
                         new AccountChange.RemoveUser("root"),
                         new AccountChange.AddUser(root),
                         new AccountChange.GrantRole("root", "root"),

@@ -182,7 +182,8 @@ class KeyHistoryIT {
         assertThat(past.coverage.isConfirmed()).isTrue();
         assertThat(past.coverage.isCompacted()).isFalse();
         assertThat(watches()).isEmpty();
-        assertThat(REQUESTS).hasSize(3);
+        // The client's first batch of reads is preceded by an empty Status request, for the server's version.
+        assertThat(REQUESTS).filteredOn(body -> !body.equals("{}")).hasSize(3);
     }
 
     @Test

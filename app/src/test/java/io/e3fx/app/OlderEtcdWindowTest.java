@@ -106,6 +106,24 @@ class OlderEtcdWindowTest extends KitWindow {
         driver.expect("all keys", () -> cluster.entries().size() == 42);
     }
 
+    @Test
+    void warnsThatALargeUnguardedDeleteIsSlow() {
+        for (int i = 0; i < 33; i++) {
+            put("/large/all/" + i, "x".repeat(1 << 20));
+        }
+        connect();
+        cluster.commit(new V3Request.Arm(new Alarm(cluster.member("m1").id().value(), Alarm.Kind.NOSPACE)));
+        driver.advance(Duration.ofSeconds(2));
+        driver.reveal("/large");
+        driver.choose(AppCommand.DELETE);
+        driver.expect("the preview", () -> driver.showsPartly("runs in batches"));
+        assertThat(driver.showsPartly("each key takes two requests")).isFalse();
+
+        driver.click("#delete-unguarded");
+        assertThat(driver.showsPartly("each key takes two requests")).isTrue();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
     private void deleteUnguarded(String path, int remainingKeys) {
         driver.reveal(path);
         driver.choose(AppCommand.DELETE);

@@ -114,8 +114,13 @@ final class DeleteDialog extends RequestDialog {
         unguarded.disableProperty().bind(action().disableProperty());
         oneTransaction.setId("delete-one-transaction");
         oneTransaction.setText(texts.get("delete.oneTransaction"));
-        oneTransactionOffer =
-                Nodes.column("field", oneTransaction, Nodes.paragraph(texts.get("delete.stalls"), "remark"));
+        Label cost = Nodes.paragraph("", "remark");
+        cost.textProperty()
+                .bind(unguarded
+                        .selectedProperty()
+                        .map(isSelected -> texts.join(
+                                texts.get("delete.stalls"), isSelected ? texts.get("delete.unguarded.slow") : "")));
+        oneTransactionOffer = Nodes.column("field", oneTransaction, cost);
         Nodes.show(oneTransactionOffer, false);
         append(message, unguardedMessage, oneTransactionOffer, unguardedOffer);
         if (isOneKey()) {

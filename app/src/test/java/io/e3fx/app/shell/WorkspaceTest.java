@@ -131,6 +131,8 @@ class WorkspaceTest {
         needed.removeAll(Set.of(AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS));
         // These commands exist only for local clusters.
         needed.removeAll(Set.of(LogsTool.OPEN, ExperimentsTool.OPEN, ExperimentsTool.CANCEL));
+        // This command exists only for local clusters and those that are known to be empty.
+        needed.remove(AppCommand.LOAD_SAMPLES);
         // This command does not exist for v2, which has no maintenance API; see OverviewWindowTest.
         needed.remove(MaintenanceTool.RECLAIM);
         // These commands do not exist for v2, which has no revision history; see HistoryWindowTest.

@@ -59,6 +59,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -156,7 +157,7 @@ final class WriteFeatures {
     }
 
     void copy() {
-        check(() -> previewTransfer(Plan.Kind.COPY), after -> after.keys().putAll(copies()));
+        check(() -> previewTransfer(Plan.Kind.COPY), this::addCopies);
     }
 
     void copySelection() {
@@ -187,6 +188,12 @@ final class WriteFeatures {
         Map<String, Entry> copies = new TreeMap<>();
         cell.readable("/app").forEach((name, entry) -> copies.put(name.replaceFirst("/app", "/other"), entry));
         return copies;
+    }
+
+    /** A key that already has the value is not written, so it keeps its lease. */
+    private void addCopies(Expected after) {
+        copies().forEach((name, copy) ->
+                after.keys().merge(name, copy, (old, _) -> old.value().equals(copy.value()) ? old : copy));
     }
 
     /** Imports a CSV file into {@code /app}, and deletes the keys there that are not in the file. */
@@ -278,8 +285,9 @@ final class WriteFeatures {
                     after.keys()
                             .keySet()
                             .removeIf(FlatKeys.atOrBelow("/other")
-                                    .and(name -> cell.isPermitted(name.replaceFirst("/other", "/app"))));
-                    after.keys().putAll(copies());
+                                    .and(name -> cell.isPermitted(name.replaceFirst("/other", "/app")))
+                                    .and(Predicate.not(copies()::containsKey)));
+                    addCopies(after);
                 });
     }
 

@@ -127,10 +127,18 @@ class WindowOnDisplay {
         return output;
     }
 
+    private void confirmPlan() {
+        driver.await(
+                "the plan is shown", () -> driver.showsPartly("bytes of values") && driver.isUsable("#dialog-action"));
+        driver.robot()
+                .interact(() ->
+                        driver.robot().lookup("#dialog-action").queryButton().fire());
+    }
+
     @Test
     void movesKeyByDraggingAndUndoesIt() throws Exception {
         drag(driver.label("key"), driver.label("/to"));
-        driver.click("#dialog-action");
+        confirmPlan();
         driver.awaitCluster("the target key exists", () -> read("/to/key").contains("\"value\":\"the value\""));
         driver.awaitCluster("the source key is deleted", () -> read("/from/key").contains("\"errorCode\":100"));
         driver.click("#toast-action");
@@ -142,7 +150,7 @@ class WindowOnDisplay {
         driver.robot().press(KeyCode.CONTROL);
         drag(driver.label("key"), driver.label("/to"));
         driver.robot().release(KeyCode.CONTROL);
-        driver.click("#dialog-action");
+        confirmPlan();
         driver.awaitCluster("the target key exists", () -> read("/to/key").contains("\"value\":\"the value\""));
         driver.await("the notification is shown", () -> driver.isUsable("#toast-action"));
         assertThat(read("/from/key")).contains("\"value\":\"the value\"");
@@ -154,7 +162,7 @@ class WindowOnDisplay {
         Label source = new Label("a file");
         driver.robot().interact(() -> showSource(source, file));
         drag(source, driver.label("/to"));
-        driver.click("#dialog-action");
+        confirmPlan();
         driver.awaitCluster(
                 "the file is imported as a key", () -> read("/to/motd.txt").contains("\"value\":\"be kind\""));
     }

@@ -359,7 +359,7 @@ final class ModelRun {
         Recorded original = recorded.get(entry.get().number());
         List<List<Edit>> requested = original.groups().stream()
                 .map(group -> group.stream()
-                        .map(edit -> direction == Direction.UNDO ? edit.inverse() : edit)
+                        .map(edit -> direction == Direction.UNDO ? undone(edit) : edit)
                         .toList())
                 .toList();
         ModelOperation operation = new ModelOperation(
@@ -371,6 +371,13 @@ final class ModelRun {
         if (foreignRevisions.stream().allMatch(revision -> revision <= original.revision())) {
             assertThat(verdict.left()).as("nobody has interfered").isEmpty();
         }
+    }
+
+    /** If an edit has moved a key to a lease that is now gone, its undo creates the key again. */
+    private Edit undone(Edit edit) {
+        boolean hasExpired = edit.changesLease()
+                && revokedLeases.contains(edit.after().orElseThrow().lease());
+        return hasExpired ? new Edit(edit.key(), Optional.empty(), edit.before()) : edit.inverse();
     }
 
     /** Runs an operation with an injected fault and a concurrent writer, and compares its report with the cluster. */

@@ -397,8 +397,12 @@ class ClusterLoadIT {
             ExternalProgram.ETCD.require();
         }
         writer = WRITERS.get(kind);
-        client = new V3Client(
-                writer.endpoints(), ClientOptions.defaults().withListener((_, _, _) -> requests.incrementAndGet()));
+        client = new V3Client(writer.endpoints(), ClientOptions.defaults().withListener((_, _, body) -> {
+            // Omits the empty Status request with which a client reads the server's version.
+            if (body.filter("{}"::equals).isEmpty()) {
+                requests.incrementAndGet();
+            }
+        }));
     }
 
     private static List<String> names(int count, IntFunction<String> name) {

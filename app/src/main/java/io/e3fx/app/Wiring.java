@@ -84,6 +84,8 @@ public final class Wiring {
                 new SettingsStore(settingsFile(home), settings, background, this::warnOfUnsavedSettings);
         choices.wrapsProperty()
                 .subscribe(wraps -> settingsStore.remember(wraps ? Settings.Wrapping.ON : Settings.Wrapping.OFF));
+        choices.formatsJsonProperty().set(settings.formatsJson());
+        choices.formatsJsonProperty().subscribe(settingsStore::rememberFormatsJson);
         log = newLog(home, environment.scheduler());
         window = new MainWindow(stage, clusters, theme, settingsStore, context, log);
     }

@@ -75,7 +75,8 @@ class ArchitectureTest {
             keys.events: keys.tree keys.undo page session.. ui ui.diff
             keys.history: keys.operations keys.tree page session.. ui ui.diff ui.value
             keys.importexport: format keys.editor keys.operations keys.tree keys.undo page session.. ui ui.diff
-            keys.operations: copyas format keys.browser keys.editor keys.tree keys.undo page session.. ui ui.value v2
+            keys.operations: copyas format keys.browser keys.editor keys.tree keys.undo page session.. ui ui.diff \
+                ui.value v2
             keys.search: format keys.browser keys.editor keys.operations keys.tree page session.. ui ui.text
             keys.tabs: keys.editor keys.tree page ui
             keys.tree: format session.. ui
@@ -102,7 +103,7 @@ class ArchitectureTest {
                 cluster.timeline cluster.usage connect.snapshot console keys.browser keys.editor keys.events \
                 keys.history keys.importexport keys.operations keys.search keys.tabs keys.tree keys.undo local \
                 cluster.activity local.experiments local.logs cluster.clients page session.. shell.settings ssh ui \
-                ui.text ui.value
+                ui.diff ui.text ui.value
             ssh:
             ui: session.connection
             ui.diff: format format.kubernetes ui ui.text
@@ -180,7 +181,6 @@ class ArchitectureTest {
                         "keys.tree.TreeLines",
                         "keys.editor.EditState",
                         "keys.editor.EditTransitions",
-                        "ui.diff.ValueLines",
                         "ui.diff.Merge",
                         "ui.diff.Difference",
                         "local.StartProgress",

@@ -265,6 +265,7 @@ class AvailabilityWindowTest extends KitWindow {
         for (AppCommand dialog : List.of(AppCommand.HISTORY, AppCommand.DELETED)) {
             driver.choose(dialog);
             driver.advance(Duration.ofSeconds(5));
+            driver.press(KeyCode.DOWN);
             driver.expect(
                     dialog + " restores: " + isPermitted,
                     () -> driver.isUsable("#dialog-action") == isPermitted

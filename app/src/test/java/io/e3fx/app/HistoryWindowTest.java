@@ -370,6 +370,7 @@ class HistoryWindowTest extends KitWindow {
         driver.reveal("/app/a");
         driver.expect("the key", () -> driver.value().equals("second"));
         run(AppCommand.HISTORY);
+        driver.click("Revision 2: created");
         driver.click("#history-browse");
         driver.expect("the version", () -> isAt(2) && driver.value().equals("first"));
         driver.click("#revision-deleted");

@@ -41,7 +41,7 @@ class ImportExportWindowTest extends KitWindow {
                 "the preview",
                 () -> driver.shows("1 new, 2 changed, 1 identical. The new and changed keys have 27 B in total."));
         driver.expect("the totals", () -> driver.shows("Create 1 key, update 2 keys"));
-        assertThat(driver.shows("it is 2")).isTrue();
+        assertThat(driver.showsPartly("\u2192 it is 2")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
         put("/app/a", "theirs");

@@ -150,6 +150,7 @@ class LeaseWindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("other");
         driver.click("#save");
+        driver.click("#dialog-action");
         driver.expect(
                 "saved", () -> driver.isUsable("#edit") && get("/session/one").equals("other"));
         driver.robot().interact(() -> driver.workspace().run(ChangesTool.UNDO));

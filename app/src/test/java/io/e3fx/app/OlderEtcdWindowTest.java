@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,8 @@ class OlderEtcdWindowTest extends KitWindow {
 
         driver.reveal("/one");
         driver.choose(AppCommand.HISTORY);
+        driver.expect("the versions", () -> driver.hasFocus("#history-versions"));
+        driver.press(KeyCode.DOWN);
         driver.click("#history-browse");
         driver.expect("the old version", () -> driver.value().equals("first"));
 

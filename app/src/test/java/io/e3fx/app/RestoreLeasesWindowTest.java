@@ -163,6 +163,8 @@ class RestoreLeasesWindowTest extends KitWindow {
         driver.reveal("/leader");
         driver.choose(AppCommand.HISTORY);
 
+        driver.expect("the versions", () -> driver.hasFocus("#history-versions"));
+        driver.press(KeyCode.DOWN);
         driver.expect("the warning", () -> driver.showsPartly("now attached to lease " + Lease.hexId(holder)));
         driver.click("#dialog-action");
         driver.expect("the restore", () -> get("/leader").equals("first"));

@@ -133,6 +133,8 @@ class ShellWindowTest extends KitWindow {
         driver.press(KeyCode.ENTER);
         assertThat(driver.menuItem(AppCommand.ALLOW_CHANGES).isVisible()).isFalse();
         driver.choose(AppCommand.HISTORY);
+        driver.expect("the versions", () -> driver.hasFocus("#history-versions"));
+        driver.press(KeyCode.DOWN);
         driver.click("#dialog-action");
         assertThat(get("/app/a")).isEqualTo("first");
     }

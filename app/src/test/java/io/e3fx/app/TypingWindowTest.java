@@ -53,11 +53,9 @@ class TypingWindowTest extends EditorWindow {
     }
 
     @Test
-    void typingInPrettyPrintedViewKeepsCursorPosition() {
+    void typingInFormattedJsonKeepsCursorPosition() {
         connect();
         focusValue("{\"a\":1,\"b\":2}");
-        driver.click("#pretty-print");
-        run(AppCommand.FOCUS_EDITOR);
         driver.press(KeyCode.DOWN);
         driver.press(KeyCode.DOWN);
         driver.press(KeyCode.END);
@@ -99,6 +97,7 @@ class TypingWindowTest extends EditorWindow {
         focusValue("old");
         driver.type("a");
         driver.click("#save");
+        driver.click("#dialog-action");
         long revision = cluster.revision();
         send(pressed("Shortcut+Z"), pressed("Shortcut+Z"));
         assertThat(draft()).contains("old");

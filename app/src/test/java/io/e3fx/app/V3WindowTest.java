@@ -165,6 +165,8 @@ class V3WindowTest extends KitWindow {
         driver.reveal("/app/greeting");
         driver.expect("the value", () -> driver.value().startsWith("second"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.HISTORY));
+        driver.expect("the versions", () -> driver.hasFocus("#history-versions"));
+        driver.press(KeyCode.DOWN);
         driver.expect("the previous version", () -> driver.isUsable("#dialog-action"));
         driver.expect("the diff", () -> driver.isUsable("#difference"));
         assertThat(driver.hasFocus("#history-versions")).isTrue();

@@ -72,16 +72,23 @@ public enum ByteKind {
      * else as a {@link HexDump}.
      */
     public static String readable(Bytes value, long modRevision) {
-        Optional<String> text = switch (of(value)) {
+        return decoded(value, modRevision)
+                .orElseGet(() -> EncryptedValue.of(value)
+                                .map(encrypted -> encrypted.label() + "\n")
+                                .orElse("")
+                        + HexDump.of(value.toArray()));
+    }
+
+    /** Like {@link #readable(Bytes, long)}, but empty in place of a hex dump. */
+    static Optional<String> decoded(Bytes value, long modRevision) {
+        return switch (of(value)) {
             case TEXT -> Optional.of(value.text());
             case GZIP ->
                 Gzip.decompress(value).filter(packed -> of(packed).isText()).map(ByteKind::readable);
             case KUBERNETES, KUBERNETES_JSON ->
                 KubernetesObject.of(value).flatMap(object -> object.yaml(modRevision, Disclosure.NONE));
-            case ENCRYPTED -> summary(value).map(label -> label + "\n" + HexDump.of(value.toArray()));
             case PROTOBUF -> Protobuf.yaml(value);
-            case OTHER -> Optional.empty();
+            case ENCRYPTED, OTHER -> Optional.empty();
         };
-        return text.orElseGet(() -> HexDump.of(value.toArray()));
     }
 }

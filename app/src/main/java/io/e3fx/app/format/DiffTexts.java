@@ -38,7 +38,32 @@ public record DiffTexts(String before, String after) {
     }
 
     private static DiffTexts decode(Bytes before, Bytes after, Disclosure disclosure) {
-        return new DiffTexts(side(before, after, disclosure, "before"), side(after, before, disclosure, "after"));
+        return new DiffTexts(side(before, after, disclosure, "before"), side(after, before, disclosure, "after"))
+                .formatted();
+    }
+
+    /**
+     * Formats JSON, with the fields of both sides in one order. If the data is equal, the result shows the difference
+     * that remains: in the order, or else in the spacing.
+     */
+    private DiffTexts formatted() {
+        Optional<JsonNode> old = JsonNode.parse(before);
+        Optional<JsonNode> now = JsonNode.parse(after);
+        if (old.isEmpty() || now.isEmpty()) {
+            DiffTexts texts = new DiffTexts(expanded(before, old), expanded(after, now));
+            return texts.differ() ? texts : this;
+        }
+        Optional<String> left = JsonFormatter.format(old.get());
+        Optional<String> right = old.get().hasDataOf(now.get())
+                ? JsonFormatter.format(now.get())
+                : JsonFormatter.inOrderOf(now.get(), old.get());
+        return left.isPresent() && right.isPresent() && !left.equals(right)
+                ? new DiffTexts(left.get(), right.get())
+                : this;
+    }
+
+    private static String expanded(String text, Optional<JsonNode> json) {
+        return json.filter(JsonNode::isOneLine).flatMap(JsonFormatter::format).orElse(text);
     }
 
     private static String side(Bytes value, Bytes otherValue, Disclosure disclosure, String name) {

@@ -41,8 +41,8 @@ public final class Dialogs {
         dialog.setOnShown(_ -> dialog.getDialogPane().requestLayout());
         dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ESCAPE && swallowsEscape(press.getTarget())) {
+                dialog.getDialogPane().fireEvent(press.copyFor(null, dialog.getDialogPane()));
                 press.consume();
-                dialog.close();
             } else if (press.getCode() == KeyCode.ENTER
                     && !press.isShortcutDown()
                     && (press.getTarget() instanceof CheckBox || press.getTarget() instanceof RadioButton)) {

@@ -4,8 +4,11 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.event.ActionEvent;
+import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBar;
@@ -18,6 +21,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 
 /**
  * A dialog that sends a request and stays open until the response arrives. Its button is labelled with the action, and
@@ -118,6 +122,25 @@ public abstract class RequestDialog {
             Nodes.show(label, now.isPresent());
             action.setVisible(now.isEmpty());
         });
+    }
+
+    /** While the dialog has a typed value, Escape and the window's close button ask before they drop it. */
+    protected final void askBeforeDropping(BooleanSupplier hasTypedValue, Texts texts) {
+        DialogPane pane = dialog.getDialogPane();
+        Consumer<Event> ask = closing -> {
+            if (hasTypedValue.getAsBoolean()) {
+                closing.consume();
+                new Form(pane.getScene().getWindow(), Icon.WARNING, texts, "dropValue")
+                        .destructive()
+                        .confirm(this::close);
+            }
+        };
+        pane.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ESCAPE) {
+                ask.accept(press);
+            }
+        });
+        pane.getScene().getWindow().addEventFilter(WindowEvent.WINDOW_CLOSE_REQUEST, ask::accept);
     }
 
     protected final Button action() {

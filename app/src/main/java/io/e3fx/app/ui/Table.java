@@ -16,6 +16,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
+import javafx.scene.control.Control;
 import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
@@ -163,7 +164,12 @@ public final class Table<T> extends TableView<T> {
 
     /** The rows that are on screen, as of the last layout. */
     public List<T> visibleRows() {
-        if (!(lookup(".virtual-flow") instanceof VirtualFlow<?> flow)) {
+        return visibleRows(this, getItems());
+    }
+
+    /** The items that a list or a table has on screen, as of the last layout. */
+    public static <T> List<T> visibleRows(Control view, List<T> items) {
+        if (!(view.lookup(".virtual-flow") instanceof VirtualFlow<?> flow)) {
             return List.of();
         }
         IndexedCell<?> first = flow.getFirstVisibleCell();
@@ -171,8 +177,8 @@ public final class Table<T> extends TableView<T> {
         if (first == null || last == null) {
             return List.of();
         }
-        int to = Math.clamp(last.getIndex() + 1, 0, getItems().size());
-        return List.copyOf(getItems().subList(Math.clamp(first.getIndex(), 0, to), to));
+        int to = Math.clamp(last.getIndex() + 1, 0, items.size());
+        return List.copyOf(items.subList(Math.clamp(first.getIndex(), 0, to), to));
     }
 
     /** Selects the row with this identity, if there is one, and scrolls to it. */

@@ -1,6 +1,7 @@
 package io.e3fx.app.format.kubernetes;
 
 import com.google.protobuf.ByteString;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -8,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.json.JsonFactory;
@@ -96,5 +99,35 @@ final class JsonTree {
                 in instanceof CBORParser ? in.getDoubleValue() : new YamlWriter.Literal(in.getString());
             default -> new YamlWriter.Literal(in.getString());
         };
+    }
+
+    /** Writes a tree as JSON. Binary data becomes base64. */
+    static String write(Object tree) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+            write(tree, out);
+        }
+        return text.toString();
+    }
+
+    private static void write(Object node, JsonGenerator out) {
+        switch (node) {
+            case Map<?, ?> map -> {
+                out.writeStartObject();
+                map.forEach((name, value) -> write(value, out.writeName(name.toString())));
+                out.writeEndObject();
+            }
+            case List<?> list -> {
+                out.writeStartArray();
+                list.forEach(element -> write(element, out));
+                out.writeEndArray();
+            }
+            case ByteString bytes -> out.writeBinary(bytes.toByteArray());
+            case String text -> out.writeString(text);
+            case YamlWriter.Literal(String text) when text.startsWith("0x") -> out.writeString(text);
+            case YamlWriter.Literal(String text) -> out.writeRawValue(text);
+            case Double number -> out.writeNumber(number);
+            default -> out.writeRawValue(node.toString());
+        }
     }
 }

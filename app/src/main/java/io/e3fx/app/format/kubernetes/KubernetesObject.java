@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -97,7 +98,7 @@ public final class KubernetesObject {
      * @param modRevision shown as {@code resourceVersion}, which Kubernetes does not store; 0 to omit the field
      */
     public Optional<String> yaml(long modRevision, Disclosure disclosure) {
-        return yaml(modRevision, disclosure, this, "");
+        return write(modRevision, disclosure, this, "", YamlWriter::write);
     }
 
     /**
@@ -106,10 +107,20 @@ public final class KubernetesObject {
      * as in {@code kubectl diff}.
      */
     public Optional<String> diffYaml(Disclosure disclosure, KubernetesObject other, String side) {
-        return yaml(0, disclosure, other, " (" + side + ")");
+        return write(0, disclosure, other, " (" + side + ")", YamlWriter::write);
     }
 
-    private Optional<String> yaml(long modRevision, Disclosure disclosure, KubernetesObject other, String marker) {
+    /** Like {@link #diffYaml}, as JSON. */
+    public Optional<String> diffJson(Disclosure disclosure, KubernetesObject other, String side) {
+        return write(0, disclosure, other, " (" + side + ")", JsonTree::write);
+    }
+
+    private Optional<String> write(
+            long modRevision,
+            Disclosure disclosure,
+            KubernetesObject other,
+            String marker,
+            Function<Object, String> writer) {
         boolean isMasked = isSecret() && !disclosure.secrets();
         try {
             Map<Object, Object> object = new LinkedHashMap<>(tree());
@@ -126,11 +137,11 @@ public final class KubernetesObject {
             } else if (isSecret()) {
                 reveal(object);
             }
-            return Optional.of(YamlWriter.write(object));
+            return Optional.of(writer.apply(object));
         } catch (UndecodableException _) {
             String mask = value.equals(other.value) ? MASK : MASK + marker;
             return isMasked
-                    ? Optional.of(YamlWriter.write(Map.of("apiVersion", apiVersion, "kind", kind, "undecodable", mask)))
+                    ? Optional.of(writer.apply(Map.of("apiVersion", apiVersion, "kind", kind, "undecodable", mask)))
                     : Optional.empty();
         }
     }

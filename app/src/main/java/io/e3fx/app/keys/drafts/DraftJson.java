@@ -19,13 +19,19 @@ import java.util.Optional;
 final class DraftJson {
 
     private static final int VERSION = 2;
+
+    /** The format of a draft with a merge by field, which earlier releases would resume wrongly. It has no new fields. */
+    private static final int FIELD_MERGE_VERSION = 3;
+
     private static final String BASE64 = "Base64";
 
     private DraftJson() {}
 
     static String render(Draft draft) {
+        boolean isByField =
+                draft.merge().filter(merge -> merge.progress().isByField()).isPresent();
         JsonObject json = JsonObject.EMPTY
-                .with("version", VERSION)
+                .with("version", isByField ? FIELD_MERGE_VERSION : VERSION)
                 .withAll(json("key", draft.key().bytes()))
                 .with("separator", draft.key().separator())
                 .with("own", draft.key().isOwnKey())
@@ -40,18 +46,20 @@ final class DraftJson {
     }
 
     /**
-     * Parses a draft in format version 1 or 2. For a corrupt draft, throws an IOException, an IllegalArgumentException
+     * Parses a draft in format version 1 to 3. For a corrupt draft, throws an IOException, an IllegalArgumentException
      * or a DateTimeException.
      */
     static Draft parse(String text) throws IOException {
         JsonObject json = JsonObject.parse(text);
-        if (!isFormat1(json) && json.number("version") != VERSION) {
+        long version = json.number("version");
+        if (version < 1 || version > FIELD_MERGE_VERSION) {
             throw new IOException("unknown draft format");
         }
         Optional<UnfinishedMerge> merge = json.get("merged", String.class)
                 .map(merged -> new UnfinishedMerge(
                         node(json, Names.THEIRS),
-                        MergeProgress.parse(merged, json.require("conflicts", String.class))));
+                        MergeProgress.parse(
+                                merged, json.require("conflicts", String.class), version == FIELD_MERGE_VERSION)));
         return new Draft(node(json, Names.BASE), bytes(json, "text"), merge);
     }
 

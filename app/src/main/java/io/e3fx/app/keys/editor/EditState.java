@@ -81,14 +81,52 @@ public sealed interface EditState {
         }
     }
 
+    /** A save is in progress. The user can continue to type. */
+    sealed interface Busy extends EditState {
+        /** The value that was sent. */
+        Bytes draft();
+
+        /** The value with what the user has typed since. */
+        Bytes ahead();
+
+        Busy withAhead(Bytes typed);
+    }
+
     /** A save is in flight. */
-    record Saving(KeyRow base, Bytes draft, Theirs theirs) implements EditState {}
+    record Saving(KeyRow base, Bytes draft, Theirs theirs, Bytes ahead) implements Busy {
+        public Saving(KeyRow base, Bytes draft, Theirs theirs) {
+            this(base, draft, theirs, draft);
+        }
+
+        @Override
+        public Busy withAhead(Bytes typed) {
+            return new Saving(base, draft, theirs, typed);
+        }
+    }
 
     /** A save was rejected because the key has changed. The current value is being read for comparison. */
-    record Comparing(KeyRow base, Bytes draft) implements EditState {}
+    record Comparing(KeyRow base, Bytes draft, Bytes ahead) implements Busy {
+        public Comparing(KeyRow base, Bytes draft) {
+            this(base, draft, draft);
+        }
+
+        @Override
+        public Busy withAhead(Bytes typed) {
+            return new Comparing(base, draft, typed);
+        }
+    }
 
     /** A save got no response. The key is being read to find out whether the save was applied. */
-    record Resolving(KeyRow base, Bytes draft, String details) implements EditState {}
+    record Resolving(KeyRow base, Bytes draft, String details, Bytes ahead) implements Busy {
+        public Resolving(KeyRow base, Bytes draft, String details) {
+            this(base, draft, details, draft);
+        }
+
+        @Override
+        public Busy withAhead(Bytes typed) {
+            return new Resolving(base, draft, details, typed);
+        }
+    }
 
     /** What has happened to the key on the server since the version on which the draft is based. */
     sealed interface Theirs {
@@ -247,9 +285,7 @@ public sealed interface EditState {
     default Optional<Bytes> typed() {
         return switch (this) {
             case Editing editing -> Optional.of(editing.draft());
-            case Saving saving -> Optional.of(saving.draft());
-            case Comparing comparing -> Optional.of(comparing.draft());
-            case Resolving resolving -> Optional.of(resolving.draft());
+            case Busy busy -> Optional.of(busy.ahead());
             case Nothing _, Loading _, Gone _, Unreadable _, Viewing _ -> Optional.empty();
         };
     }

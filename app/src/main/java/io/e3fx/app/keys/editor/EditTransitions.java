@@ -36,6 +36,26 @@ final class EditTransitions {
     private EditTransitions() {}
 
     static EditState next(EditState state, Input input) {
+        EditState next = step(state, input);
+        boolean keepsTyping = !(input instanceof Input.Typed || input instanceof Input.Selected);
+        return keepsTyping
+                        && state instanceof EditState.Busy busy
+                        && !busy.ahead().equals(busy.draft())
+                ? withAhead(next, busy.ahead())
+                : next;
+    }
+
+    /** Keeps what the user has typed during a save as the draft, whatever became of that save. */
+    private static EditState withAhead(EditState state, Bytes typed) {
+        return switch (state) {
+            case EditState.Busy busy -> busy.ahead().equals(typed) ? busy : busy.withAhead(typed);
+            case Editing editing -> new Editing(editing.base(), typed, editing.theirs(), editing.note());
+            case Viewing viewing -> new Editing(asBase(viewing.node()), typed, sameAs(viewing.node()), NONE);
+            case Nothing _, Loading _, Gone _, Unreadable _ -> state;
+        };
+    }
+
+    private static EditState step(EditState state, Input input) {
         return switch (input) {
             case Input.Selected selected ->
                 selected.key().<EditState>map(Loading::new).orElseGet(Nothing::new);
@@ -188,6 +208,9 @@ final class EditTransitions {
     }
 
     private static EditState typed(EditState state, Bytes draft) {
+        if (state instanceof EditState.Busy busy) {
+            return busy.withAhead(draft);
+        }
         return state instanceof Editing editing
                 ? new Editing(editing.base(), draft, editing.theirs(), afterTyping(editing.note()))
                 : state;
@@ -294,10 +317,17 @@ final class EditTransitions {
     }
 
     private static EditState saved(Saving saving, KeyNode node) {
-        return saving.theirs() instanceof Theirs.Changed changed
-                        && changed.node().modRevision() > node.modRevision()
-                ? new Viewing(changed.node())
-                : new Viewing(node);
+        boolean hasTyped = !saving.ahead().equals(saving.draft());
+        if (saving.theirs() instanceof Theirs.Changed(KeyNode later) && later.modRevision() > node.modRevision()) {
+            // What was typed meanwhile is based on the saved value, so it must not overwrite the later one unasked.
+            return hasTyped ? withTheirs(asBase(node), saving.ahead(), later, NONE) : new Viewing(later);
+        }
+        if (hasTyped
+                && saving.theirs() instanceof Theirs.Removed removed
+                && removed.modRevision() > node.modRevision()) {
+            return new Editing(asBase(node), saving.ahead(), removed, NONE);
+        }
+        return new Viewing(node);
     }
 
     private static EditState notSaved(Saving saving, Note reason) {

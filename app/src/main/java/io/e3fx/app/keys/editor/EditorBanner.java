@@ -1,14 +1,16 @@
 package io.e3fx.app.keys.editor;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.editor.EditState.Note;
 import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Bytes;
+import io.e3fx.app.ui.diff.ChangeSummaries;
+import io.e3fx.app.ui.diff.ChangeText;
+import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.keyspace.syntax.Format;
@@ -24,34 +26,36 @@ import javafx.scene.control.Button;
 /** The editor's banner, which shows conflicts, warnings and errors with the actions that resolve them. */
 final class EditorBanner {
 
-    /** The maximum length of a quoted value, so that a message with two values fits on two lines. */
-    private static final int MAX_EXCERPT_CHARS = 30;
-
-    /**
-     * The maximum number of characters of a value that are scanned to build its excerpt. This is enough for a full
-     * excerpt, unless the value is mostly whitespace.
-     */
-    private static final int MAX_SCANNED_CHARS = 300;
-
     private final EditorViewModel model;
     private final EditorPages pages;
     private final OwnChanges own;
     private final Texts texts;
     private final Function<EtcdException, String> failureMessages;
     private final Banner banner = new Banner();
+    private final Latest summarizing;
+
+    /** The concurrent change that is shown, and its summary once that has been computed. */
+    private Optional<ChangeSummaries.Values> theirChange = Optional.empty();
+
+    private String summary = "";
     private final BooleanProperty isSavingDenied = new SimpleBooleanProperty();
 
     EditorBanner(
             EditorViewModel model,
             EditorPages pages,
             OwnChanges own,
-            Texts texts,
+            ValueContext context,
             Function<EtcdException, String> failureMessages) {
         this.model = model;
         this.pages = pages;
         this.own = own;
-        this.texts = texts;
+        this.texts = context.texts();
+        summarizing = new Latest(context.background());
         this.failureMessages = failureMessages;
+    }
+
+    void close() {
+        summarizing.cancel();
     }
 
     Banner pane() {
@@ -193,32 +197,31 @@ final class EditorBanner {
         banner.display(
                 isConflict ? Banner.Tone.DANGER : Banner.Tone.WARNING,
                 texts.get(what + (changeSource.isPresent() ? ".own" : ".title"), Texts.number(now.modRevision())),
-                changeSource
-                        .map(words -> ownChangeMessage(editing, now, words))
-                        .orElseGet(() -> texts.get(what + ".sentence")),
+                texts.join(
+                        summaryOf(editing.base(), now),
+                        changeSource
+                                .map(words -> texts.get("banner.own.sentence", words))
+                                .orElseGet(() -> texts.get(what + ".sentence"))),
                 smallButton("banner.showTheirs", pages::showTheirChange),
                 mergeButton(editing, now),
                 smallButton("banner.keepMine", model::keepMine),
                 smallButton(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs", model::takeTheirs));
     }
 
-    private String ownChangeMessage(EditState.Editing editing, KeyNode now, String changeSource) {
-        return texts.get("banner.own.sentence", excerpt(now), changeSource, excerpt(editing.base()));
-    }
-
-    /** Returns a one-line excerpt of the value for use in a message. */
-    private static String excerpt(KeyNode node) {
-        Bytes bytes = node.value().orElse(Bytes.EMPTY);
-        String value = ByteKind.summary(bytes).orElseGet(bytes::text);
-        String line = truncate(value, MAX_SCANNED_CHARS).strip().replaceAll("\\s+", " ");
-        String brief = truncate(line, MAX_EXCERPT_CHARS);
-        return brief.length() == line.length() && value.length() <= MAX_SCANNED_CHARS ? brief : brief + "\u2026";
-    }
-
-    private static String truncate(String text, int maxLength) {
-        int end = Math.min(text.length(), maxLength);
-        boolean splitsSurrogatePair = end > 0 && end < text.length() && Character.isHighSurrogate(text.charAt(end - 1));
-        return text.substring(0, splitsSurrogatePair ? end - 1 : end);
+    /** Returns what the concurrent change did. It is empty at first, and the banner is shown again once it is known. */
+    private String summaryOf(KeyNode base, KeyNode now) {
+        Optional<ChangeSummaries.Values> change = ChangeSummaries.Values.of(base.value(), now.value());
+        if (!change.equals(theirChange)) {
+            theirChange = change;
+            summary = "";
+            summarizing.cancel();
+            change.ifPresent(both ->
+                    summarizing.run(() -> ChangeText.between(both.before(), both.after(), texts), text -> {
+                        summary = texts.get("banner.summary", text);
+                        show(model.stateProperty().get(), pages.pageProperty().get());
+                    }));
+        }
+        return summary;
     }
 
     private void showNote(Note note) {

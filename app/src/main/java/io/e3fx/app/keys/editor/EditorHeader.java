@@ -41,8 +41,15 @@ final class EditorHeader extends HBox {
      * Creates an empty header.
      *
      * @param begin starts editing
+     * @param focusValue returns the focus to the value, so that typing continues there after a click on a button
      */
-    EditorHeader(EditorViewModel model, EditorPages pages, EditorActions actions, Texts texts, Runnable begin) {
+    EditorHeader(
+            EditorViewModel model,
+            EditorPages pages,
+            EditorActions actions,
+            Texts texts,
+            Runnable begin,
+            Runnable focusValue) {
         this.model = model;
         this.actions = actions;
         this.texts = texts;
@@ -51,8 +58,18 @@ final class EditorHeader extends HBox {
         breadcrumb = new Breadcrumb(actions::open);
         HBox.setHgrow(breadcrumb, Priority.SOMETIMES);
         edit = Nodes.button(Icon.EDIT, texts.get("editor.edit"), begin, Styles.ACCENT);
-        save = Nodes.button(Icon.SAVE, texts.get("editor.save"), model::save, Styles.ACCENT);
-        revert = Nodes.button(Icon.REVERT, texts.get("editor.revert"), model::revert);
+        save = Nodes.button(
+                Icon.SAVE,
+                texts.get("editor.save"),
+                () -> {
+                    focusValue.run();
+                    model.save();
+                },
+                Styles.ACCENT);
+        revert = Nodes.button(Icon.REVERT, texts.get("editor.revert"), () -> {
+            model.revert();
+            focusValue.run();
+        });
         delete = Nodes.iconButton(Icon.DELETE, texts.get("editor.delete"), this::delete, Styles.DANGER);
         new Controls(texts, "editor").named("compare", compare).setGraphic(Icon.HISTORY.view());
         compare.setOnAction(_ -> pages.toggleDraftChange());

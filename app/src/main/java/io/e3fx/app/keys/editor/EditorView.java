@@ -28,6 +28,7 @@ import javafx.beans.binding.BooleanExpression;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 
@@ -66,8 +67,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         this.texts = values.texts();
         this.failureMessages = failureMessages;
         pages = new EditorPages(model, values.background());
-        header = new EditorHeader(model, pages, actions, texts, this::edit);
-        banner = new EditorBanner(model, pages, own, texts, failureMessages);
+        header = new EditorHeader(model, pages, actions, texts, this::edit, this::focus);
+        banner = new EditorBanner(model, pages, own, values, failureMessages);
         footer = new EditorFooter(texts);
         getStyleClass().add("editor");
         value = new ValuePane(texts.get("editor.value.accessible"), values);
@@ -87,10 +88,9 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         subscriptions.add(value.invalidInputProperty().subscribe(model::setSavingBlocked));
         subscriptions.add(value.charsetProperty().subscribe(model::setCharset));
         subscriptions.onChange(this::show, model.stateProperty(), pages.pageProperty());
-        TypeAhead typeAhead = new TypeAhead(values.background().mailbox());
-        value.keys().setExecutor(typeAhead);
-        subscriptions.watch(model.stateProperty(), typeAhead::follow);
+
         addEventHandler(KeyEvent.KEY_PRESSED, this::undoTyping);
+        addEventFilter(KeyEvent.KEY_PRESSED, this::undoDiscard);
         subscriptions.add(own.recordedChanges().subscribe(_ -> refreshAuthor()));
     }
 
@@ -151,6 +151,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     public void close() {
         subscriptions.close();
         pages.close();
+        banner.close();
         value.close();
         comparisonFinder.close();
         mergeFinder.close();
@@ -163,7 +164,16 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         value.focus();
     }
 
-    /** Undo and Redo also reach the value from the editor's buttons, which have the focus after a click on Save. */
+    private void undoDiscard(KeyEvent press) {
+        boolean isUndo = !(press.getTarget() instanceof TextInputControl)
+                && TextAction.of(press).equals(Optional.of(TextAction.UNDO));
+        if (isUndo && model.undoDiscard()) {
+            press.consume();
+            focus();
+        }
+    }
+
+    /** Undo and Redo also reach the value from the editor's buttons. */
     private void undoTyping(KeyEvent press) {
         TextAction.of(press)
                 .filter(action -> isDisplayed(value) && (action == TextAction.UNDO || action == TextAction.REDO))
@@ -180,8 +190,11 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     }
 
     private void typed(Bytes text) {
-        if (model.stateProperty().get() instanceof EditState.Editing editing
-                && !editing.draft().equals(text)) {
+        if (model.stateProperty()
+                .get()
+                .typed()
+                .filter(draft -> !draft.equals(text))
+                .isPresent()) {
             model.type(text);
         }
     }
@@ -203,11 +216,12 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         header.show(state, page);
         banner.show(state, page);
         state.shown().ifPresentOrElse(node -> show(state, node, page), () -> showEmpty(state));
-        value.setEditable(state instanceof EditState.Editing);
+        value.setEditable(state.typed().isPresent());
     }
 
     private void show(EditState state, KeyNode base, Page page) {
         Bytes text = state.typed().orElse(base.value().orElse(Bytes.EMPTY));
+        value.setBase(base.value().orElse(Bytes.EMPTY));
         value.show(base.path(), text, base.value().equals(Optional.of(text)) ? base.modRevision() : 0);
         footer.show(state, base, text);
         Nodes.show(footer, page instanceof Page.Value);

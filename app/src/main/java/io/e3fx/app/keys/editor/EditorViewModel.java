@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.editor;
 
+import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.UnfinishedMerge;
@@ -71,6 +72,22 @@ public final class EditorViewModel {
     private boolean isSavingBlocked;
     private Charset charset = StandardCharsets.UTF_8;
     private Predicate<TreePath> hasDraftInOtherPage = _ -> false;
+    private Listener listener = new Listener() {};
+
+    /** The draft that was discarded last, until it is restored or the user edits its key again. */
+    private Optional<Draft> discarded = Optional.empty();
+
+    /** Reviews and reports what the editor does. */
+    public interface Listener {
+        /** Runs {@code save} if the value may be written. {@code before} is empty if the key is recreated. */
+        default void review(TreePath key, Bytes before, Bytes after, Runnable save) {
+            save.run();
+        }
+
+        default void saved(TreePath key, long modRevision) {}
+
+        default void discarded(TreePath key, Runnable undo) {}
+    }
 
     /**
      * Creates an editor with no selection. This editor reads directories from the server instead of from a loaded tree.
@@ -97,6 +114,10 @@ public final class EditorViewModel {
         state.subscribe(_ -> publishDrafts());
     }
 
+    public void setListener(Listener listener) {
+        this.listener = listener;
+    }
+
     ReadOnlyObjectProperty<Map<TreePath, Draft>> draftsProperty() {
         return drafts.getReadOnlyProperty();
     }
@@ -121,7 +142,7 @@ public final class EditorViewModel {
             EditState restored = new EditState.Editing(
                     draft.base(), draft.text(), new EditState.Theirs.Same(), new EditState.Note.None());
             if (isShown(key)) {
-                if (state.get().typed().isEmpty()) {
+                if (!isDraft(state.get())) {
                     draft.merge().ifPresent(merge -> merges.put(key, merge));
                     state.set(restored);
                     read(key, true);
@@ -271,6 +292,7 @@ public final class EditorViewModel {
      * another page has one.
      */
     public void type(Bytes draft) {
+        discarded = discarded.filter(gone -> !isShown(gone.key()));
         boolean hasShownDraft = draftKeys().stream().anyMatch(this::isShown);
         handleShown(
                 hasDraftInOtherPage() && !hasShownDraft
@@ -283,12 +305,38 @@ public final class EditorViewModel {
     }
 
     public void revert() {
-        handleShown(new Input.Revert());
+        discard(new Input.Revert());
     }
 
     /** Discards the draft in favour of the server's value. */
     public void takeTheirs() {
-        handleShown(new Input.TakeTheirs());
+        discard(new Input.TakeTheirs());
+    }
+
+    private void discard(Input input) {
+        boolean losesWork =
+                state.get() instanceof EditState.Editing editing && editing.isChanged() && !editing.isAlreadyStored();
+        Optional<Draft> draft = state.get().path().filter(_ -> losesWork).map(drafts.get()::get);
+        handleShown(input);
+        draft.ifPresent(gone -> {
+            discarded = draft;
+            listener.discarded(gone.key(), () -> undoDiscard(gone));
+        });
+    }
+
+    /** Restores the displayed key's discarded draft; false if it has none. */
+    boolean undoDiscard() {
+        Optional<Draft> draft = discarded.filter(gone -> isShown(gone.key()));
+        draft.ifPresent(this::undoDiscard);
+        return draft.isPresent();
+    }
+
+    /** The draft returns with its old base, so a change on the server is a conflict again. */
+    private void undoDiscard(Draft draft) {
+        discarded = Optional.empty();
+        if (!hasDraftInOtherPage.test(draft.key())) {
+            restore(List.of(draft));
+        }
     }
 
     /** Keeps the draft; the next save overwrites the server's current value. */
@@ -334,6 +382,26 @@ public final class EditorViewModel {
      * is already in flight.
      */
     private void write(Input input) {
+        if (isSavingBlocked || !(state.get() instanceof EditState.Editing editing)) {
+            return;
+        }
+        // A save over a known change only confirms the conflict, so there is nothing to review.
+        if (editing.theirs() instanceof EditState.Theirs.Changed
+                || !(editing.next(input) instanceof EditState.Saving)) {
+            send(input);
+            return;
+        }
+        boolean isRemoved = editing.theirs() instanceof EditState.Theirs.Removed;
+        Bytes before = editing.base().value().filter(_ -> !isRemoved).orElse(Bytes.EMPTY);
+        TreePath key = editing.base().path();
+        listener.review(key, EncodedText.toUtf8(before, charset), EncodedText.toUtf8(editing.draft(), charset), () -> {
+            if (isShown(key) && state.get().typed().equals(editing.typed())) {
+                send(input);
+            }
+        });
+    }
+
+    private void send(Input input) {
         if (isSavingBlocked || !(state.get() instanceof EditState.Editing editing)) {
             return;
         }
@@ -481,8 +549,9 @@ public final class EditorViewModel {
     }
 
     private void saved(TreePath key, Input.Written written) {
-        if (written.outcome() instanceof WriteOutcome.Applied) {
+        if (written.outcome() instanceof WriteOutcome.Applied(var event)) {
             restoredKeys.remove(key);
+            listener.saved(key, event.node().modRevision());
         }
         handle(key, written);
         EditState next = isShown(key) ? state.get() : retained.get(key);

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.editor;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.session.history.RecentVersions;
@@ -7,12 +8,17 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
@@ -32,11 +38,14 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
      */
     private static final Duration WRITE_DEBOUNCE = Duration.ofSeconds(2);
 
-    private static final int MAX_PREVIEW_CHARS = 200;
+    private static final int MAX_PREVIEW_CHARS = 60;
+    private static final double ROW_PADDING = 12;
 
     private final PastRevisions revisions;
     private final Latest reading;
     private final Texts texts;
+    private final LongConsumer open;
+    private final ChangeSummaries<KeyEntry> summaries;
     private final VBox rows = new VBox();
     private final Label note = Nodes.paragraph("", "remark");
     private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
@@ -46,9 +55,13 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     /**
      * Creates an empty pane.
      *
+     * @param open opens the history at the version of a revision
      * @param showAll the button that opens the whole history of the selected key
      */
-    public RecentHistoryPane(PastRevisions revisions, Background background, Texts texts, Node showAll) {
+    public RecentHistoryPane(
+            PastRevisions revisions, Background background, Texts texts, LongConsumer open, Node showAll) {
+        this.open = open;
+        summaries = new ChangeSummaries<>(new Versions(), Duration.ZERO, background, texts);
         this.revisions = revisions;
         this.reading = new Latest(background);
         this.texts = texts;
@@ -77,6 +90,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     @Override
     public void close() {
         following.unsubscribe();
+        summaries.close();
         reading.cancel();
     }
 
@@ -88,7 +102,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
 
     private void show(RecentVersions recent) {
         shown = Optional.of(recent);
-        rows.getChildren().setAll(recent.versions().stream().map(this::row).toList());
+        drawRows();
         note.setText(
                 switch (recent.end()) {
                     case CREATED, LIMIT, PENDING -> "";
@@ -98,11 +112,76 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
         Nodes.show(note, !note.getText().isEmpty());
     }
 
-    private Node row(KeyEntry version) {
-        Label name = Nodes.paragraph(
-                texts.get("details.history.version", version.version(), version.modRevision()), "property-name");
-        Label value = Nodes.label(preview(version.value().orElse(Bytes.EMPTY)), "command-text", "value-preview");
-        return Nodes.column("recent-version", name, value);
+    private List<KeyEntry> versions() {
+        return shown.map(RecentVersions::versions).orElse(List.of());
+    }
+
+    /** Reuses the buttons, so that a write to the key does not replace one during a click. */
+    private void drawRows() {
+        List<KeyEntry> versions = versions();
+        rows.getChildren()
+                .remove(
+                        Math.min(versions.size(), rows.getChildren().size()),
+                        rows.getChildren().size());
+        for (int i = 0; i < versions.size(); i++) {
+            if (i == rows.getChildren().size()) {
+                rows.getChildren().add(new Row());
+            }
+            ((Row) rows.getChildren().get(i)).show(versions.get(i), i + 1 < versions.size());
+        }
+    }
+
+    private final class Row extends Button {
+        private final Label name = Nodes.paragraph("", "property-name");
+        private final Label change = Nodes.label("", "value-preview");
+
+        Row() {
+            getStyleClass().addAll("recent-version", Styles.FLAT);
+            change.setWrapText(true);
+            change.maxWidthProperty().bind(rows.widthProperty().subtract(ROW_PADDING));
+            setGraphic(new VBox(name, change));
+            setMaxWidth(Double.MAX_VALUE);
+            setMinWidth(0);
+        }
+
+        void show(KeyEntry version, boolean hasPrevious) {
+            name.setText(texts.get("details.history.version", version.version(), version.modRevision()));
+            change.setText(
+                    hasPrevious
+                            ? summaries.of(version).orElse("")
+                            : preview(version.value().orElse(Bytes.EMPTY)));
+            setAccessibleText(name.getText() + ": " + change.getText());
+            setOnAction(_ -> open.accept(version.modRevision()));
+        }
+
+        @Override
+        protected double computePrefHeight(double width) {
+            return snappedTopInset() + getGraphic().prefHeight(change.getMaxWidth()) + snappedBottomInset();
+        }
+    }
+
+    /** The versions whose predecessor has been read. */
+    private final class Versions implements ChangeSummaries.Source<KeyEntry> {
+        @Override
+        public List<KeyEntry> visibleRows() {
+            return versions().subList(0, Math.max(0, versions().size() - 1));
+        }
+
+        @Override
+        public Object id(KeyEntry version) {
+            return List.of(version.key(), version.modRevision());
+        }
+
+        @Override
+        public Retries.Call<Optional<ChangeSummaries.Values>> values(KeyEntry version) {
+            KeyEntry previous = versions().get(versions().indexOf(version) + 1);
+            return () -> ChangeSummaries.Values.of(previous.value(), version.value());
+        }
+
+        @Override
+        public void redraw() {
+            drawRows();
+        }
     }
 
     private String preview(Bytes value) {

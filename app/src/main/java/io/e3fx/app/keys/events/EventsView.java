@@ -9,10 +9,13 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
@@ -24,6 +27,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -48,6 +52,8 @@ final class EventsView extends BorderPane {
     private final Label past = Nodes.label("", "footer-text");
     private final Label hint = Nodes.paragraph("", "remark", "footer-text");
     private final Latest previousValue;
+    private final ChangeSummaries<ObservedEvent> summaries;
+    private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private Optional<Event> selected = Optional.empty();
     private final Button searchFurther = Nodes.unshrinkable(new Button());
 
@@ -57,13 +63,16 @@ final class EventsView extends BorderPane {
         ui = page.controls("events");
         texts = ui.texts();
         comparison = new ComparisonView(page.context().background(), texts);
+        comparison.omitSummary();
+        summaries = new ChangeSummaries<>(
+                new Updates(), ChangeSummaries.READ_DELAY, page.context().background(), texts);
         table = ui.<ObservedEvent>table("table", "accessible")
-                .column("time", 90, seen -> seen.seenAt().map(TIME::format).orElse(ui.text("earlier")))
+                .column("time", 85, seen -> seen.seenAt().map(TIME::format).orElse(ui.text("earlier")))
                 .column("index", 100, seen -> Texts.number(seen.event().revision()))
                 .column("kind", 115, seen -> ui.text(seen.kind().name()), EventsView::drawKind)
-                .column("key", 250, seen -> node(seen).path().toString())
-                .column("own", 110, this::origin)
-                .column("value", 220, seen -> TreeEntry.of(node(seen)).valuePreview())
+                .column("key", 200, seen -> node(seen).path().toString())
+                .column("own", 100, this::origin)
+                .column("value", 330, this::change)
                 .onOpen(seen -> page.cluster().keys().reveal(node(seen).path()));
         table.empty().display(Icon.LIVE, ui.text("none.title"), ui.text("none.sentence"));
         previousValue = new Latest(page.context().background());
@@ -82,8 +91,9 @@ final class EventsView extends BorderPane {
                 Nodes.row("tool-head", past, ui.id("further", searchFurther)),
                 past.textProperty().isNotEmpty()));
         setMinHeight(0);
-        model.visibleProperty().bind(Nodes.onScreen(this));
+        model.visibleProperty().bind(isOnScreen);
         page.scope().add(comparison::close);
+        page.scope().add(summaries::close);
         page.scope().add(previousValue::cancel);
         page.scope().watch(model.stateProperty(), this::show);
         page.scope().onChange(this::showSelected, table.selectedProperty());
@@ -95,6 +105,67 @@ final class EventsView extends BorderPane {
 
     private static KeyNode node(ObservedEvent seen) {
         return seen.event().node();
+    }
+
+    private String change(ObservedEvent seen) {
+        Optional<String> summary = seen.event().isUpdate() ? summaries.of(seen) : Optional.empty();
+        return summary.orElseGet(() -> TreeEntry.of(node(seen)).valuePreview());
+    }
+
+    /** The events that replaced a value. */
+    private final class Updates implements ChangeSummaries.Source<ObservedEvent> {
+        @Override
+        public List<ObservedEvent> visibleRows() {
+            return isOnScreen.getValue()
+                    ? table.visibleRows().stream()
+                            .filter(seen -> seen.event().isUpdate())
+                            .toList()
+                    : List.of();
+        }
+
+        @Override
+        public Object id(ObservedEvent seen) {
+            return List.of(node(seen).path(), seen.event().revision());
+        }
+
+        @Override
+        public Retries.Call<Optional<ChangeSummaries.Values>> values(ObservedEvent seen) {
+            Retries.Call<Optional<Bytes>> previous = previousValue(seen.event());
+            return () -> ChangeSummaries.Values.of(previous.call(), node(seen).value());
+        }
+
+        @Override
+        public void redraw() {
+            table.redraw();
+        }
+    }
+
+    /** The v3 watch omits the previous value. It is taken from the list if possible, and read at its revision if not. */
+    private Retries.Call<Optional<Bytes>> previousValue(Event event) {
+        Optional<PastRevisions> revisions = page.session().pastRevisions();
+        Optional<KeyNode> known = event.prevNode()
+                .or(() -> table.getItems().stream()
+                        .map(EventsView::node)
+                        .filter(earlier -> precedes(earlier, event.node()))
+                        .findFirst());
+        if (known.isPresent() || revisions.isEmpty()) {
+            return () -> known.flatMap(KeyNode::value);
+        }
+        List<Key> key = List.of(event.node().path().key());
+        return () -> revisions.get().keysAt(event.revision() - 1).readAll(key).stream()
+                .findFirst()
+                .flatMap(KeyEntry::value);
+    }
+
+    /** The list may have gaps, so only the version number proves that no write lies between the two. */
+    private static boolean precedes(KeyNode earlier, KeyNode later) {
+        if (!(earlier instanceof KeyRow first && later instanceof KeyRow second)
+                || first.value().isEmpty()) {
+            return false;
+        }
+        boolean isSameKey = first.createRevision() == second.createRevision()
+                && first.path().equals(second.path());
+        return isSameKey && first.entry().version() + 1 == second.entry().version();
     }
 
     private String origin(ObservedEvent seen) {
@@ -140,7 +211,7 @@ final class EventsView extends BorderPane {
         event.ifPresent(this::readPrevious);
     }
 
-    /** Shows the event's diff. The v3 watch omits the previous value, so it is read at the preceding revision. */
+    /** Shows the event's diff. */
     private void readPrevious(Event event) {
         Optional<PastRevisions> revisions = page.session().pastRevisions();
         boolean hadValue = event.node() instanceof KeyRow && (event.isDelete() || event.isUpdate());
@@ -149,13 +220,10 @@ final class EventsView extends BorderPane {
             return;
         }
         showHint(ui.text("previous.reading"));
-        List<Key> key = List.of(event.node().path().key());
         previousValue.request(
-                () -> revisions.get().keysAt(event.revision() - 1).readAll(key),
-                found -> found.stream()
-                        .findFirst()
-                        .ifPresentOrElse(
-                                entry -> compare(event, entry.value()), () -> showHint(ui.text("previous.missing"))),
+                previousValue(event),
+                found -> found.ifPresentOrElse(
+                        value -> compare(event, Optional.of(value)), () -> showHint(ui.text("previous.missing"))),
                 failure -> showHint(
                         failure.is(Reason.COMPACTED)
                                 ? ui.text("previous.compacted")

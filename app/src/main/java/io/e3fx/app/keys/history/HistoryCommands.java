@@ -46,6 +46,7 @@ public final class HistoryCommands {
      */
     public void register(CommandTable table, BorderPane keysPage) {
         RevisionBar bar = new RevisionBar(travel, table, page.context().texts());
+        bar.getChildren().add(new LaterChange(page, table));
         ObservableValue<Boolean> isPast = cluster.sourceProperty().map(KeySource::isPast);
         page.scope().watch(isPast, isShown -> {
             boolean hadFocus = bar.isFocusWithin();
@@ -56,7 +57,7 @@ public final class HistoryCommands {
                 table.run(AppCommand.FOCUS_TREE);
             }
         });
-        table.on(AppCommand.HISTORY, this::showVersions)
+        table.on(AppCommand.HISTORY, () -> showVersions(0))
                 .on(AppCommand.DELETED, () -> showDeleted(cluster.selectedDirectory()))
                 .toggle(AppCommand.BROWSE_REVISION, isPast, this::toggleTravel)
                 .on(AppCommand.PREVIOUS_CHANGE, () -> travel.step(-1))
@@ -96,8 +97,12 @@ public final class HistoryCommands {
         travel.open(revision, () -> cluster.keys().reveal(path));
     }
 
-    /** Shows the selected key's versions or, for a directory, its deleted keys. */
-    private void showVersions() {
+    /**
+     * Shows the selected key's versions or, for a directory, its deleted keys.
+     *
+     * @param revision the revision of the version to select, or 0 for the newest
+     */
+    public void showVersions(long revision) {
         Optional<TreePath> selected = cluster.keys().selectedProperty().get();
         if (selected.filter(path -> !cluster.isDirectory(path)).isEmpty()) {
             showDeleted(cluster.selectedDirectory());
@@ -105,7 +110,7 @@ public final class HistoryCommands {
         }
         TreePath key = selected.get();
         JournaledKeys keys = access.asOneEntry(new TaskLabel(Activity.RESTORE, key.toString()));
-        new HistoryDialog(page, key, this::travelTo, keys, () -> {
+        new HistoryDialog(page, key, revision, this::travelTo, keys, () -> {
                     cluster.readLive();
                     operations.done(page.text("history.done", key), keys.entryNumber());
                     cluster.keys().reveal(key);

@@ -1,10 +1,13 @@
 package io.e3fx.app.keys.history;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.operations.RestoredLeaseTexts;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.ui.value.ValuePane;
 import io.e3fx.client.Bytes;
@@ -14,27 +17,42 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.RestoredLease;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 
-/** Lists the versions of a key, compares each with the current value, and restores the selected one. */
+/** Lists the versions of a key with what each changed, and restores the selected one. */
 final class HistoryDialog extends PastDialog<PastKeys.Changes> {
+
+    /** The version with which the selected one is compared. */
+    private enum Other {
+        PREVIOUS,
+        CURRENT
+    }
 
     private final TreePath key;
     private final KeyAccess access;
     private final Runnable onRestored;
+    private final long firstSelected;
     private final ListView<Event> changes = list("versions", this::line, HistoryDialog::icon);
+    private final ChangeSummaries<Event> summaries;
+    private final ObjectProperty<Other> comparedWith = new SimpleObjectProperty<>(Other.PREVIOUS);
     private final ValuePane value;
     private final ComparisonView comparison;
     private final Label leaseNote = message("");
@@ -42,12 +60,24 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     /**
      * Starts reading the versions.
      *
+     * @param revision the revision of the version to select, or 0 for the newest
      * @param access writes the restored version
      * @param onRestored called after a successful restore
      */
-    HistoryDialog(Page page, TreePath key, ObjLongConsumer<TreePath> travel, KeyAccess access, Runnable onRestored) {
+    HistoryDialog(
+            Page page,
+            TreePath key,
+            long revision,
+            ObjLongConsumer<TreePath> travel,
+            KeyAccess access,
+            Runnable onRestored) {
         super(page, "history");
         this.key = key;
+        firstSelected = revision;
+        summaries = new ChangeSummaries<>(
+                new Versions(), Duration.ZERO, page.context().background(), ui.texts());
+        resources.add(summaries::close);
+        addStyleClass("history-dialog");
         this.access = access;
         this.onRestored = onRestored;
         keysToRestore.set(List.of(key));
@@ -69,13 +99,62 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         browse.disableProperty()
                 .bind(changes.getSelectionModel().selectedItemProperty().isNull());
         content().getChildren().addFirst(Nodes.paragraph(key.toString(), "dialog-path"));
-        content().getChildren().addAll(top, browse, comparison, leaseNote);
+        Node others = Nodes.segmented(
+                List.of(Other.values()),
+                comparedWith,
+                other -> ui.named("other." + other, new ToggleButton(), Styles.SMALL));
+        content()
+                .getChildren()
+                .addAll(top, Nodes.row("past-version", others, Nodes.spacer(), browse), comparison, leaseNote);
+        comparedWith.subscribe((_, _) -> showDifference());
         changes.getSelectionModel().selectedItemProperty().subscribe(_ -> showSelected());
         read();
     }
 
     private String line(Event change) {
-        return ui.text(change.isDelete() ? "DELETE" : change.isCreate() ? "CREATE" : "SET", change.revision());
+        String name = ui.text(change.isDelete() ? "DELETE" : change.isCreate() ? "CREATE" : "SET", change.revision());
+        return summaries
+                .of(change)
+                .map(summary -> ui.text("row", change.revision(), summary))
+                .orElse(name);
+    }
+
+    /** The value before a change; absent if the key was created, or if the list does not reach back that far. */
+    private Optional<Bytes> previousValue(Event change) {
+        int previous = changes.getItems().indexOf(change) + 1;
+        if (change.isCreate()) {
+            return Optional.empty();
+        }
+        return previous < changes.getItems().size()
+                ? changes.getItems().get(previous).node().value()
+                : change.prevNode().flatMap(KeyNode::value);
+    }
+
+    private final class Versions implements ChangeSummaries.Source<Event> {
+        @Override
+        public List<Event> visibleRows() {
+            return Table.visibleRows(changes, changes.getItems());
+        }
+
+        /** The oldest row gets a summary once older versions have been read. */
+        @Override
+        public Object id(Event change) {
+            return List.of(
+                    change.revision(),
+                    change.revision() == changes.getItems().getLast().revision());
+        }
+
+        @Override
+        public Retries.Call<Optional<ChangeSummaries.Values>> values(Event change) {
+            var both = ChangeSummaries.Values.of(
+                    previousValue(change), change.node().value());
+            return () -> both;
+        }
+
+        @Override
+        public void redraw() {
+            changes.refresh();
+        }
     }
 
     private static Icon icon(Event change) {
@@ -92,12 +171,18 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         return () -> past.versions(key, revisions);
     }
 
-    /** Lists the versions, and selects the one before the current version. */
     @Override
     void show(PastKeys.Changes result) {
         List<Event> found = result.changes();
+        long wanted = selected().map(Event::revision).orElse(firstSelected);
         changes.getItems().setAll(found);
-        changes.getSelectionModel().select(Math.min(1, found.size() - 1));
+        // What a user can want from a deleted key is its last value.
+        int newest = found.size() > 1 && found.getFirst().isDelete() ? 1 : 0;
+        changes.getSelectionModel()
+                .select(IntStream.range(0, found.size())
+                        .filter(row -> found.get(row).revision() == wanted)
+                        .findFirst()
+                        .orElse(newest));
         showCoverage(
                 found.isEmpty() ? ui.text("none") : result.isTruncated() ? page.text("past.cut") : "",
                 result.coverage(),
@@ -122,13 +207,29 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                 key, then.orElse(Bytes.EMPTY), selected().map(Event::revision).orElse(0L));
         leases.check(LongStream.of(selectedLease()), this::showAction, this::showFailure);
         showAction();
-        if (selected().isPresent()) {
+        showDifference();
+    }
+
+    private void showDifference() {
+        if (selected().isEmpty()) {
+            return;
+        }
+        Event change = selected().orElseThrow();
+        Bytes then = change.node().value().orElse(Bytes.EMPTY);
+        Optional<Bytes> previous = previousValue(change);
+        if (comparedWith.get() == Other.CURRENT) {
             comparison.show(
                     ui.text(
                             latestChange().isDelete() ? "difference.gone" : "difference",
                             Texts.number(latestChange().node().modRevision())),
-                    then.orElse(Bytes.EMPTY),
+                    then,
                     latestChange().node().value().orElse(Bytes.EMPTY));
+        } else {
+            boolean isKnown = previous.isPresent() || change.isCreate();
+            comparison.show(
+                    ui.text(isKnown ? "difference.previous" : "difference.oldest", change.revision()),
+                    previous.orElse(Bytes.EMPTY),
+                    then);
         }
     }
 

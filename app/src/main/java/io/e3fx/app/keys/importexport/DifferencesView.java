@@ -16,6 +16,7 @@ import io.e3fx.app.ui.PagedList;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeText;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
@@ -38,15 +39,15 @@ import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.VBox;
 
-/** Shows the differences in a table with both values side by side, and a line diff of the selected row. */
+/** Shows the differences in a table with a summary of each, and the diff of the selected row. */
 public final class DifferencesView extends VBox implements AutoCloseable {
 
     private static final double ROW_HEIGHT = 28;
-    private static final double KEY_COLUMN_WIDTH = 460;
+    private static final double KEY_COLUMN_WIDTH = 300;
     private static final double LEASE_COLUMN_WIDTH = 330;
 
     /** The texts of a difference, without its values, which may be large. */
-    private record Line(int row, Kind kind, String key, String here, String wanted, String lease) {}
+    private record Line(int row, Kind kind, String key, String change, String lease) {}
 
     private final DifferencesViewModel model;
     private final Background background;
@@ -83,8 +84,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         table = ui.<Integer>table("table", "accessible")
                 .column("kind", 110, text(line -> ui.text(line.kind().name())), this::drawKind)
                 .column("key", KEY_COLUMN_WIDTH, text(Line::key))
-                .column("here", 145, text(Line::here))
-                .column("wanted", 145, text(Line::wanted))
+                .column("value", 480, text(Line::change))
                 .column("lease", LEASE_COLUMN_WIDTH, text(Line::lease));
         Nodes.onKey(
                 table, KeyCode.SPACE, () -> table.selected().flatMap(this::line).ifPresent(this::toggle));
@@ -135,27 +135,37 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                 row,
                 difference.kind(),
                 difference.key().toString(separator),
-                targetPreview(difference),
-                wantedPreview(difference),
+                change(difference),
                 difference
                         .lease()
                         .map(lease -> RestoredLeaseTexts.row(lease, texts))
                         .orElse(""));
     }
 
-    private String targetPreview(KeyDifference difference) {
-        return difference
-                .blocker()
-                .map(blocked -> ChangeTexts.blocked(blocked, separator, texts))
-                .orElseGet(() -> preview(difference.current(), true));
+    private String change(KeyDifference difference) {
+        // The lease column says what the key gets instead of the source's TTL.
+        boolean showsWantedTtl = !isSelectable || difference.lease().isEmpty();
+        return switch (difference.kind()) {
+            case BLOCKED -> ChangeTexts.blocked(difference.blocker().orElseThrow(), separator, texts);
+            case SAME, ONLY_IN_TARGET -> preview(difference.current(), true);
+            case NEW -> preview(difference.wanted(), showsWantedTtl);
+            case CHANGED ->
+                ChangeText.between(value(difference.current()), value(difference.wanted()), texts)
+                        + expiries(difference.current(), difference.wanted().filter(_ -> showsWantedTtl));
+        };
     }
 
-    /** Omits the source's TTL if the lease column says what the key gets instead. */
-    private String wantedPreview(KeyDifference difference) {
-        if (difference.kind() == Kind.SAME) {
-            return preview(difference.current(), true);
-        }
-        return preview(difference.wanted(), !isSelectable || difference.lease().isEmpty());
+    private String expiries(Optional<KeyEntry> current, Optional<KeyEntry> wanted) {
+        return current.filter(KeyEntry::expires)
+                        .map(key -> texts.get("differences.expires.here", expiry(key)))
+                        .orElse("")
+                + wanted.filter(KeyEntry::expires)
+                        .map(key -> texts.get("differences.expires.wanted", expiry(key)))
+                        .orElse("");
+    }
+
+    private String expiry(KeyEntry key) {
+        return key.ttl().map(Durations::text).orElseGet(() -> texts.get("details.lease"));
     }
 
     private String preview(Optional<KeyEntry> node, boolean showsTtl) {
@@ -165,8 +175,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                                     || ByteKind.summary(bytes).isPresent()
                             ? TreeEntry.valuePreview(bytes)
                             : texts.get("differences.bytes");
-                    String ttl = there.ttl().map(Durations::text).orElseGet(() -> texts.get("details.lease"));
-                    return showsTtl && there.expires() ? value + " (" + ttl + ")" : value;
+                    return showsTtl && there.expires() ? value + " (" + expiry(there) + ")" : value;
                 })
                 .orElse("");
     }
@@ -198,7 +207,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     private void showLeaseColumn(boolean isShown) {
-        table.getColumns().get(1).setPrefWidth(KEY_COLUMN_WIDTH - (isShown ? LEASE_COLUMN_WIDTH / 2 : 0));
+        table.getColumns().get(1).setPrefWidth(KEY_COLUMN_WIDTH - (isShown ? LEASE_COLUMN_WIDTH / 4 : 0));
         table.getColumns().getLast().setVisible(isShown);
     }
 
@@ -239,8 +248,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     private void showValues(KeyDifference row) {
-        Nodes.show(comparison, row.kind() == Kind.CHANGED);
-        if (row.kind() == Kind.CHANGED) {
+        Nodes.show(comparison, row.kind().isApplicable());
+        if (row.kind().isApplicable()) {
             comparison.show(
                     texts.get("differences.compare", row.key().toString(separator)),
                     value(row.current()),

@@ -97,6 +97,7 @@ public final class NewNodeDialog extends RequestDialog {
 
         value = new ValueField("new-value", context, action(), this::showError);
         scope().add(value::close);
+        askBeforeDropping(value::hasTypedValue, context.texts());
 
         append(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
         boolean mayLackSlash = !connection.has(Trait.TEXT_PATHS) && connection.separator() == TreePath.SLASH;

@@ -4,9 +4,16 @@ import static io.e3fx.app.ui.RequestDialog.message;
 
 import io.e3fx.app.keys.undo.ChangeTexts;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PagedList;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
+import io.e3fx.app.ui.diff.ChangeText;
+import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.destination.PlanItem;
@@ -17,6 +24,7 @@ import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.text.Sizes;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -25,7 +33,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.VBox;
 
 /** Previews a plan and asks how to handle keys that already exist. */
-final class PlanPane extends VBox {
+final class PlanPane extends VBox implements AutoCloseable {
 
     private final Plan plan;
     private final Texts texts;
@@ -33,6 +41,7 @@ final class PlanPane extends VBox {
     private final ToggleGroup choices = new ToggleGroup();
     private final ClearedRows cleared = new ClearedRows();
     private final CheckBox includesLeased = new CheckBox();
+    private final Subscriptions resources = new Subscriptions();
     private final Label summary = message("");
     private final Label taken = message("");
     private final Label atomicity = message("");
@@ -46,7 +55,11 @@ final class PlanPane extends VBox {
         atomicity.setId("plan-atomicity");
         cleared.set(plan.rowsNeedingConsent());
         PagedList<KeyCheckList.Line> lines = new PagedList<>(context.background(), rows.size(), i -> line(rows.get(i)));
-        getChildren().addAll(summary, new KeyCheckList("plan", lines, cleared, texts));
+        KeyCheckList list = new KeyCheckList("plan", lines, cleared, texts);
+        getChildren().addAll(summary, list);
+        if (plan.count(TargetState.TAKEN) > 0) {
+            addComparison(list, rows, context.background());
+        }
         if (plan.count(TargetState.TAKEN) > 0) {
             getChildren().add(taken);
             for (OnExisting choice : OnExisting.values()) {
@@ -61,6 +74,41 @@ final class PlanPane extends VBox {
         addWarnings(isFiles);
         getChildren().add(atomicity);
         onChoice(this::showTotals);
+    }
+
+    /** Shows what overwriting the selected key would change. */
+    private void addComparison(KeyCheckList list, List<PlanRows.Row> rows, Background background) {
+        ComparisonView comparison = new ComparisonView(background, texts);
+        Latest reading = new Latest(background);
+        comparison.getStyleClass().add("in-plan");
+        Nodes.show(comparison, false);
+        getChildren().add(comparison);
+        list.getSelectionModel().selectedItemProperty().subscribe((_, index) -> {
+            if (index == null) {
+                return;
+            }
+            reading.run(() -> rows.get(index), row -> {
+                Nodes.show(comparison, values(row.item()).isPresent());
+                values(row.item())
+                        .ifPresent(both -> comparison.show(
+                                texts.get("differences.compare", row.target()), both.before(), both.after()));
+            });
+        });
+        resources.add(reading::cancel);
+        resources.add(comparison::close);
+    }
+
+    private static Optional<ChangeSummaries.Values> values(PlanItem<?> item) {
+        return ChangeSummaries.Values.of(
+                item.existing()
+                        .filter(_ -> item.targetState() == TargetState.TAKEN)
+                        .flatMap(KeyEntry::value),
+                item.source().value());
+    }
+
+    @Override
+    public void close() {
+        resources.close();
     }
 
     private void addWarnings(boolean isFiles) {
@@ -144,11 +192,15 @@ final class PlanPane extends VBox {
                         + ChangeTexts.blocked(
                                 item.blocker().orElseThrow(), row.target().separator(), texts);
         };
+        String change = values(item)
+                .map(both -> "   " + ChangeText.between(both.before(), both.after(), texts))
+                .orElse("");
         String text = row.target()
                 + note
                 + plan.restoredLease(item)
                         .map(lease -> "   " + RestoredLeaseTexts.row(lease, texts))
-                        .orElse(plan.changesLease(item) ? "   " + texts.get("plan.changesLease") : "");
+                        .orElse(plan.changesLease(item) ? "   " + texts.get("plan.changesLease") : "")
+                + change;
         Icon icon = switch (item.targetState()) {
             case FREE, SAME, MERGED -> item.source() instanceof DirectoryNode ? Icon.DIRECTORY : Icon.KEY;
             case TAKEN -> Icon.WARNING;

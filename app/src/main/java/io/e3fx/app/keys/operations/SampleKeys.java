@@ -58,6 +58,10 @@ public final class SampleKeys {
                             starttls=true
                             from=shop@example.org
                             """),
+            permanent("/gateway/routes/1", """
+                    {"id":"1","uri":"\\/orders\\/*","methods":["GET","POST"],"upstream":{"type":"roundrobin",\
+                    "nodes":{"10.0.3.17:8080":1,"10.0.3.18:8080":1},"timeout":{"connect":6,"send":6,"read":6}},\
+                    "update_time":1735600000}"""),
             permanent("/flags/new-checkout", "true"),
             permanent("/flags/dark-launch-search", "25%"),
             permanent("/flags/maintenance", "false"),

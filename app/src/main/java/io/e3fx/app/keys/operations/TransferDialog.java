@@ -10,6 +10,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
@@ -195,6 +196,7 @@ final class TransferDialog extends RequestDialog {
     }
 
     private void release() {
+        planned.ifPresent(PlanPane::close);
         owned.ifPresent(preview -> context.background().execute(preview.plan()::close));
         owned = Optional.empty();
     }
@@ -277,6 +279,9 @@ final class TransferDialog extends RequestDialog {
     private void show(Plan plan, List<PlanRows.Row> rows) {
         PlanPane pane = new PlanPane(plan, rows, request.activity() == Activity.FILES, context);
         planned = Optional.of(pane);
+        if (plan.count(PlanItem.TargetState.TAKEN) > 0) {
+            widen();
+        }
         shown.getChildren().setAll(pane);
         if (!plan.keysWithLostBytes().isEmpty()) {
             proceedAnyway.setText(context.texts()

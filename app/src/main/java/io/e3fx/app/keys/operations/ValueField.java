@@ -29,6 +29,7 @@ final class ValueField extends VBox implements AutoCloseable {
     private final String actionText;
     private final Consumer<String> showError;
     private boolean hasWarned;
+    private Bytes initial = Bytes.EMPTY;
 
     /**
      * Creates an empty field.
@@ -63,6 +64,17 @@ final class ValueField extends VBox implements AutoCloseable {
 
     void set(Bytes value) {
         editor.show(TreePath.ROOT, value);
+        markUntyped();
+    }
+
+    /** Whether closing the dialog would lose what the user has typed. */
+    boolean hasTypedValue() {
+        return !get().isEmpty() && !get().equals(initial);
+    }
+
+    /** Notes that the current value exists elsewhere too. */
+    void markUntyped() {
+        initial = get();
     }
 
     /** Whether the value may be written now. If not, says why; a warning is given once for each value. */

@@ -78,6 +78,7 @@ final class WriteDialog extends RequestDialog {
 
         value = new ValueField("write-value", page.context(), action(), this::showError);
         scope().add(value::close);
+        askBeforeDropping(value::hasTypedValue, page.context().texts());
 
         ttl.setPromptText(page.text("ttl.prompt"));
         if (shown.orElse(null) instanceof KeyRow row) {
@@ -214,6 +215,9 @@ final class WriteDialog extends RequestDialog {
     private void showResult(WriteOutcome result, Optional<ConflictText> conflictText) {
         showError("");
         Nodes.show(response, result instanceof WriteOutcome.Applied);
+        if (result instanceof WriteOutcome.Applied) {
+            value.markUntyped();
+        }
         switch (result) {
             case WriteOutcome.Applied(WriteEvent event) ->
                 response.setText(describe(

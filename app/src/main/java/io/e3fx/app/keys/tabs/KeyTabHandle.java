@@ -84,6 +84,8 @@ final class KeyTabHandle extends HBox {
             host.close(path::equals);
         } else if (press.getButton() == MouseButton.PRIMARY) {
             model.show(path);
+            host.focusContent();
+            press.consume();
             if (press.getClickCount() == 2) {
                 model.pin(path);
             }

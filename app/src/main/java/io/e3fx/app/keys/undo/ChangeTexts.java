@@ -3,6 +3,8 @@ package io.e3fx.app.keys.undo;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
+import io.e3fx.app.ui.diff.ChangeText;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.WriteOutcome;
@@ -36,6 +38,11 @@ public final class ChangeTexts {
         return activity == TaskLabel.Activity.WRITE || activity == TaskLabel.Activity.REQUEST
                 ? kind(entry.items().getLast().change().kind())
                 : texts.get("activity." + activity + ".done");
+    }
+
+    /** May be slow. */
+    String summary(ChangeSummaries.Values values) {
+        return ChangeText.between(values.before(), values.after(), texts);
     }
 
     String kind(Change.Kind kind) {

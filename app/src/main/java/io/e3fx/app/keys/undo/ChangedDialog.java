@@ -25,17 +25,15 @@ final class ChangedDialog {
         Optional<Stored> current =
                 conflict.current().map(stored -> Markers.node(path, stored).stored());
         ComparisonView comparison = new ComparisonView(page.context().background(), texts);
-        comparison.getStyleClass().add("in-dialog");
+
         comparison.show(
                 texts.get("changes.conflict.sides", side(wanted, texts), side(current, texts)),
                 value(wanted),
                 value(current));
         Form form = page.form(Icon.WARNING, "changes.conflict");
-        form.widen();
-        form.onClosed(comparison::close);
-        form.add(Nodes.label(page.cluster().access().display(conflict.key()), "dialog-path"))
-                .add(comparison)
-                .confirm(() -> ChangesTool.reveal(page, conflict.key()));
+
+        form.add(Nodes.label(page.cluster().access().display(conflict.key()), "dialog-path"));
+        comparison.addTo(form).confirm(() -> ChangesTool.reveal(page, conflict.key()));
     }
 
     private static Bytes value(Optional<Stored> node) {

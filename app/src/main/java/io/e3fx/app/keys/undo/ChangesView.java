@@ -6,14 +6,18 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.client.Retries;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.LoggedEntry;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import javafx.scene.control.Button;
@@ -49,6 +53,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
 
     private final Table<JournalEntry> table;
     private final EntryPane details;
+    private final ChangeSummaries<JournalEntry> summaries;
     private final EmptyState empty = new EmptyState();
     private final Button undo;
     private final Button redo;
@@ -71,6 +76,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         redo = ui.button("redo", Icon.RESTART, () -> undoOrRedo(Direction.REDO));
         resume = ui.button("continue", () -> resumable().ifPresent(actions::resume));
         details = new EntryPane(texts, actions, comparison, model.background());
+        summaries = new ChangeSummaries<>(new Edits(), Duration.ZERO, model.background(), ui.texts());
         table = ui.<JournalEntry>table("table", "accessible")
                 .column("time", 95, entry -> TIME.format(entry.at().atZone(ZoneId.systemDefault())))
                 .column(
@@ -78,7 +84,11 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
                         150,
                         texts::action,
                         (cell, entry) -> cell.setGraphic(ChangeTexts.icon(entry).view()))
-                .column("key", 235, entry -> entry.label().subject())
+                .column("key", 200, entry -> entry.label().subject())
+                .column(
+                        "value",
+                        260,
+                        entry -> isEdit(entry) ? summaries.of(entry).orElse("") : "")
                 .column("count", 75, entry -> entry.isBusy() ? "" : Texts.number(entry.stepCount()))
                 .column("index", 105, entry -> entry.revision() == 0 ? "" : Texts.number(entry.revision()))
                 .column("state", 135, texts::state);
@@ -98,7 +108,35 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     @Override
     public void close() {
         subscriptions.close();
+        summaries.close();
         details.close();
+    }
+
+    private static boolean isEdit(JournalEntry entry) {
+        return !entry.isBusy() && entry.items().size() == 1;
+    }
+
+    /** The entries that changed one key. */
+    private final class Edits implements ChangeSummaries.Source<JournalEntry> {
+        @Override
+        public List<JournalEntry> visibleRows() {
+            return table.visibleRows().stream().filter(ChangesView::isEdit).toList();
+        }
+
+        @Override
+        public Object id(JournalEntry entry) {
+            return List.of(entry.number(), entry.revision());
+        }
+
+        @Override
+        public Retries.Call<Optional<ChangeSummaries.Values>> values(JournalEntry entry) {
+            return () -> EntryPane.read(entry, 0).flatMap(EntryPane::values);
+        }
+
+        @Override
+        public void redraw() {
+            table.redraw();
+        }
     }
 
     /** Shows the journal and selects its newest entry, unless the user has selected an older one. */

@@ -10,6 +10,7 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PagedList;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Stored;
@@ -90,6 +91,8 @@ public final class EntryPane extends VBox implements AutoCloseable {
             copyAs.getItems().add(Nodes.menuItem(ui.text("copyAs." + program), () -> copyAs(program)));
         }
         ui.named("compare", compare, Styles.SMALL).setOnAction(_ -> showItem());
+        compare.setSelected(true);
+        comparison.omitSummary();
         VBox.setVgrow(comparison, Priority.ALWAYS);
         HBox footer = new HBox(compare, Nodes.spacer(), copyAs);
         footer.getStyleClass().add("entry-foot");
@@ -135,7 +138,12 @@ public final class EntryPane extends VBox implements AutoCloseable {
         });
     }
 
-    private static Optional<Change> read(JournalEntry entry, int index) {
+    static Optional<ChangeSummaries.Values> values(Change change) {
+        return ChangeSummaries.Values.of(
+                change.before().flatMap(Stored::value), change.after().flatMap(Stored::value));
+    }
+
+    static Optional<Change> read(JournalEntry entry, int index) {
         if (entry.items().isEmpty()) {
             // The task has skipped all its keys.
             return Optional.empty();
@@ -161,7 +169,10 @@ public final class EntryPane extends VBox implements AutoCloseable {
             case NOT_APPLIED -> texts.get("changes.state.notApplied");
             case UNKNOWN -> texts.get("changes.state.UNSETTLED");
         };
-        return new Line(texts.key(item.change().key()) + (showsState ? "   " + state : ""), ChangeTexts.icon(kind));
+        String summary =
+                values(item.change()).map(both -> "   " + texts.summary(both)).orElse("");
+        return new Line(
+                texts.key(item.change().key()) + (showsState ? "   " + state : "") + summary, ChangeTexts.icon(kind));
     }
 
     private void draw(Labeled cell, int index) {
@@ -175,9 +186,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
         copyAs.setDisable(change.flatMap(Change::request).isEmpty());
         before.show(change.flatMap(Change::before));
         after.show(change.flatMap(Change::after));
-        boolean hasValues =
-                change.flatMap(Change::before).flatMap(Stored::value).isPresent()
-                        && change.flatMap(Change::after).flatMap(Stored::value).isPresent();
+        boolean hasValues = change.flatMap(EntryPane::values).isPresent();
         compare.setDisable(!hasValues);
         boolean isCompared = hasValues && compare.isSelected();
         Nodes.show(comparison, isCompared);

@@ -10,12 +10,14 @@ import java.util.Optional;
  * @param bounds the window's position and size
  * @param dividers the layout of a cluster's page
  * @param wrapping whether long lines of values wrap
+ * @param formatsJson whether JSON that is stored on one line is shown formatted
  */
 public record Settings(
         Preferences preferences,
         Optional<Bounds> bounds,
         Dividers dividers,
         Wrapping wrapping,
+        boolean formatsJson,
         KnownClusters clusters) {
 
     /**
@@ -86,6 +88,6 @@ public record Settings(
 
     public static Settings defaults() {
         return new Settings(
-                Preferences.defaults(), Optional.empty(), Dividers.defaults(), Wrapping.ON, KnownClusters.none());
+                Preferences.defaults(), Optional.empty(), Dividers.defaults(), Wrapping.ON, true, KnownClusters.none());
     }
 }

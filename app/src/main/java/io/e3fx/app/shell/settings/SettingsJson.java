@@ -55,6 +55,7 @@ final class SettingsJson {
                 .with("separator", String.valueOf(settings.preferences().separator()))
                 .with("keepClustersRunning", settings.preferences().keepsClustersRunning())
                 .with("wrapping", settings.wrapping().name())
+                .with("jsonAsStored", !settings.formatsJson())
                 .with("treeDivider", dividers.tree())
                 .with("detailsDivider", dividers.details())
                 .with("toolsDivider", dividers.tools())
@@ -177,6 +178,7 @@ final class SettingsJson {
                 bounds(json),
                 dividers(json, defaults.dividers()),
                 text(json, "wrapping").map(Settings.Wrapping::valueOf).orElse(defaults.wrapping()),
+                !json.isTrue("jsonAsStored"),
                 new KnownClusters(
                         connections(json, "connections"),
                         Connections.oneTabPerCluster(connections(json, "open")),

@@ -39,6 +39,7 @@ public final class SettingsStore {
     private final ObjectProperty<Settings.Language> language;
     private final ObjectProperty<Character> separator;
     private final ObjectProperty<Settings.Wrapping> wrapping;
+    private final ObjectProperty<Boolean> formatsJson;
     private final ObjectProperty<Optional<Settings.Bounds>> windowBounds;
     private final ObjectProperty<Settings.Dividers> dividers;
     private final ObjectProperty<KnownClusters> clusters;
@@ -61,6 +62,7 @@ public final class SettingsStore {
         separator = stored(settings.preferences().separator());
         keepsClustersRunning = stored(settings.preferences().keepsClustersRunning());
         wrapping = stored(settings.wrapping());
+        formatsJson = stored(settings.formatsJson());
         windowBounds = stored(settings.bounds());
         dividers = stored(settings.dividers());
         columns = stored(settings.dividers().columns());
@@ -109,6 +111,10 @@ public final class SettingsStore {
 
     public void remember(Settings.Wrapping wrapping) {
         this.wrapping.set(wrapping);
+    }
+
+    public void rememberFormatsJson(boolean isFormatted) {
+        formatsJson.set(isFormatted);
     }
 
     public void rememberRecent(String address) {
@@ -244,7 +250,12 @@ public final class SettingsStore {
         Settings.Preferences preferences = new Settings.Preferences(
                 appearance.get(), zoomPercent.get(), language.get(), separator.get(), keepsClustersRunning.get());
         settings = new Settings(
-                preferences, windowBounds.get(), dividers.get().with(columns.get()), wrapping.get(), clusters.get());
+                preferences,
+                windowBounds.get(),
+                dividers.get().with(columns.get()),
+                wrapping.get(),
+                formatsJson.get(),
+                clusters.get());
         background.run(this::write, problem -> {
             problem.filter(_ -> !hasWarned).ifPresent(warn);
             hasWarned = problem.isPresent();

@@ -116,6 +116,11 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         history.ifPresent(commands -> commands.showDeleted(path));
     }
 
+    /** Opens the history of the selected key at the version of this revision. */
+    void showVersion(long modRevision) {
+        history.ifPresent(commands -> commands.showVersions(modRevision));
+    }
+
     /** Reloads the tree, the editor, the permissions and the search results. */
     private void refresh() {
         cluster.keys().reloadAll();

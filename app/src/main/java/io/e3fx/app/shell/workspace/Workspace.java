@@ -147,6 +147,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                                 revisions,
                                 context.background(),
                                 texts,
+                                keyCommands::showVersion,
                                 commands.bind(
                                         AppCommand.HISTORY,
                                         Nodes.button(
@@ -178,6 +179,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         setCenter(panes);
         keyCommands.register(commands, keysPage);
         center.register(commands, banners());
+        editor().setListener(new SaveFeedback(page, center::focusValue));
         ValueCommands.register(commands, center.editor(), context.choices());
         operations.register(commands);
         treePane.showDrafts(cluster.editor().draftKeysProperty());

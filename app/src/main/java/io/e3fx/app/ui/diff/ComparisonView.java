@@ -1,8 +1,10 @@
 package io.e3fx.app.ui.diff;
 
+import io.e3fx.app.format.ValueChange;
 import io.e3fx.app.format.kubernetes.Disclosure;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
@@ -11,6 +13,7 @@ import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.client.Bytes;
 import io.e3fx.icons.Icon;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -22,13 +25,14 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** A line diff of two values, with buttons for the next and the previous change. */
+/** The summary and the line diff of two values, with buttons for the next and the previous change. */
 public final class ComparisonView extends BorderPane implements AutoCloseable {
 
     private final ComparisonViewModel model;
     private final Texts texts;
     private final Label title = Nodes.label("", "comparison-title");
     private final Label count = Nodes.label("", "footer-text");
+    private final Label summary = Nodes.truncating(Nodes.label("", "change-summary"));
     private final Button previous;
     private final Button next;
     private final DisclosureBoxes boxes;
@@ -40,8 +44,8 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     /** The diff as one searchable text. */
     private final TextBuffer lines = new TextBuffer();
 
-    private List<Integer> changes = List.of();
     private boolean isFollowing;
+    private boolean hasSummary = true;
     private Bytes before = Bytes.EMPTY;
     private Bytes after = Bytes.EMPTY;
 
@@ -65,7 +69,8 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         boxes = new DisclosureBoxes(texts, disclosure -> model.compare(before, after, disclosure));
         bar = Nodes.row("comparison-bar", title, count, Nodes.spacer(), previous, next);
         bar.getChildren().addAll(more);
-        setTop(bar);
+        summary.setWrapText(true);
+        setTop(new VBox(bar, summary));
         setBottom(boxes);
         setCenter(new StackPane(list, empty));
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
@@ -99,7 +104,20 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
 
     /** Places the find bar above the diff. */
     public void setFindBar(Node findBar) {
-        setTop(new VBox(bar, findBar));
+        setTop(new VBox(bar, summary, findBar));
+    }
+
+    /** Leaves out the summary, to save height beside a list whose selected row already has it. */
+    public void omitSummary() {
+        hasSummary = false;
+    }
+
+    /** Appends this view to a dialog, which then closes it. */
+    public Form addTo(Form form) {
+        getStyleClass().add("in-dialog");
+        form.widen();
+        form.onClosed(this::close);
+        return form.add(this);
     }
 
     public void focus() {
@@ -115,8 +133,8 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     private void show(ComparisonViewModel.State state) {
         switch (state) {
             case ComparisonViewModel.State.Working _ -> {
-                changes = List.of();
-                list.getItems().clear();
+                list.show(state);
+                summary.setText("");
                 lines.show("");
                 count.setText("");
                 empty.display(Icon.STARTING, texts.get("compare.working"), "");
@@ -124,20 +142,28 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
             }
             case ComparisonViewModel.State.Failed(String details) ->
                 empty.display(Icon.ERROR, texts.get("problem.defect", details), "");
-            case ComparisonViewModel.State.Ready(Difference difference) -> {
-                changes = difference.changeStartIndexes();
+            case ComparisonViewModel.State.Ready(Difference difference, Optional<ValueChange> change) -> {
+                isFollowing = true;
                 list.show(difference);
                 lines.show(list.text());
+                isFollowing = false;
+                searchFrom(list.getSelectionModel().getSelectedIndex());
+                boolean hasBoth = !before.isEmpty() && !after.isEmpty();
+                summary.setText(change.filter(_ -> hasBoth && !difference.isEmpty())
+                        .map(found -> ChangeText.of(found, texts))
+                        .orElse(""));
                 count.setText(texts.get("compare.count", difference.addedCount(), difference.removedCount()));
-                empty.display(Icon.CHECK, texts.get("compare.same.title"), texts.get("compare.same.sentence"));
-                showList(!difference.isEmpty());
-                if (!changes.isEmpty()) {
-                    list.reveal(changes.getFirst());
+                if (before.equals(after)) {
+                    empty.display(Icon.CHECK, texts.get("compare.same.title"), texts.get("compare.same.sentence"));
+                } else {
+                    empty.display(Icon.INFO, texts.get("compare.hidden.title"), texts.get("compare.hidden.sentence"));
                 }
+                showList(!difference.isEmpty());
             }
         }
-        previous.setDisable(changes.isEmpty());
-        next.setDisable(changes.isEmpty());
+        Nodes.show(summary, hasSummary && !summary.getText().isEmpty());
+        previous.setDisable(list.getItems().isEmpty());
+        next.setDisable(list.getItems().isEmpty());
     }
 
     private void showList(boolean isShown) {
@@ -147,6 +173,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
 
     /** Moves to the change after or before the selected line, wrapping around. */
     private void go(int direction) {
+        List<Integer> changes = list.changeStarts();
         if (changes.isEmpty()) {
             return;
         }
@@ -165,24 +192,17 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     private void follow(TextBuffer.State found) {
         if (found.from() < found.to() && !isFollowing) {
             isFollowing = true;
-            list.reveal((int) found.text()
-                    .substring(0, found.from())
-                    .chars()
-                    .filter(sign -> sign == '\n')
-                    .count());
+            list.reveal(list.indexAt(found.from()));
             isFollowing = false;
         }
     }
 
     /** Makes the search continue from the selected row. */
     private void searchFrom(int row) {
-        if (isFollowing || row < 0) {
+        if (isFollowing || row < 0 || row >= list.getItems().size()) {
             return;
         }
-        int place = 0;
-        for (int line = 0; line < row; line++) {
-            place = lines.text().indexOf('\n', place) + 1;
-        }
+        int place = list.offsetOf(row);
         lines.select(place, place);
     }
 

@@ -1,6 +1,7 @@
 package io.e3fx.app.ui.diff;
 
 import io.e3fx.app.format.DiffTexts;
+import io.e3fx.app.format.ValueChange;
 import io.e3fx.app.format.kubernetes.Disclosure;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.Bytes;
@@ -17,7 +18,8 @@ public final class ComparisonViewModel {
 
         record Failed(String details) implements State {}
 
-        record Ready(Difference difference) implements State {}
+        /** The result. A comparison of texts, rather than of values, has no {@code change}. */
+        record Ready(Difference difference, Optional<ValueChange> change) implements State {}
     }
 
     private sealed interface Request {
@@ -66,9 +68,12 @@ public final class ComparisonViewModel {
         inFlight = background.request(
                 () -> {
                     DiffTexts texts = request.texts();
-                    return Difference.between(texts.before(), texts.after());
+                    Optional<ValueChange> change = request instanceof ValueRequest values
+                            ? Optional.of(ValueChange.between(values.before(), values.after()))
+                            : Optional.empty();
+                    return new State.Ready(Difference.between(texts.before(), texts.after()), change);
                 },
-                found -> state.set(new State.Ready(found)),
+                state::set,
                 failure -> state.set(new State.Failed(failure.details())));
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.diff;
 
+import io.e3fx.app.format.ValueLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -55,20 +56,6 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         List<Row> kept = new ArrayList<>(rows.subList(0, count));
         kept.add(new Row.Rest(rows.size() - count));
         return new Difference(kept, addedCount, removedCount);
-    }
-
-    /** Returns the index of the first row of each run of added and removed lines. */
-    List<Integer> changeStartIndexes() {
-        List<Integer> places = new ArrayList<>();
-        boolean wasChanged = false;
-        for (int place = 0; place < rows.size(); place++) {
-            boolean isChanged = rows.get(place) instanceof Row.Line line && line.sign() != Sign.SAME;
-            if (isChanged && !wasChanged) {
-                places.add(place);
-            }
-            wasChanged = isChanged || (wasChanged && rows.get(place) instanceof Row.NoNewline);
-        }
-        return places;
     }
 
     /** Whether the two values are equal. */

@@ -1,9 +1,7 @@
 package io.e3fx.app.ui.diff;
 
-import com.github.difflib.DiffUtils;
-import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
-import com.github.difflib.patch.AbstractDelta;
-import com.github.difflib.patch.Chunk;
+import io.e3fx.app.format.ValueLines;
+import io.e3fx.app.ui.text.Edit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,11 +13,11 @@ import java.util.List;
  */
 record Marks(List<Span> before, List<Span> after) {
 
-    /**
-     * The maximum length of a line that gets a word diff. A diff of longer lines would be slow to compute and to
-     * display.
-     */
-    static final int MAX_CHARACTERS = 2_000;
+    /** A longer line does not fit a few rows, so its marks are needed to find the change. */
+    static final int MAX_SHORT_LINE = 300;
+
+    /** The most words, old plus new, that are diffed exactly. */
+    private static final int MAX_EXACT_WORDS = 1_000;
 
     /** The maximum number of line pairs per hunk that get a word diff. Further pairs are not highlighted. */
     static final int MAX_PAIRS = 1_000;
@@ -44,23 +42,51 @@ record Marks(List<Span> before, List<Span> after) {
         return marks;
     }
 
-    /** Returns the differing words of two lines; none if the lines have less than a third in common. */
+    /** Returns the differing words of two lines; none if short lines have less than a third in common. */
     static Marks between(String before, String after) {
-        if (before.length() > MAX_CHARACTERS || after.length() > MAX_CHARACTERS) {
-            return NONE;
-        }
         List<String> old = words(before);
         List<String> now = words(after);
+        int[] oldStarts = starts(old);
+        int[] newStarts = starts(now);
         List<Span> removed = new ArrayList<>();
         List<Span> added = new ArrayList<>();
-        for (AbstractDelta<String> delta :
-                DiffUtils.diff(old, now, new MyersDiffWithLinearSpace<>()).getDeltas()) {
-            add(removed, span(old, delta.getSource()));
-            add(added, span(now, delta.getTarget()));
+        for (ValueLines.Hunk hunk : ValueLines.hunks(old, now, MAX_EXACT_WORDS)) {
+            add(removed, new Span(oldStarts[hunk.from()], oldStarts[hunk.to()]));
+            add(added, new Span(newStarts[hunk.newFrom()], newStarts[hunk.newTo()]));
+        }
+        int longer = Math.max(before.length(), after.length());
+        if (longer > MAX_SHORT_LINE) {
+            return new Marks(narrowed(removed, before, after), narrowed(added, after, before));
         }
         int same = before.length()
                 - removed.stream().mapToInt(span -> span.to() - span.from()).sum();
-        return same * 3 < Math.max(before.length(), after.length()) ? NONE : new Marks(removed, added);
+        return same * 3 < longer ? NONE : new Marks(removed, added);
+    }
+
+    /**
+     * Limits the spans to the range in which the lines differ, because one word can be a whole line of base64. A line
+     * that only lacks something gets an empty span at that place.
+     */
+    private static List<Span> narrowed(List<Span> spans, String line, String other) {
+        Edit edit = Edit.between(line, other);
+        int from = edit.at() > 0 && Character.isHighSurrogate(line.charAt(edit.at() - 1)) ? edit.at() - 1 : edit.at();
+        int end = edit.at() + edit.removed().length();
+        int to = end < line.length() && Character.isLowSurrogate(line.charAt(end)) ? end + 1 : end;
+        List<Span> inside = spans.stream()
+                .map(span -> span.to() - span.from() > MAX_SHORT_LINE
+                        ? new Span(Math.max(span.from(), from), Math.min(span.to(), to))
+                        : span)
+                .filter(span -> span.from() < span.to())
+                .toList();
+        return inside.isEmpty() ? List.of(new Span(from, to)) : inside;
+    }
+
+    private static int[] starts(List<String> words) {
+        int[] starts = new int[words.size() + 1];
+        for (int i = 0; i < words.size(); i++) {
+            starts[i + 1] = starts[i] + words.get(i).length();
+        }
+        return starts;
     }
 
     /** Splits the line into runs of letters and digits. Any other character is a token of its own. */
@@ -84,15 +110,6 @@ record Marks(List<Span> before, List<Span> after) {
 
     private static boolean isWord(String line, int index) {
         return Character.isLetterOrDigit(line.charAt(index)) || line.charAt(index) == '_';
-    }
-
-    private static Span span(List<String> words, Chunk<String> chunk) {
-        int from = length(words.subList(0, chunk.getPosition()));
-        return new Span(from, from + length(chunk.getLines()));
-    }
-
-    private static int length(List<String> words) {
-        return words.stream().mapToInt(String::length).sum();
     }
 
     private static void add(List<Span> spans, Span span) {

@@ -1,15 +1,19 @@
 package io.e3fx.app.ui.diff;
 
+import io.e3fx.app.format.JsonMerge;
+import io.e3fx.app.format.ValueLines;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * A line-based three-way merge. A change made on one side, or identically on both, is applied once; different changes
- * to the same lines are a conflict. Immutable.
+ * A three-way merge, by field for JSON and otherwise by line. A change made on one side, or identically on both, is
+ * applied once; different changes to the same field or lines are a conflict. Immutable.
  *
  * @param parts the parts of the merged value, in order
+ * @param isByField whether the parts are pieces of JSON rather than whole lines
  */
-public record Merge(List<Part> parts) {
+public record Merge(List<Part> parts, boolean isByField) {
 
     /** A run of lines. */
     sealed interface Part {
@@ -23,8 +27,13 @@ public record Merge(List<Part> parts) {
          * @param base the original lines
          * @param mine the lines in the draft
          * @param theirs the lines on the server
+         * @param field the path of the field, in a merge by field
          */
-        record Conflict(String base, String mine, String theirs) implements Part {}
+        record Conflict(String base, String mine, String theirs, Optional<String> field) implements Part {
+            Conflict(String base, String mine, String theirs) {
+                this(base, mine, theirs, Optional.empty());
+            }
+        }
     }
 
     /** The side that a part comes from. */
@@ -40,6 +49,20 @@ public record Merge(List<Part> parts) {
     }
 
     static Merge of(String base, String mine, String theirs) {
+        return JsonMerge.of(base, mine, theirs)
+                .map(pieces -> new Merge(pieces.stream().map(Merge::part).toList(), true))
+                .orElseGet(() -> byLine(base, mine, theirs));
+    }
+
+    private static Part part(JsonMerge.Piece piece) {
+        return switch (piece) {
+            case JsonMerge.Piece.Settled(String text) -> new Part.Settled(Origin.BOTH, text);
+            case JsonMerge.Piece.Conflict field ->
+                new Part.Conflict(field.base(), field.mine(), field.theirs(), Optional.of(field.path()));
+        };
+    }
+
+    static Merge byLine(String base, String mine, String theirs) {
         return new Merger(ValueLines.of(base), ValueLines.of(mine), ValueLines.of(theirs)).merge();
     }
 
@@ -70,7 +93,7 @@ public record Merge(List<Part> parts) {
                 done = takeRegion(start);
             }
             settle(Origin.BASE, base.subList(done, base.size()));
-            return new Merge(parts);
+            return new Merge(parts, false);
         }
 
         private static int start(List<ValueLines.Hunk> hunks, int next) {

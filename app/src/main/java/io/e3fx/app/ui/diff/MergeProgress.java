@@ -11,8 +11,13 @@ import java.util.stream.Collectors;
  *
  * @param text the whole value as merged so far
  * @param ranges the range of each conflict in the text, in order
+ * @param isByField whether the conflicts are fields of JSON. Before draft format 3, they were always lines
  */
-public record MergeProgress(String text, List<ConflictRange> ranges) {
+public record MergeProgress(String text, List<ConflictRange> ranges, boolean isByField) {
+
+    public MergeProgress(String text, List<ConflictRange> ranges) {
+        this(text, ranges, false);
+    }
 
     /**
      * The range of a conflict and its resolution.
@@ -32,12 +37,13 @@ public record MergeProgress(String text, List<ConflictRange> ranges) {
         }
     }
 
-    static MergeProgress of(MergeText merge) {
+    static MergeProgress of(MergeText merge, boolean isByField) {
         return new MergeProgress(
                 merge.text(),
                 merge.ranges().stream()
                         .map(place -> new ConflictRange(place.from(), place.to(), place.resolution()))
-                        .toList());
+                        .toList(),
+                isByField);
     }
 
     /**
@@ -45,13 +51,13 @@ public record MergeProgress(String text, List<ConflictRange> ranges) {
      *
      * @throws IllegalArgumentException if it is malformed
      */
-    public static MergeProgress parse(String text, String conflicts) {
+    public static MergeProgress parse(String text, String conflicts, boolean isByField) {
         List<ConflictRange> ranges = conflicts.isEmpty()
                 ? List.of()
                 : Arrays.stream(conflicts.split(" ", -1))
                         .map(MergeProgress::parseRange)
                         .toList();
-        return new MergeProgress(text, ranges);
+        return new MergeProgress(text, ranges, isByField);
     }
 
     private static ConflictRange parseRange(String written) {

@@ -54,18 +54,18 @@ public record MergeText(String text, List<ConflictRange> ranges) {
         StringBuilder text = new StringBuilder();
         List<ConflictRange> ranges = new ArrayList<>();
         for (Merge.Part part : merge.parts()) {
-            switch (part) {
-                case Merge.Part.Settled settled -> {
-                    endLine(text, settled.text());
-                    text.append(settled.text());
-                }
-                case Merge.Part.Conflict conflict -> {
-                    endLine(text, conflict.base());
-                    int from = text.length();
-                    text.append(conflict.base());
-                    ranges.add(new ConflictRange(conflict, from, text.length(), Optional.empty()));
-                }
+            String initial = switch (part) {
+                case Merge.Part.Settled settled -> settled.text();
+                case Merge.Part.Conflict conflict -> conflict.base();
+            };
+            if (!merge.isByField()) {
+                endLine(text, initial);
             }
+            if (part instanceof Merge.Part.Conflict conflict) {
+                ranges.add(
+                        new ConflictRange(conflict, text.length(), text.length() + initial.length(), Optional.empty()));
+            }
+            text.append(initial);
         }
         return new MergeText(text.toString(), ranges);
     }
@@ -104,7 +104,7 @@ public record MergeText(String text, List<ConflictRange> ranges) {
         };
         String before = text.substring(0, place.from());
         String after = text.substring(place.to());
-        String fitted = withLineBreaks(before, lines, after);
+        String fitted = place.conflict().field().isPresent() ? lines : withLineBreaks(before, lines, after);
         List<ConflictRange> next = new ArrayList<>(ranges);
         next.set(
                 number,

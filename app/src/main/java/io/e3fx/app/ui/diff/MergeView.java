@@ -16,8 +16,10 @@ import io.e3fx.icons.Icon;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -58,6 +60,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     private final ComparisonViewModel myChange;
     private final ComparisonViewModel theirChange;
     private final Map<Resolution, ToggleButton> resolutionButtons = new EnumMap<>(Resolution.class);
+    private final Label field = Nodes.truncating(Nodes.label("", "side-title", "command-text"));
     private final VBox conflict;
     private final TextBuffer result = new TextBuffer();
     private final TextView resultView;
@@ -101,7 +104,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         useMerged = ui.button("use", this::useResult, Styles.ACCENT);
         useMerged.setId("use-merged");
         HBox bar = Nodes.row("comparison-bar", count, previous, next, Nodes.spacer(), cancelMerge, useMerged);
-        conflict = new VBox(Nodes.grow(sides()), choices());
+        conflict = new VBox(ui.id("field", field), Nodes.grow(sides()), choices());
         conflict.setMinHeight(MIN_HEIGHT);
 
         resultView = new TextView(result, List.of(), TextNames.of(texts.get("merge.result"), texts::get));
@@ -274,9 +277,17 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         if (isOther) {
             result.select(now.from(), now.from());
             Merge.Part.Conflict both = now.conflict();
-            myChange.compare(both.base(), both.mine());
-            theirChange.compare(both.base(), both.theirs());
+            UnaryOperator<String> bare = text -> both.field().isPresent() ? text.replaceAll("^,\\s*|,\\s*$", "") : text;
+            myChange.compare(bare.apply(both.base()), bare.apply(both.mine()));
+            theirChange.compare(bare.apply(both.base()), bare.apply(both.theirs()));
         }
+        String path = now.conflict().field().orElse("");
+        field.setText(path);
+        Nodes.show(field, !path.isEmpty());
+        // Both versions of a field would give it twice.
+        Nodes.show(
+                Objects.requireNonNull(resolutionButtons.get(Resolution.BOTH)),
+                now.conflict().field().isEmpty());
         resolutionButtons.forEach((resolution, button) ->
                 button.setSelected(now.resolution().filter(resolution::equals).isPresent()));
     }
@@ -299,11 +310,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     }
 
     private void useResult() {
-        model.map(merge -> merge.stateProperty().get())
-                .filter(MergeViewModel.State.Ready.class::isInstance)
-                .map(MergeViewModel.State.Ready.class::cast)
-                .filter(MergeViewModel.State.Ready::isResolved)
-                .ifPresent(ready -> onAccept.accept(ready.text().text()));
+        model.flatMap(MergeViewModel::result).ifPresent(onAccept);
     }
 
     private void pressed(KeyEvent press) {

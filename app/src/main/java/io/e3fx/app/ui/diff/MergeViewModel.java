@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.diff;
 
+import io.e3fx.app.format.JsonMerge;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.diff.MergeText.Resolution;
 import java.util.Optional;
@@ -33,7 +34,9 @@ public final class MergeViewModel implements AutoCloseable {
 
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Working());
     private final Subscription inFlight;
+    private final UnaryOperator<String> stored;
     private Optional<MergeText> initial = Optional.empty();
+    private boolean isByField;
 
     /**
      * Starts the merge in the background.
@@ -42,13 +45,27 @@ public final class MergeViewModel implements AutoCloseable {
      */
     public MergeViewModel(
             String base, String mine, String theirs, Optional<MergeProgress> saved, Background background) {
+        stored = text -> JsonMerge.stored(text, base, mine, theirs);
         inFlight = background.request(
-                () -> MergeText.of(Merge.of(base, mine, theirs)),
+                () -> saved.map(MergeProgress::isByField).orElse(true)
+                        ? Merge.of(base, mine, theirs)
+                        : Merge.byLine(base, mine, theirs),
                 merged -> begin(merged, saved),
                 failure -> state.set(new State.Failed(failure.details())));
     }
 
-    private void begin(MergeText fresh, Optional<MergeProgress> saved) {
+    /** The merged value in the layout in which it is stored; absent while a conflict is unresolved. */
+    public Optional<String> result() {
+        if (!(state.get() instanceof State.Ready ready && ready.isResolved())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                isByField ? stored.apply(ready.text().text()) : ready.text().text());
+    }
+
+    private void begin(Merge merge, Optional<MergeProgress> saved) {
+        isByField = merge.isByField();
+        MergeText fresh = MergeText.of(merge);
         initial = Optional.of(fresh);
         MergeText merged = saved.map(fresh::resumed).orElse(fresh);
         int first = merged.ranges().isEmpty() ? -1 : 0;
@@ -59,7 +76,7 @@ public final class MergeViewModel implements AutoCloseable {
     public Optional<MergeProgress> progress() {
         return state.get() instanceof State.Ready ready
                         && !initial.filter(ready.text()::equals).isPresent()
-                ? Optional.of(MergeProgress.of(ready.text()))
+                ? Optional.of(MergeProgress.of(ready.text(), isByField))
                 : Optional.empty();
     }
 

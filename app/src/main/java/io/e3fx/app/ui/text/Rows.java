@@ -6,7 +6,7 @@ import java.util.Arrays;
  * The row offsets of a text wrapped to a given number of columns. Wrapping does not modify the text. A line ends with
  * LF or CRLF; a lone CR is an ordinary character. Immutable.
  */
-final class Rows {
+public final class Rows {
 
     /**
      * The maximum row width, which applies even if wrapping is disabled. It keeps each row short enough to lay out and
@@ -30,7 +30,7 @@ final class Rows {
         this.widest = widest;
     }
 
-    static Rows of(String text, int columns) {
+    public static Rows of(String text, int columns) {
         return new Scan(text, Math.clamp(columns, 2, MAX_COLUMNS)).rows();
     }
 
@@ -44,7 +44,7 @@ final class Rows {
     }
 
     /** The number of rows; at least one. */
-    int count() {
+    public int count() {
         return count;
     }
 
@@ -58,12 +58,12 @@ final class Rows {
     }
 
     /** The offset of the row's first character. */
-    int start(int row) {
+    public int start(int row) {
         return starts[row];
     }
 
     /** The offset after the row's last character, excluding the line terminator. */
-    int end(int row) {
+    public int end(int row) {
         if (row + 1 == count) {
             return text.length();
         }

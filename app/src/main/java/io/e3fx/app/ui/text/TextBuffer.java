@@ -3,6 +3,7 @@ package io.e3fx.app.ui.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -52,6 +53,39 @@ public final class TextBuffer {
                     .flatMap(start -> offsetIn(other, caret).map(end -> new State(other, start, end)));
         }
 
+        /** Moves the selection to the same place in another version of the text. */
+        State following(String other) {
+            Edit edit = Edit.between(text, other);
+            return new State(other, following(other, edit, anchor), following(other, edit, caret));
+        }
+
+        private int following(String other, Edit edit, int offset) {
+            if (offset <= edit.at()) {
+                return offset;
+            }
+            if (offset >= edit.at() + edit.removed().length()) {
+                return offset + other.length() - text.length();
+            }
+            // The text has changed on both sides. Take the nearest equal line, or else the line with the same number.
+            int start = text.lastIndexOf('\n', offset - 1) + 1;
+            String line = "\n" + text.substring(start, CursorMovement.lineEnd(text, start));
+            int guess = 0;
+            for (int feed = text.indexOf('\n'); feed >= 0 && feed < start; feed = text.indexOf('\n', feed + 1)) {
+                int next = other.indexOf('\n', guess);
+                guess = next < 0 ? guess : next + 1;
+            }
+            int earlier = other.lastIndexOf(line, guess - 1) + 1;
+            int later = other.indexOf(line, guess - 1) + 1;
+            boolean isLaterNearer = later > 0 && (earlier == 0 || later - guess < guess - earlier);
+            int found = isLaterNearer ? later : earlier;
+            int lineStart = found > 0 ? found : guess;
+            int moved =
+                    Math.min(lineStart + offset - start, Math.max(lineStart, CursorMovement.lineEnd(other, lineStart)));
+            return moved > 0 && moved < other.length() && Character.isLowSurrogate(other.charAt(moved))
+                    ? moved - 1
+                    : moved;
+        }
+
         private Optional<Integer> offsetIn(String other, int offset) {
             int here = 0;
             int there = 0;
@@ -73,7 +107,33 @@ public final class TextBuffer {
 
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State("", 0, 0));
     private final List<Consumer<Edit>> listeners = new ArrayList<>();
-    private final UndoHistory history = new UndoHistory();
+    private UndoHistory history = new UndoHistory();
+    private double scrollTop;
+
+    /** Whether the view is to go to {@link #scrollTop}, instead of to the cursor. */
+    private boolean isScrollRestored;
+
+    /** A text with its selection, its scroll position and its undo history, while another text is shown. */
+    public static final class Place {
+        private final State state;
+        private final double scrollTop;
+        private final UndoHistory history;
+
+        private Place(State state, double scrollTop, UndoHistory history) {
+            this.state = state;
+            this.scrollTop = scrollTop;
+            this.history = history;
+        }
+
+        public String text() {
+            return state.text();
+        }
+
+        /** The number of characters that this holds in memory. */
+        public long characters() {
+            return text().length() + history.characters();
+        }
+    }
 
     public ReadOnlyObjectProperty<State> stateProperty() {
         return state.getReadOnlyProperty();
@@ -91,12 +151,40 @@ public final class TextBuffer {
 
     /** Loads another text, moves the cursor to its start and clears the undo history. */
     public void show(String text) {
-        history.clear();
+        history = new UndoHistory();
+        isScrollRestored = false;
         state.set(new State(text, 0, 0));
+    }
+
+    /** Returns the current place. It shares the undo history, so the buffer must load a text before its next edit. */
+    public Place place() {
+        return new Place(state.get(), scrollTop, history);
+    }
+
+    /** Loads a text at an earlier place. If the text has changed since, the selection follows it and undo starts over. */
+    public void show(String text, Place place) {
+        boolean isSame = text.equals(place.text());
+        history = isSame ? place.history : new UndoHistory();
+        history.closeChange();
+        scrollTop = place.scrollTop;
+        isScrollRestored = true;
+        state.set(isSame ? place.state : place.state.following(text));
+    }
+
+    /** Returns the scroll position that the view must restore, once. */
+    OptionalDouble takeRestoredScroll() {
+        boolean isDue = isScrollRestored;
+        isScrollRestored = false;
+        return isDue ? OptionalDouble.of(scrollTop) : OptionalDouble.empty();
+    }
+
+    void scrolled(double top) {
+        scrollTop = top;
     }
 
     /** Selects the range between the two offsets, with the cursor at {@code caret}. */
     public void select(int anchor, int caret) {
+        isScrollRestored = false;
         history.closeChange();
         int length = text().length();
         state.set(new State(text(), Math.clamp(anchor, 0, length), Math.clamp(caret, 0, length)));
@@ -175,6 +263,7 @@ public final class TextBuffer {
     }
 
     private void apply(Edit edit) {
+        isScrollRestored = false;
         String text = edit.applyTo(text());
         int caret = edit.at() + edit.inserted().length();
         List.copyOf(listeners).forEach(listener -> listener.accept(edit));

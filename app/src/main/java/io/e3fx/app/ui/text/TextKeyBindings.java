@@ -3,7 +3,6 @@ package io.e3fx.app.ui.text;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.TextAction;
 import io.e3fx.keyspace.syntax.Format;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.scene.TraversalDirection;
@@ -26,7 +25,7 @@ public final class TextKeyBindings {
 
     private final TextView view;
     private final TextBuffer buffer;
-    private Executor executor = Runnable::run;
+
     private Supplier<Format> format;
     private boolean isFormField;
 
@@ -50,11 +49,6 @@ public final class TextKeyBindings {
         InputMethods.enable(view, view::caretOnScreen, this::composed);
     }
 
-    /** Passes all input through an executor, which may delay it but must keep its order and its thread. */
-    public void setExecutor(Executor executor) {
-        this.executor = executor;
-    }
-
     /** Replaces the guess of the text's format, which decides whether it may be indented with tabs. */
     public void setFormat(Supplier<Format> format) {
         this.format = format;
@@ -72,13 +66,11 @@ public final class TextKeyBindings {
 
     private void perform(TextAction action, boolean extendsSelection) {
         lastInput = LastInput.OTHER;
-        executor.execute(() -> {
-            switch (action.kind()) {
-                case MOVE -> move(action, extendsSelection);
-                case READ -> read(action);
-                case EDIT -> requestEdit(action);
-            }
-        });
+        switch (action.kind()) {
+            case MOVE -> move(action, extendsSelection);
+            case READ -> read(action);
+            case EDIT -> requestEdit(action);
+        }
     }
 
     private void pressed(KeyEvent press) {
@@ -122,7 +114,7 @@ public final class TextKeyBindings {
         String committed = change.getCommitted();
         String uncommitted =
                 change.getComposed().stream().map(InputMethodTextRun::getText).collect(Collectors.joining());
-        executor.execute(() -> view.compose(Composition.NONE));
+        view.compose(Composition.NONE);
         if (!committed.isEmpty()) {
             enter(() -> replaceSelection(committed));
         }
@@ -133,12 +125,10 @@ public final class TextKeyBindings {
 
     private void enter(Runnable input) {
         lastInput = LastInput.OTHER;
-        executor.execute(() -> {
-            goalColumn = -1;
-            if (view.requestEditing()) {
-                input.run();
-            }
-        });
+        goalColumn = -1;
+        if (view.requestEditing()) {
+            input.run();
+        }
     }
 
     private void move(TextAction action, boolean extendsSelection) {

@@ -16,6 +16,14 @@ final class TextMouse {
     private final TextBuffer buffer;
     private final TextNames names;
 
+    /** A range that a click selects: a position, a word or a line. */
+    private record Unit(int from, int to) {}
+
+    /** What the last press selected, and its click count. Dragging extends it by units of the same kind. */
+    private Unit pressedUnit = new Unit(0, 0);
+
+    private int clickCount;
+
     TextMouse(TextView view, TextBuffer buffer, TextNames names) {
         this.view = view;
         this.buffer = buffer;
@@ -34,22 +42,37 @@ final class TextMouse {
             if (offset < now.from() || offset > now.to()) {
                 buffer.select(offset, offset);
             }
-        } else if (press.getClickCount() == 2) {
-            buffer.select(
-                    CursorMovement.wordStart(buffer.text(), offset), CursorMovement.wordEnd(buffer.text(), offset));
-        } else if (press.getClickCount() > 2) {
-            selectLine(offset);
         } else {
-            buffer.select(press.isShiftDown() ? now.anchor() : offset, offset);
+            clickCount = press.getClickCount();
+            pressedUnit =
+                    clickCount <= 1 && press.isShiftDown() ? new Unit(now.anchor(), now.anchor()) : unitAt(offset);
+            extendTo(offset);
         }
         press.consume();
     }
 
-    private void selectLine(int offset) {
+    private Unit unitAt(int offset) {
         String text = buffer.text();
-        int from = text.lastIndexOf('\n', offset - 1) + 1;
+        if (clickCount <= 1) {
+            return new Unit(offset, offset);
+        }
+        if (clickCount == 2) {
+            return new Unit(CursorMovement.wordStart(text, offset), CursorMovement.wordEnd(text, offset));
+        }
         int feed = text.indexOf('\n', offset);
-        buffer.select(from, feed < 0 ? text.length() : feed + 1);
+        return new Unit(text.lastIndexOf('\n', offset - 1) + 1, feed < 0 ? text.length() : feed + 1);
+    }
+
+    private void extendTo(int offset) {
+        if (offset < pressedUnit.from()) {
+            buffer.select(pressedUnit.to(), unitAt(offset).from());
+        } else {
+            buffer.select(
+                    pressedUnit.from(),
+                    offset <= pressedUnit.to()
+                            ? pressedUnit.to()
+                            : unitAt(offset).to());
+        }
     }
 
     private void dragged(MouseEvent drag) {
@@ -62,7 +85,7 @@ final class TextMouse {
             view.scrollRows(1);
         }
         int offset = view.offsetAt(drag.getX(), Math.clamp(drag.getY(), 0, view.getHeight()));
-        buffer.select(buffer.stateProperty().get().anchor(), offset);
+        extendTo(offset);
         drag.consume();
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.app.ui.text;
 import io.e3fx.app.ui.TextInput;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.event.Event;
@@ -266,12 +267,15 @@ public final class TextView extends Region {
         double widest = (rows.widest() + 2) * metrics.charWidth();
         boolean isWide = !wraps.get() && widest > textWidth;
         double height = Math.max(0, getHeight() - (isWide ? barHeight : 0));
-        scroll = new Scroll(scroll.top(), height, metrics.rowHeight(), rows.count());
+        OptionalDouble restored = buffer.takeRestoredScroll();
+        shouldScrollToCaret &= restored.isEmpty();
+        scroll = new Scroll(restored.orElse(scroll.top()), height, metrics.rowHeight(), rows.count());
         layoutBars(barWidth, barHeight, isWide, Math.max(0, widest - textWidth), textWidth);
         if (shouldScrollToCaret && height >= 2 * metrics.rowHeight()) {
             showCaret(shown.caret(), textWidth);
         }
         layoutBars(barWidth, barHeight, isWide, Math.max(0, widest - textWidth), textWidth);
+        buffer.scrolled(scroll.top());
         page.clip(Math.max(0, getWidth() - barWidth), height);
         page.resizeRelocate(0, 0, getWidth(), height);
         gutter.resizeRelocate(0, 0, gutterWidth(), height);

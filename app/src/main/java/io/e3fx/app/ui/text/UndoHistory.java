@@ -28,10 +28,8 @@ final class UndoHistory {
     private long characters;
     private boolean isClosed;
 
-    void clear() {
-        done.clear();
-        undone.clear();
-        characters = 0;
+    long characters() {
+        return characters;
     }
 
     /** Prevents the next edit from being coalesced with the last one, for example after the cursor has moved. */

@@ -36,7 +36,7 @@ sealed interface Conversion {
         Bytes value = stored.bytes();
         return switch (display) {
             case AS_IS -> coloured(format, stored.text());
-            case FORMATTED -> of(format, Formats.pretty(format, stored.text()));
+            case EXPANDED, FORMATTED -> of(format, Formats.pretty(format, stored.text()));
             case MINIFIED -> of(format, Formats.minify(format, stored.text()));
             case BYTES -> new Text(HexDump.of(value.toArray()), Spans.none());
             case HEX, BASE64 -> new Text(display.encoding().orElseThrow().encode(value), Spans.none());

@@ -8,6 +8,8 @@ import java.util.Optional;
 enum Display {
     /** As stored. */
     AS_IS,
+    /** JSON that is stored on one line, and is read and edited formatted. */
+    EXPANDED,
     /** Pretty-printed. */
     FORMATTED,
     /** Without optional whitespace. */
@@ -34,14 +36,19 @@ enum Display {
         return switch (this) {
             case HEX -> Optional.of(ByteEncoding.HEX);
             case BASE64 -> Optional.of(ByteEncoding.BASE64);
-            case AS_IS, FORMATTED, MINIFIED, DECODED, DECODED_BYTES, BYTES, UNPACKED, OBJECT, PROTOBUF ->
+            case AS_IS, EXPANDED, FORMATTED, MINIFIED, DECODED, DECODED_BYTES, BYTES, UNPACKED, OBJECT, PROTOBUF ->
                 Optional.empty();
         };
     }
 
     /** Whether the value can be edited in this mode. */
     boolean isEditable() {
-        return this == AS_IS || encoding().isPresent();
+        return isText() || encoding().isPresent();
+    }
+
+    /** Whether this mode edits the value's own text. */
+    boolean isText() {
+        return this == AS_IS || this == EXPANDED;
     }
 
     /** The default mode for a kind of value. */

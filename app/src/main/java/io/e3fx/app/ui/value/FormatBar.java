@@ -198,7 +198,9 @@ final class FormatBar extends HBox implements AutoCloseable {
     private static boolean isOffered(Display display, ValueState now) {
         return switch (display) {
             case AS_IS, BYTES -> true;
-            case FORMATTED, MINIFIED -> Formats.hasRules(now.format());
+            case EXPANDED -> now.isExpandable();
+            case FORMATTED -> Formats.hasRules(now.format()) && !now.isExpandable();
+            case MINIFIED -> Formats.hasRules(now.format());
             case DECODED, DECODED_BYTES -> now.facts().isBase64();
             case HEX, BASE64 -> !now.facts().bytes().isText() || display == now.display();
             case UNPACKED -> now.facts().bytes() == ByteKind.GZIP;

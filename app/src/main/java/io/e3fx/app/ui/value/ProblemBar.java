@@ -33,6 +33,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
     private final Label message = Nodes.label("", "problem-sentence");
     private final Button jump;
     private final Button back;
+    private final Button expand;
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<FormatCheck.Invalid> syntaxError = Optional.empty();
 
@@ -51,12 +52,13 @@ final class ProblemBar extends HBox implements AutoCloseable {
         Controls ui = new Controls(texts, "value");
         Runnable showAsIs = () -> model.showAs(Display.AS_IS);
         Runnable showError = () -> {
-            showAsIs.run();
+            model.showEditableText();
             syntaxError.ifPresent(error -> jumping.to(error.line(), error.column()));
         };
         jump = ui.id("problem", ui.button("jump", showError, Styles.FLAT, Styles.ACCENT));
         back = ui.id("as-is", ui.button("back", showAsIs, Styles.FLAT, Styles.ACCENT));
-        getChildren().addAll(picture, Nodes.truncating(message), Nodes.spacer(), boxes, jump, back);
+        expand = ui.button("expand", () -> model.showAs(Display.EXPANDED), Styles.FLAT, Styles.ACCENT);
+        getChildren().addAll(picture, Nodes.truncating(message), Nodes.spacer(), boxes, jump, back, expand);
         subscriptions.add(model.stateProperty().subscribe(this::show));
         subscriptions.add(model.contentProperty()
                 .subscribe((_, _) -> show(model.stateProperty().get())));
@@ -75,7 +77,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
         Optional<EncryptedValue> encrypted = EncryptedValue.of(value);
         boxes.offerFor(now.display() == Display.OBJECT ? List.of(value) : List.of());
         if (content.missingAt().isPresent()) {
-            showMissing(content, content.missingAt().getAsInt());
+            showMissing(content, now);
         } else if (now.failure().isPresent()) {
             showFailure(now, now.failure().get());
         } else if (encrypted.isPresent()) {
@@ -85,18 +87,31 @@ final class ProblemBar extends HBox implements AutoCloseable {
                             "kubernetes.encrypted",
                             encrypted.get().provider(),
                             encrypted.get().keyName()));
+        } else if (now.display().isText() && now.check().orElse(null) instanceof FormatCheck.Invalid error) {
+            invalid(now, error);
+        } else if (now.display() == Display.AS_IS && now.isExpandable()) {
+            showMessage(Icon.INFO, texts.get("display.remark.AS_IS"));
         } else if (now.display() != Display.AS_IS) {
             showMessage(Icon.INFO, texts.get("display.remark." + now.display()));
         } else {
             checked(now, now.check());
         }
         Nodes.show(jump, syntaxError.isPresent());
-        Nodes.show(back, now.display() != Display.AS_IS && now.facts().bytes() == ByteKind.TEXT);
+        boolean canShowAsIs = now.display() == Display.EXPANDED
+                ? syntaxError.isEmpty()
+                : now.facts().bytes() == ByteKind.TEXT;
+        Nodes.show(back, now.display() != Display.AS_IS && canShowAsIs);
+        Nodes.show(expand, now.display() == Display.AS_IS && now.isExpandable());
     }
 
-    private void showMissing(EncodedText content, int offset) {
+    private void showMissing(EncodedText content, ValueState now) {
+        int offset = content.missingAt().orElseThrow();
         String text = content.text();
         int character = text.codePointAt(offset);
+        if (now.display() == Display.EXPANDED) {
+            text = model.buffer().text();
+            offset = Math.max(0, text.indexOf(character));
+        }
         int line = 1 + (int) text.chars().limit(offset).filter(c -> c == '\n').count();
         String reason = texts.get(
                 "value.rejected.character",
@@ -109,11 +124,10 @@ final class ProblemBar extends HBox implements AutoCloseable {
 
     private void checked(ValueState now, Optional<FormatCheck> check) {
         switch (check.orElse(null)) {
-            case FormatCheck.Invalid invalid -> invalid(now, invalid);
             case FormatCheck.Unchecked(FormatCheck.Reason reason)
             when reason == FormatCheck.Reason.TOO_LARGE || reason == FormatCheck.Reason.TOO_DEEP ->
                 showMessage(Icon.INFO, texts.get("value.unchecked." + reason, formatName(now)));
-            case FormatCheck.Unchecked _, FormatCheck.Valid _ -> Nodes.show(this, false);
+            case FormatCheck.Unchecked _, FormatCheck.Valid _, FormatCheck.Invalid _ -> Nodes.show(this, false);
             case null -> Nodes.show(this, false);
         }
     }

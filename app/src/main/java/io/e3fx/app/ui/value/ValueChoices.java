@@ -15,11 +15,17 @@ public final class ValueChoices {
     static final int MAX_KEYS = 1_000;
 
     private final BooleanProperty wraps = new SimpleBooleanProperty(true);
+    private final BooleanProperty formatsJson = new SimpleBooleanProperty(true);
     private final Map<TreePath, Format> formats = new LinkedHashMap<>();
 
     /** Whether lines wrap at the edge of the pane. */
     public BooleanProperty wrapsProperty() {
         return wraps;
+    }
+
+    /** Whether JSON that is stored on one line is shown formatted. */
+    public BooleanProperty formatsJsonProperty() {
+        return formatsJson;
     }
 
     /** The format that the user selected for the key, if any. */

@@ -114,6 +114,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         model.show(key, value, modRevision);
     }
 
+    /** Sets the stored value of the key that is shown next, so that a draft of it keeps its layout. */
+    public void setBase(Bytes stored) {
+        model.setBase(stored);
+    }
+
     public void setEditable(boolean isEditable) {
         model.setEditable(isEditable);
     }
@@ -165,7 +170,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     private boolean isTable() {
         return switch (model.stateProperty().get().display()) {
             case BYTES, DECODED_BYTES, HEX -> true;
-            case AS_IS, FORMATTED, MINIFIED, DECODED, BASE64, UNPACKED, OBJECT, PROTOBUF -> false;
+            case AS_IS, EXPANDED, FORMATTED, MINIFIED, DECODED, BASE64, UNPACKED, OBJECT, PROTOBUF -> false;
         };
     }
 

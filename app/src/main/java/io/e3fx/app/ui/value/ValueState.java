@@ -27,9 +27,9 @@ record ValueState(
         boolean isEditable) {
 
     /** The properties detected from a value's content. Immutable. */
-    record Facts(Format detected, boolean isBase64, ByteKind bytes) {
+    record Facts(Format detected, boolean isBase64, ByteKind bytes, boolean isOneLineJson) {
 
-        static final Facts NONE = new Facts(Format.PLAIN, false, ByteKind.TEXT);
+        static final Facts NONE = new Facts(Format.PLAIN, false, ByteKind.TEXT, false);
     }
 
     static ValueState initial() {
@@ -46,6 +46,11 @@ record ValueState(
     /** The effective format: the selected one, or else the detected one. */
     Format format() {
         return selected.orElse(facts.detected());
+    }
+
+    /** Whether the value can be shown {@link Display#EXPANDED}. */
+    boolean isExpandable() {
+        return display == Display.EXPANDED || facts.isOneLineJson();
     }
 
     /** Switches the display mode and clears any conversion failure. */

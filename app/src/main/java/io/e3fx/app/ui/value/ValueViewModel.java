@@ -3,6 +3,8 @@ package io.e3fx.app.ui.value;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.HexDump;
+import io.e3fx.app.format.JsonLayout;
+import io.e3fx.app.format.JsonNode;
 import io.e3fx.app.format.kubernetes.Disclosure;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.text.Spans;
@@ -45,7 +47,23 @@ final class ValueViewModel implements AutoCloseable {
     private final Latest analysing;
     private final Latest converting;
     private final Subscription typing;
+    private final TextPlaces places = new TextPlaces();
     private TreePath key = TreePath.ROOT;
+
+    /** Whose text the buffer holds, and in which mode; absent while it is blank and waits for a conversion. */
+    private Optional<Loaded> loaded = Optional.empty();
+
+    private record Loaded(TreePath key, Display display) {}
+
+    /** The text that the key had before it was last replaced, whose undo history returns with it. */
+    private Optional<TextBuffer.Place> replaced = Optional.empty();
+
+    /** The value on which the shown one is based, if that is a draft. */
+    private Bytes base = Bytes.EMPTY;
+
+    /** How the text is stored while the mode is {@code EXPANDED}. */
+    private Optional<JsonLayout> layout = Optional.empty();
+
     private long modRevision;
 
     /** The value format that {@code analyse} detected most recently. */
@@ -110,6 +128,11 @@ final class ValueViewModel implements AutoCloseable {
         }
     }
 
+    /** Sets the stored value before a draft of it is shown. It supplies the layout if the draft is not valid JSON. */
+    void setBase(Bytes stored) {
+        base = stored;
+    }
+
     /** Shows a value whose revision is not known. */
     void show(TreePath newKey, Bytes newValue) {
         show(newKey, newValue, 0);
@@ -145,13 +168,13 @@ final class ValueViewModel implements AutoCloseable {
         state.set(
                 isChanged
                         ? known.withDisplay(natural, now.charset())
-                                .withFacts(new Facts(guessFormat(next, kind), false, kind))
+                                .withFacts(new Facts(guessFormat(next, kind), false, kind, false))
                         : known);
         if (isChanged && natural != Display.AS_IS) {
-            showText("", Spans.none(), false);
+            blank();
         }
-        if (state.get().display() == Display.AS_IS) {
-            showText(next.text(), Spans.none(), isSameKey);
+        if (state.get().display().isText()) {
+            showOwnText(choices.formatsJsonProperty().get());
         } else {
             convert(state.get().display(), state.get().charset());
         }
@@ -176,11 +199,20 @@ final class ValueViewModel implements AutoCloseable {
             if (natural == Display.OBJECT) {
                 // Switch the display now, so that a Secret's raw bytes do not stay visible while it is being decoded.
                 state.set(state.get().withDisplay(natural, state.get().charset()));
-                showText("", Spans.none(), false);
+                blank();
             }
-            showAs(natural);
+            showNaturally(natural);
         }
         updateEditable();
+    }
+
+    /** Switches to the default mode for the kind of value, which for text follows the user's choice. */
+    private void showNaturally(Display natural) {
+        if (natural != Display.AS_IS) {
+            convert(natural, state.get().charset());
+        } else if (!state.get().display().isText()) {
+            switchToOwnText(choices.formatsJsonProperty().get());
+        }
     }
 
     /**
@@ -193,17 +225,16 @@ final class ValueViewModel implements AutoCloseable {
         TextBuffer.State shown = buffer.stateProperty().get();
         boolean isReformatted =
                 editable == Display.AS_IS && (display == Display.FORMATTED || display == Display.MINIFIED);
-        Optional<TextBuffer.State> place = isReformatted
-                ? shown.mappedTo(content.get().text())
-                : Optional.of(shown).filter(_ -> display == editable);
-        if (place.isEmpty()) {
+        boolean isInPlace = display == editable || display == Display.EXPANDED;
+        if (!isInPlace
+                && !(isReformatted && shown.mappedTo(content.get().text()).isPresent())) {
             fail(new ConversionFailure.ReadOnlyView());
             return;
         }
         edit.run();
-        if (mayType) {
-            showAs(editable);
-            buffer.select(place.get().anchor(), place.get().caret());
+        if (mayType && isReformatted) {
+            showNaturally(editable);
+            shown.mappedTo(buffer.text()).ifPresent(place -> buffer.select(place.anchor(), place.caret()));
         }
     }
 
@@ -215,6 +246,8 @@ final class ValueViewModel implements AutoCloseable {
         Display display = state.get().display();
         if (display == Display.FORMATTED || display == Display.MINIFIED) {
             convert(display, state.get().charset());
+        } else if (display.isText()) {
+            switchToOwnText(choices.formatsJsonProperty().get() && format.orElse(Format.JSON) == Format.JSON);
         }
     }
 
@@ -242,20 +275,58 @@ final class ValueViewModel implements AutoCloseable {
         convert(Display.DECODED, charset);
     }
 
-    /** Switches the display mode without changing the value. */
+    /** Switches the display mode without changing the value. For one-line JSON, the choice is remembered. */
     void showAs(Display wanted) {
-        if (wanted != Display.AS_IS) {
+        if (!wanted.isText()) {
             convert(wanted, state.get().charset());
             return;
         }
+        boolean isChoice = wanted == Display.EXPANDED || state.get().display() == Display.EXPANDED;
+        if (isChoice) {
+            choices.formatsJsonProperty().set(wanted == Display.EXPANDED);
+        }
+        switchToOwnText(wanted == Display.EXPANDED);
+    }
+
+    /** Leaves a read-only view for the text as it is edited. */
+    void showEditableText() {
+        showNaturally(Display.AS_IS);
+    }
+
+    private void switchToOwnText(boolean expands) {
         converting.cancel();
-        boolean isChanged = state.get().display() != Display.AS_IS;
-        state.set(state.get().withDisplay(Display.AS_IS, state.get().charset()));
-        if (isChanged) {
-            showText(content.get().text(), Spans.none(), false);
+        Display before = state.get().display();
+        state.set(state.get().withFailure(Optional.empty()));
+        if (before != (expands ? Display.EXPANDED : Display.AS_IS)) {
+            showOwnText(expands);
             analyse(Duration.ZERO);
         }
         updateEditable();
+    }
+
+    /** Shows the value's text, formatted if that is wanted and it is one-line JSON. */
+    private void showOwnText(boolean expands) {
+        String text = content.get().text();
+        boolean mayBeJson =
+                expands && content.get().isText() && state.get().selected().orElse(Format.JSON) == Format.JSON;
+        Optional<JsonLayout> own = mayBeJson ? JsonLayout.of(text) : Optional.empty();
+        layout = mayBeJson && own.isEmpty() ? layoutOfInvalidDraft() : own;
+        state.set(state.get()
+                .withDisplay(
+                        layout.isPresent() ? Display.EXPANDED : Display.AS_IS,
+                        state.get().charset()));
+        showText(own.map(JsonLayout::formatted).orElse(text), Spans.none());
+    }
+
+    /** A draft that is not valid JSON is kept as it was typed, and returns to the stored layout once it is valid. */
+    private Optional<JsonLayout> layoutOfInvalidDraft() {
+        EncodedText draft = content.get();
+        if (base.isEmpty()
+                || base.equals(draft.bytes())
+                || JsonNode.parse(draft.text()).isPresent()) {
+            return Optional.empty();
+        }
+        return EncodedText.decode(base, draft.charset()).flatMap(stored -> JsonLayout.of(stored.text()));
     }
 
     /** Pretty-prints the value. If the value is read-only, changes only how it is displayed. */
@@ -276,8 +347,13 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void reformat(Display wanted) {
-        if (!state.get().isEditable() || state.get().display() != Display.AS_IS) {
-            showAs(state.get().display() == wanted ? Display.AS_IS : wanted);
+        if (!state.get().isEditable() || !state.get().display().isText()) {
+            Display view = wanted == Display.FORMATTED && state.get().isExpandable() ? Display.EXPANDED : wanted;
+            if (state.get().display() != view) {
+                showAs(view);
+            } else if (view != Display.EXPANDED) {
+                showEditableText();
+            }
             return;
         }
         EncodedText text = content.get();
@@ -288,6 +364,8 @@ final class ValueViewModel implements AutoCloseable {
             switch (result) {
                 case Conversion.Text done -> {
                     if (state.get().isEditable() && text.equals(content.get())) {
+                        // The new layout is stored as it is shown.
+                        switchToOwnText(false);
                         buffer.change(done.text());
                     }
                 }
@@ -303,7 +381,7 @@ final class ValueViewModel implements AutoCloseable {
             // Convert synchronously, so that the user cannot type before the encoded text appears.
             converting.cancel();
             state.set(state.get().withDisplay(wanted, charset));
-            showText(wanted.encoding().get().encode(text.bytes()), Spans.none(), false);
+            showText(wanted.encoding().get().encode(text.bytes()), Spans.none());
             updateEditable();
             return;
         }
@@ -313,14 +391,14 @@ final class ValueViewModel implements AutoCloseable {
             switch (result) {
                 case Conversion.Text done -> {
                     state.set(state.get().withDisplay(wanted, charset));
-                    showText(done.text(), done.colours(), false);
+                    showText(done.text(), done.colours());
                 }
                 case Conversion.Rejected rejected -> {
                     if (state.get().facts().bytes().isText()) {
-                        showAs(Display.AS_IS);
+                        showEditableText();
                     } else {
                         state.set(state.get().withDisplay(Display.BYTES, charset));
-                        showText(HexDump.of(text.bytes().toArray()), Spans.none(), false);
+                        showText(HexDump.of(text.bytes().toArray()), Spans.none());
                     }
                     fail(rejected.failure());
                 }
@@ -333,11 +411,40 @@ final class ValueViewModel implements AutoCloseable {
         state.set(state.get().withFailure(Optional.of(failure)));
     }
 
-    private void showText(String text, Spans parts, boolean keepsCaret) {
+    /** Empties the view until a conversion has finished. */
+    private void blank() {
+        leave();
         isShowing = true;
-        int caret = keepsCaret ? buffer.stateProperty().get().caret() : 0;
-        buffer.show(text);
-        buffer.select(caret, caret);
+        buffer.show("");
+        isShowing = false;
+        invalidInput.set(content.get().missingAt().isPresent());
+        colours.set(Spans.none());
+    }
+
+    private void leave() {
+        loaded.ifPresent(left -> places.put(left.key(), left.display(), buffer.place()));
+        loaded = Optional.empty();
+        replaced = Optional.empty();
+    }
+
+    /** Shows the text of the current key and mode, at the place where the user last saw it. */
+    private void showText(String text, Spans parts) {
+        Loaded next = new Loaded(key, state.get().display());
+        Optional<TextBuffer.Place> place;
+        if (loaded.equals(Optional.of(next))) {
+            boolean isRestoringDraft = !base.isEmpty() && !base.equals(value.get());
+            TextBuffer.Place current = buffer.place();
+            place = Optional.of(replaced.filter(
+                            earlier -> isRestoringDraft && earlier.text().equals(text))
+                    .orElse(current));
+            replaced = text.equals(current.text()) ? replaced : Optional.of(current);
+        } else {
+            leave();
+            place = places.take(key, next.display());
+        }
+        loaded = Optional.of(next);
+        isShowing = true;
+        place.ifPresentOrElse(earlier -> buffer.show(text, earlier), () -> buffer.show(text));
         isShowing = false;
         invalidInput.set(content.get().missingAt().isPresent());
         colours.set(parts);
@@ -351,8 +458,8 @@ final class ValueViewModel implements AutoCloseable {
                 .display()
                 .encoding()
                 .map(encoding -> encoding.decode(now.text()).map(bytes -> charsets.read(key, bytes, false)))
-                .orElseGet(() ->
-                        Optional.of(EncodedText.encode(now.text(), content.get().charset())));
+                .orElseGet(() -> Optional.of(
+                        EncodedText.encode(stored(now.text()), content.get().charset())));
         if (typed.isPresent()) {
             state.set(state.get().withFailure(Optional.empty()));
             charsets.edited(key, typed.get());
@@ -362,6 +469,10 @@ final class ValueViewModel implements AutoCloseable {
             fail(new ConversionFailure.InvalidInput());
         }
         analyse(DEBOUNCE);
+    }
+
+    private String stored(String shown) {
+        return state.get().display() == Display.EXPANDED ? layout.orElseThrow().store(shown) : shown;
     }
 
     private void setContent(EncodedText next) {
@@ -383,10 +494,12 @@ final class ValueViewModel implements AutoCloseable {
         EncodedText shown = content.get();
         Optional<Format> selected = state.get().selected();
         Format before = mayType && lastDetected == Format.PLAIN && isSmallJson(shown) ? Format.JSON : lastDetected;
-        if (shown.bytes().size() <= MAX_SYNC_HIGHLIGHT_BYTES && state.get().display() == Display.AS_IS) {
-            colours.set(Colours.of(state.get().format(), shown.text()));
+        String text = state.get().display().isText() ? buffer.text() : shown.text();
+        if (shown.bytes().size() <= MAX_SYNC_HIGHLIGHT_BYTES
+                && state.get().display().isText()) {
+            colours.set(Colours.of(state.get().format(), text));
         }
-        analysing.run(delay, () -> Analysis.of(shown, selected, before), this::analysed);
+        analysing.run(delay, () -> Analysis.of(shown, text, selected, before), this::analysed);
     }
 
     /** Recognizes JSON that is being typed, before its closing brace. */
@@ -397,7 +510,7 @@ final class ValueViewModel implements AutoCloseable {
     private void analysed(Analysis analyse) {
         lastDetected = analyse.facts().detected();
         state.set(state.get().withFacts(analyse.facts()).withCheck(Optional.of(analyse.check())));
-        if (state.get().display() == Display.AS_IS) {
+        if (state.get().display().isText()) {
             colours.set(analyse.colours());
         }
     }

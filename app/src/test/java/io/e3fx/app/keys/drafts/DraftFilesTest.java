@@ -130,7 +130,7 @@ class DraftFilesTest {
     @Test
     void rejectsInvalidMergeConflictRanges() {
         for (String wrong : List.of("0-9", "2-1", "0-2 1-3", "x", "0-1-PERHAPS", "0")) {
-            assertThatThrownBy(() -> MergeProgress.parse("abcd", wrong))
+            assertThatThrownBy(() -> MergeProgress.parse("abcd", wrong, false))
                     .as(wrong)
                     .isInstanceOf(IllegalArgumentException.class);
         }
@@ -175,12 +175,25 @@ class DraftFilesTest {
         }
     }
 
+    @Test
+    void onlyAMergeByFieldNeedsFormat3() throws IOException {
+        Draft byLine = withMerge("abcd", "0-2");
+        Draft byField = new Draft(
+                DRAFT.base(),
+                DRAFT.text(),
+                byLine.merge()
+                        .map(merge -> new UnfinishedMerge(merge.theirs(), MergeProgress.parse("abcd", "0-2", true))));
+        assertThat(DraftJson.render(byLine)).contains("\"version\":2");
+        assertThat(DraftJson.render(byField)).contains("\"version\":3");
+        assertThat(DraftJson.parse(DraftJson.render(byField))).isEqualTo(byField);
+    }
+
     private static Draft withMerge(String merged, String conflicts) {
         return new Draft(
                 DRAFT.base(),
                 DRAFT.text(),
-                Optional.of(
-                        new UnfinishedMerge(key("/a/b", "theirs \u00e9", 6), MergeProgress.parse(merged, conflicts))));
+                Optional.of(new UnfinishedMerge(
+                        key("/a/b", "theirs \u00e9", 6), MergeProgress.parse(merged, conflicts, false))));
     }
 
     private DraftFiles files() {

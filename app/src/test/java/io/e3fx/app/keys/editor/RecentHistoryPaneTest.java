@@ -36,6 +36,7 @@ class RecentHistoryPaneTest {
                 past,
                 new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Platform::runLater)),
                 Texts.load(),
+                _ -> {},
                 new Button());
         tab.getChildren().add(pane);
         stage.setScene(new Scene(new StackPane(tab), 300, 400));
@@ -49,12 +50,14 @@ class RecentHistoryPaneTest {
                 pane.show(past.version("/" + i, 3));
             }
         });
-        work.forEach(Runnable::run);
-        WaitForAsyncUtils.waitForFxEvents();
+        do {
+            work.remove().run();
+            WaitForAsyncUtils.waitForFxEvents(1);
+        } while (!work.isEmpty());
         assertThat(past.reads()).containsExactly("/50@29", "/50@19");
         assertThat(robot.lookup(".value-preview").queryAllAs(Label.class))
                 .extracting(Label::getText)
-                .containsExactly("value3", "value2", "value1");
+                .containsExactly("value2 \u2192 value3", "value1 \u2192 value2", "value1");
     }
 
     @Test

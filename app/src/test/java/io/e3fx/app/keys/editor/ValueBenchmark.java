@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.Frames;
 import io.e3fx.app.StallMeter;
 import io.e3fx.app.Stalls;
+import io.e3fx.app.format.DiffTexts;
+import io.e3fx.app.format.ValueChange;
+import io.e3fx.app.format.kubernetes.Disclosure;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.Difference;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
@@ -21,6 +26,7 @@ import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -111,6 +117,36 @@ class ValueBenchmark {
     @Test
     void measuresSingleLineJson(FxRobot robot) throws Exception {
         measure(robot, "JSON on one line", lines().replace("\n", ""));
+    }
+
+    @Test
+    void opensAndComparesOneLineJson(FxRobot robot) throws Exception {
+        String before = lines().replace("\n", "").replace(" ", "");
+        before = before.replace(
+                "\"last\":null", "\"more\":[" + "\"a\\/b\",".repeat((SIZE - before.length()) / 7) + "null]");
+        Bytes old = Bytes.of(before);
+        Bytes now = Bytes.of(before.replace("name7\"", "other\"").replace("null]", "1]"));
+        keys.put("/large", before);
+        long[] opening = new long[9];
+        long[] comparing = new long[opening.length];
+        for (int round = 0; round < opening.length; round++) {
+            open(robot, "/little");
+            long startedAt = System.nanoTime();
+            robot.interact(() -> model.select(Optional.of(TreePath.of("/large"))));
+            await(() -> model.stateProperty().get() instanceof EditState.Viewing);
+            Frames.await(1);
+            opening[round] = (System.nanoTime() - startedAt) / 1_000_000;
+            Frames.await(SETTLE_FRAMES);
+            startedAt = System.nanoTime();
+            DiffTexts texts = DiffTexts.of(old, now, Disclosure.NONE);
+            assertThat(Difference.between(texts.before(), texts.after()).addedCount())
+                    .isEqualTo(2);
+            assertThat(ValueChange.between(old, now)).isInstanceOf(ValueChange.Fields.class);
+            comparing[round] = (System.nanoTime() - startedAt) / 1_000_000;
+        }
+        System.out.printf(
+                "1 MiB of one-line JSON, in ms: opened formatted %s, compared %s%n",
+                Arrays.toString(opening), Arrays.toString(comparing));
     }
 
     @Test

@@ -140,6 +140,7 @@ class SettingsFileTest {
                 Optional.of(new Settings.Bounds(10, 20, 900, 700, true)),
                 new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS),
                 Settings.Wrapping.OFF,
+                false,
                 new KnownClusters(
                         List.of(ORDERS),
                         List.of(ORDERS.named(""), ORDERS),
@@ -292,6 +293,7 @@ class SettingsFileTest {
                                 new Settings.Dividers(
                                         0.25, 0.75, 0.5, new ColumnWidths(Map.of(ColumnWidths.Column.NAME, 210.5))),
                                 Settings.Wrapping.OFF,
+                                true,
                                 new KnownClusters(
                                         List.of(),
                                         List.of(),
@@ -340,6 +342,6 @@ class SettingsFileTest {
     }
 
     private static Settings with(Settings base, KnownClusters clusters) {
-        return new Settings(base.preferences(), base.bounds(), base.dividers(), base.wrapping(), clusters);
+        return new Settings(base.preferences(), base.bounds(), base.dividers(), base.wrapping(), true, clusters);
     }
 }

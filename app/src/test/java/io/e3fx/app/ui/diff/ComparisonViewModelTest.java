@@ -26,7 +26,8 @@ class ComparisonViewModelTest {
         work.removeFirst().run();
         assertThat(model.stateProperty().get()).isEqualTo(new State.Working());
         work.removeFirst().run();
-        assertThat(model.stateProperty().get()).isEqualTo(new State.Ready(Difference.between("a", "c")));
+        assertThat(model.stateProperty().get())
+                .isEqualTo(new State.Ready(Difference.between("a", "c"), Optional.empty()));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.e3fx.app.ui.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.format.ValueLines;
 import io.e3fx.app.ui.diff.Marks.Span;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,8 @@ class DifferenceTest {
     void listsStartOfEachChangeOnce() {
         String many = "same\n".repeat(50);
         Difference difference = Difference.between("a\n" + many + "b\n", "A\nB\n" + many + "B");
-        assertThat(difference.changeStartIndexes()).isEqualTo(List.of(0, 10));
+        assertThat(WrappedRow.changeStarts(WrappedRow.of(difference.rows(), 80, _ -> "")))
+                .isEqualTo(List.of(0, 10));
     }
 
     @Test
@@ -73,7 +75,8 @@ class DifferenceTest {
         Difference difference = Difference.between(before.toString(), after);
         assertThat(difference.addedCount()).isEqualTo(2);
         assertThat(difference.removedCount()).isEqualTo(2);
-        assertThat(difference.changeStartIndexes()).hasSize(3);
+        assertThat(WrappedRow.changeStarts(WrappedRow.of(difference.rows(), 80, _ -> "")))
+                .hasSize(3);
     }
 
     @Test
@@ -131,5 +134,19 @@ class DifferenceTest {
             case Difference.Row.Gap gap -> "gap " + gap.lineCount();
             case Difference.Row.NoNewline noEnd -> (noEnd.sign() == Difference.Sign.ADDED ? "+" : "-") + "no end";
         };
+    }
+
+    @Test
+    void everyChangeOfALongLineIsInTheRowThatNextChangeShows() {
+        String filler = "word ".repeat(20_000);
+        for (String separator : List.of(" ", "")) {
+            String line = String.join(separator, filler.replace(" ", separator), "OLD", filler.replace(" ", separator));
+            List<WrappedRow> rows = WrappedRow.of(
+                    Difference.between(line, line.replace("OLD", "NEW")).rows(), 60, count -> "[" + count + "]");
+            assertThat(rows).hasSizeLessThan(20).allMatch(row -> row.text().length() <= 60);
+            assertThat(WrappedRow.changeStarts(rows))
+                    .extracting(start -> rows.get(start).text().replaceAll("[^A-Z]", ""))
+                    .containsExactly("OLD", "NEW");
+        }
     }
 }

@@ -32,14 +32,14 @@ class MergeTextTest {
     @Test
     void resumesSavedProgress() {
         MergeText left = two.resolve(0, Resolution.BOTH).withEditedText("mine a\ntheir a\nb\nC!\nd\ne\n");
-        MergeProgress progress = MergeProgress.of(left);
-        MergeProgress back = MergeProgress.parse(progress.text(), progress.encodeRanges());
+        MergeProgress progress = MergeProgress.of(left, false);
+        MergeProgress back = MergeProgress.parse(progress.text(), progress.encodeRanges(), false);
         assertThat(two.resumed(back)).isEqualTo(left);
     }
 
     @Test
     void resumingProgressOfAnotherMergeTreatsItsTextAsManualEdit() {
-        MergeText back = two.resumed(MergeProgress.parse("all by hand\n", "0-3"));
+        MergeText back = two.resumed(MergeProgress.parse("all by hand\n", "0-3", false));
         assertThat(back.text()).isEqualTo("all by hand\n");
         assertThat(back.unresolvedCount()).isZero();
     }

@@ -15,7 +15,7 @@ final class Json implements FormatRules {
     private static final String INDENT = "  ";
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(Formats.MAX_DEPTH)
+                    .maxNestingDepth(Formats.MAX_DEPTH + 1)
                     .maxStringLength(Formats.MAX_CHARACTERS)
                     .maxNameLength(Formats.MAX_CHARACTERS)
                     .maxNumberLength(MAX_NUMBER_LENGTH)
@@ -35,6 +35,9 @@ final class Json implements FormatRules {
                             "Unexpected content after the top-level value");
                 }
                 depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+                if (depth > Formats.MAX_DEPTH) {
+                    return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_DEEP);
+                }
             }
             return roots == 1 ? new FormatCheck.Valid() : new FormatCheck.Invalid(1, 1, "Expected a value");
         } catch (JacksonException failure) {

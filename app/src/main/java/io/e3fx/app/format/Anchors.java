@@ -1,4 +1,4 @@
-package io.e3fx.app.ui.diff;
+package io.e3fx.app.format;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.e3fx.app.ui.diff;
+package io.e3fx.app.format;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Splits values into lines and diffs them. Lines keep their terminators, so joining them restores the value. */
-final class ValueLines {
+public final class ValueLines {
 
     /**
      * The maximum number of lines, old plus new, that are diffed exactly; an exact diff takes quadratic time. A longer
      * range is first split at lines that occur once in both the old and the new text. If there are no such lines, the
      * whole range is reported as changed.
      */
-    static final int MAX_LINES = 4_000;
+    public static final int MAX_LINES = 4_000;
 
     /** How many times a range that exceeds {@code MAX_LINES} may be split recursively. */
     private static final int MAX_ROUNDS = 20;
@@ -22,7 +22,7 @@ final class ValueLines {
     private ValueLines() {}
 
     /** The lines, each with the line feed that ends it; an empty value has none. */
-    static List<String> of(String value) {
+    public static List<String> of(String value) {
         List<String> lines = new ArrayList<>();
         int start = 0;
         while (start < value.length()) {
@@ -34,12 +34,12 @@ final class ValueLines {
         return lines;
     }
 
-    static String join(List<String> lines) {
+    public static String join(List<String> lines) {
         return String.join("", lines);
     }
 
     /** The line without its terminator. */
-    static String text(String line) {
+    public static String text(String line) {
         int end = line.length();
         while (end > 0 && (line.charAt(end - 1) == '\n' || line.charAt(end - 1) == '\r')) {
             end--;
@@ -51,13 +51,13 @@ final class ValueLines {
      * A run of replaced, removed or added lines: {@code [from, to)} in the old value and {@code [newFrom, newTo)} in
      * the new one.
      */
-    record Hunk(int from, int to, int newFrom, int newTo) {
+    public record Hunk(int from, int to, int newFrom, int newTo) {
 
-        List<String> before(List<String> lines) {
+        public List<String> before(List<String> lines) {
             return lines.subList(from, to);
         }
 
-        List<String> after(List<String> lines) {
+        public List<String> after(List<String> lines) {
             return lines.subList(newFrom, newTo);
         }
 
@@ -72,13 +72,19 @@ final class ValueLines {
     }
 
     /** Returns the changed ranges, in order. */
-    static List<Hunk> hunks(List<String> before, List<String> after) {
+    public static List<Hunk> hunks(List<String> before, List<String> after) {
+        return hunks(before, after, MAX_LINES);
+    }
+
+    /** Like {@link #hunks(List, List)}, with a lower limit for the exact diff, if one value needs many of them. */
+    public static List<Hunk> hunks(List<String> before, List<String> after, int maxExact) {
         List<Hunk> hunks = new ArrayList<>();
-        compare(before, after, new Hunk(0, before.size(), 0, after.size()), MAX_ROUNDS, hunks);
+        compare(before, after, new Hunk(0, before.size(), 0, after.size()), maxExact, MAX_ROUNDS, hunks);
         return hunks;
     }
 
-    private static void compare(List<String> before, List<String> after, Hunk range, int rounds, List<Hunk> hunks) {
+    private static void compare(
+            List<String> before, List<String> after, Hunk range, int maxExact, int rounds, List<Hunk> hunks) {
         Hunk rest = trimmed(before, after, range);
         List<String> left = rest.before(before);
         List<String> right = rest.after(after);
@@ -87,13 +93,13 @@ final class ValueLines {
         }
         if (left.isEmpty() || right.isEmpty()) {
             add(hunks, rest);
-        } else if (left.size() + right.size() <= MAX_LINES) {
+        } else if (left.size() + right.size() <= maxExact) {
             for (AbstractDelta<String> delta : DiffUtils.diff(left, right, new MyersDiffWithLinearSpace<>())
                     .getDeltas()) {
                 add(hunks, hunk(rest, delta));
             }
         } else {
-            compareAround(before, after, rest, rounds, hunks);
+            compareAround(before, after, rest, maxExact, rounds, hunks);
         }
     }
 
@@ -101,7 +107,7 @@ final class ValueLines {
      * Splits the range at lines that occur once in both the old and the new text, and compares each piece separately.
      */
     private static void compareAround(
-            List<String> before, List<String> after, Hunk range, int rounds, List<Hunk> hunks) {
+            List<String> before, List<String> after, Hunk range, int maxExact, int rounds, List<Hunk> hunks) {
         List<int[]> anchors = rounds == 0 ? List.of() : Anchors.between(range.before(before), range.after(after));
         if (anchors.isEmpty()) {
             add(hunks, range);
@@ -112,11 +118,11 @@ final class ValueLines {
         for (int[] anchor : anchors) {
             int to = range.from() + anchor[0];
             int newTo = range.newFrom() + anchor[1];
-            compare(before, after, new Hunk(from, to, newFrom, newTo), rounds - 1, hunks);
+            compare(before, after, new Hunk(from, to, newFrom, newTo), maxExact, rounds - 1, hunks);
             from = to + 1;
             newFrom = newTo + 1;
         }
-        compare(before, after, new Hunk(from, range.to(), newFrom, range.newTo()), rounds - 1, hunks);
+        compare(before, after, new Hunk(from, range.to(), newFrom, range.newTo()), maxExact, rounds - 1, hunks);
     }
 
     /** Removes the common leading and trailing lines from the range. */

@@ -1,0 +1,168 @@
+package io.e3fx.app.format;
+
+import io.e3fx.app.format.ValueChange.Part;
+import io.e3fx.app.format.ValueChange.SameData;
+import io.e3fx.app.format.kubernetes.Disclosure;
+import io.e3fx.app.format.kubernetes.KubernetesObject;
+import io.e3fx.client.Bytes;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Computes a {@link ValueChange}. Not thread-safe. */
+final class ValueComparison {
+
+    /** The names of fields that programs update with every write. */
+    private static final Pattern BOOKKEEPING = Pattern.compile(
+            "(?i)(?:^|\\.)(?:.*(?:updated?|modified|modify|renew|heartbeat|transition)[-_]?(?:time|at|on)?|.*timestamp|mtime|revision|generation|observedGeneration)$");
+
+    /** Only the end of a path is matched against {@link #BOOKKEEPING}. */
+    private static final int MAX_MATCHED_CHARS = 30;
+
+    private final List<Part> parts = new ArrayList<>();
+    private final List<Part> bookkeeping = new ArrayList<>();
+    private int count;
+    private boolean isReordered;
+
+    private ValueComparison() {}
+
+    static ValueChange compare(Bytes before, Bytes after) {
+        if (before.equals(after)) {
+            return new ValueChange.Identical();
+        }
+        ValueChange binary = new ValueChange.Binary(before.size(), after.size());
+        Optional<KubernetesObject> old = KubernetesObject.of(before);
+        Optional<KubernetesObject> now = KubernetesObject.of(after);
+        if (old.isPresent() && now.isPresent()) {
+            return ofObjects(old.get(), now.get()).orElse(binary);
+        }
+        boolean isText = ByteKind.of(before) == ByteKind.TEXT && ByteKind.of(after) == ByteKind.TEXT;
+        if (isText) {
+            return ofTexts(before.text(), after.text());
+        }
+        // The other value may be a copy of the Secret that is too corrupt to be recognized and masked.
+        if (Stream.of(old, now).flatMap(Optional::stream).anyMatch(KubernetesObject::isSecret)) {
+            return binary;
+        }
+        Optional<String> oldText = ByteKind.decoded(before, 0);
+        Optional<String> newText = ByteKind.decoded(after, 0);
+        boolean isReadable = oldText.isPresent() && newText.isPresent() && !oldText.equals(newText);
+        return isReadable ? ofTexts(oldText.get(), newText.get()) : binary;
+    }
+
+    /** Managed fields are compared only if nothing else differs. */
+    private static Optional<ValueChange> ofObjects(KubernetesObject before, KubernetesObject after) {
+        for (Disclosure shown : List.of(Disclosure.NONE, new Disclosure(true, false))) {
+            Optional<JsonNode> old = before.diffJson(shown, after, "before").flatMap(JsonNode::parse);
+            Optional<JsonNode> now = after.diffJson(shown, before, "after").flatMap(JsonNode::parse);
+            if (old.isPresent()
+                    && now.isPresent()
+                    && ofJson(old.get(), now.get()) instanceof ValueChange.Fields fields) {
+                return Optional.of(new ValueChange.Fields(fields.parts(), fields.count(), Optional.empty()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static ValueChange ofTexts(String before, String after) {
+        return JsonNode.parse(before)
+                .flatMap(old -> JsonNode.parse(after).map(now -> ofJson(old, now)))
+                .orElseGet(() -> ofLines(before, after));
+    }
+
+    private static ValueChange ofJson(JsonNode before, JsonNode after) {
+        ValueComparison found = new ValueComparison();
+        found.compare("", before, after);
+        if (found.count == 0) {
+            return found.isReordered ? SameData.ORDER : SameData.SPACING;
+        }
+        Optional<SameData> layout = Optional.empty();
+        if (before.isOneLine() != after.isOneLine()) {
+            layout = Optional.of(SameData.SPACING);
+        } else if (found.isReordered) {
+            layout = Optional.of(SameData.ORDER);
+        }
+        return new ValueChange.Fields(
+                Stream.concat(found.parts.stream(), found.bookkeeping.stream())
+                        .limit(ValueChange.MAX_PARTS)
+                        .toList(),
+                found.count,
+                layout);
+    }
+
+    private void compare(String path, JsonNode before, JsonNode after) {
+        if (!before.isContainerLike(after)) {
+            if (!before.hasDataOf(after)) {
+                addField(path, Optional.of(before), Optional.of(after));
+            }
+            return;
+        }
+        int[] places = after.placesIn(before);
+        BitSet paired = new BitSet();
+        for (int i = 0; i < places.length; i++) {
+            JsonNode child = after.children().get(i);
+            if (places[i] < 0) {
+                addField(FieldPath.of(path, after, i), Optional.empty(), Optional.of(child));
+                continue;
+            }
+            isReordered |= places[i] < paired.length();
+            paired.set(places[i]);
+            JsonNode old = before.children().get(places[i]);
+            if (!old.hasSpellingOf(child)) {
+                compare(FieldPath.of(path, after, i), old, child);
+            }
+        }
+        for (int i = paired.nextClearBit(0); i < before.children().size(); i = paired.nextClearBit(i + 1)) {
+            addField(
+                    FieldPath.of(path, before, i), Optional.of(before.children().get(i)), Optional.empty());
+        }
+    }
+
+    private void addField(String path, Optional<JsonNode> before, Optional<JsonNode> after) {
+        count++;
+        if (parts.size() == ValueChange.MAX_PARTS) {
+            return;
+        }
+        String end = path.substring(Math.max(0, path.length() - MAX_MATCHED_CHARS));
+        List<Part> list = BOOKKEEPING.matcher(end).find() ? bookkeeping : parts;
+        if (list.size() < ValueChange.MAX_PARTS) {
+            list.add(Part.of(path, before.map(Excerpts::of), after.map(Excerpts::of)));
+        }
+    }
+
+    private static ValueChange ofLines(String before, String after) {
+        List<String> old = ValueLines.of(before).stream().map(ValueLines::text).toList();
+        List<String> now = ValueLines.of(after).stream().map(ValueLines::text).toList();
+        List<Part> lines = new ArrayList<>();
+        int changed = 0;
+        for (ValueLines.Hunk hunk : ValueLines.hunks(old, now)) {
+            List<String> removed = hunk.before(old);
+            List<String> added = hunk.after(now);
+            int size = Math.max(removed.size(), added.size());
+            changed += size;
+            for (int i = 0; i < size && lines.size() < ValueChange.MAX_PARTS; i++) {
+                int number = 1 + i + (i < added.size() ? hunk.newFrom() : hunk.from());
+                boolean isOnlyLine = old.size() <= 1 && now.size() <= 1;
+                lines.add(line(isOnlyLine ? "" : Integer.toString(number), lineAt(removed, i), lineAt(added, i)));
+            }
+        }
+        return changed == 0 ? SameData.LINE_ENDINGS : new ValueChange.Lines(List.copyOf(lines), changed);
+    }
+
+    private static Optional<String> lineAt(List<String> lines, int index) {
+        return index < lines.size() ? Optional.of(lines.get(index)) : Optional.empty();
+    }
+
+    /** Omits the whitespace around a line, unless nothing else would remain to see. */
+    private static Part line(String place, Optional<String> before, Optional<String> after) {
+        boolean isOnlyWhitespace =
+                before.orElse("").strip().equals(after.orElse("").strip());
+        UnaryOperator<String> shown =
+                line -> isOnlyWhitespace || line.isBlank() ? Excerpts.quoted(line) : Excerpts.visible(line.strip());
+        return Part.of(place, before.map(shown), after.map(shown));
+    }
+}

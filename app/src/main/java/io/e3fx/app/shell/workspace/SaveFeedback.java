@@ -1,0 +1,41 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.keys.editor.EditorViewModel;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.icons.Icon;
+
+/** Shows a change before it is saved in production, and reports saves and discarded drafts. Confined to the FX thread. */
+record SaveFeedback(Page page, Runnable focusValue) implements EditorViewModel.Listener {
+
+    @Override
+    public void review(TreePath key, Bytes before, Bytes after, Runnable save) {
+        if (!page.safeguard().productionProperty().get()) {
+            save.run();
+            return;
+        }
+        ComparisonView comparison =
+                new ComparisonView(page.context().background(), page.context().texts());
+        comparison.show(key.toString(), before, after);
+        comparison
+                .addTo(page.form(Icon.SAVE, "review", page.host().title(page.cluster())))
+                .confirm(save);
+    }
+
+    @Override
+    public void saved(TreePath key, long modRevision) {
+        page.host().toast(page.text("editor.saved", key, Texts.number(modRevision)));
+    }
+
+    @Override
+    public void discarded(TreePath key, Runnable undo) {
+        page.host().toastWithAction(page.text("editor.discarded", key), page.text("editor.discarded.undo"), () -> {
+            undo.run();
+            page.cluster().keys().reveal(key);
+            focusValue.run();
+        });
+    }
+}

@@ -1,0 +1,56 @@
+package io.e3fx.app.ui.diff;
+
+import io.e3fx.app.format.ValueChange;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Bytes;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
+
+/** Words a {@link ValueChange} as one line. Stateless. */
+public final class ChangeText {
+
+    /** More fields or lines than this would not fit a row, and are only counted. */
+    private static final int MAX_LISTED = 5;
+
+    private ChangeText() {}
+
+    /** Compares two values and words the result. May be slow. */
+    public static String between(Bytes before, Bytes after, Texts texts) {
+        return of(ValueChange.between(before, after), texts);
+    }
+
+    static String of(ValueChange change, Texts texts) {
+        return switch (change) {
+            case ValueChange.Identical _ -> texts.get("summary.identical");
+            case ValueChange.SameData same -> texts.get("summary.only." + same);
+            case ValueChange.Binary binary -> texts.get("summary.binary", binary.beforeBytes(), binary.afterBytes());
+            case ValueChange.Lines lines ->
+                list(lines.parts(), lines.count(), number -> texts.get("summary.line", number), texts);
+            case ValueChange.Fields fields ->
+                list(fields.parts(), fields.count(), path -> path, texts)
+                        + fields.layout()
+                                .map(same -> texts.get("summary.between") + texts.get("summary.also." + same))
+                                .orElse("");
+        };
+    }
+
+    private static String list(List<ValueChange.Part> parts, int count, UnaryOperator<String> place, Texts texts) {
+        StringJoiner line = new StringJoiner(texts.get("summary.between"));
+        parts.stream()
+                .limit(MAX_LISTED)
+                .forEach(part -> line.add(
+                        (part.place().isEmpty() ? "" : place.apply(part.place()) + ": ") + values(part, texts)));
+        return (count > MAX_LISTED ? line.add(texts.get("summary.more", count - MAX_LISTED)) : line).toString();
+    }
+
+    private static String values(ValueChange.Part part, Texts texts) {
+        if (part.before().isEmpty()) {
+            return texts.get("summary.added", part.after().orElseThrow());
+        }
+        String before = part.before().get();
+        return part.after()
+                .map(after -> before + " \u2192 " + after)
+                .orElseGet(() -> texts.get("summary.removed", before));
+    }
+}

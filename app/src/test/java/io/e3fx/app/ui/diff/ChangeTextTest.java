@@ -1,0 +1,94 @@
+package io.e3fx.app.ui.diff;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.format.DiffTexts;
+import io.e3fx.app.format.JsonLayout;
+import io.e3fx.app.format.RandomJson;
+import io.e3fx.app.format.ValueChange;
+import io.e3fx.app.format.kubernetes.Disclosure;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Bytes;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ChangeTextTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {"update_time":1,"u":{"t":{"read":6}}} | {"update_time":2,"u":{"t":{"read":30}}} | u.t.read: 6 → 30; update_time: 1 → 2
+        {"a":1,"b":2}        | {"b":3,"a":1}          | b: 2 → 3; the order of the fields differs too
+        {"a":1,"b":2}        | {"b":2,"a":1}          | Same data; only the order of the fields differs
+        {"a":"\\/\\u4e0a"}   | {"a": "/上"}            | Same data; only spacing or escapes differ
+        {"a":1}              | {"a":1.0}              | a: 1 → 1.0
+        {"a":1}              | {"a":"1"}              | a: 1 → "1"
+        {"a":1,"a":2}        | {"a":2,"a":1}          | a: 1 → 2; a: 2 → 1
+        {"n":9007199254740993} | {"n":9007199254740992} | n: 9007199254740993 → 9007199254740992
+        {"n":{"1.2:80":1}}   | {"n":{"1.3:80":{"w":[1]}}} | n["1.3:80"]: added {"w": [1]}; n["1.2:80"]: removed 1
+        ["a","b","c"]        | ["x","a","b","c"]      | [0]: added "x"
+        [1,2,3,4,5,6,7]      | []                     | [0]: removed 1; [1]: removed 2; [2]: removed 3; [3]: removed 4; [4]: removed 5; 2 more
+        on                   | off                    | on → off
+        `on `                | on                     | "on " → "on"
+        on                   | on                     | Same value
+        """)
+    void describes(String before, String after, String summary) {
+        assertThat(summary(before, after)).isEqualTo(summary);
+    }
+
+    @Test
+    void describesLines() {
+        assertThat(summary("a:\n  b: true\nc: 1\n", "a:\n  b: false\nc: 1\nd: 2\n"))
+                .isEqualTo("line 2: b: true → b: false; line 4: added d: 2");
+        assertThat(summary("a\nb", "a\r\nb\n")).isEqualTo("Only line endings differ");
+        assertThat(summary("x".repeat(5_000) + "old", "x".repeat(5_000) + "new"))
+                .hasSizeLessThan(60)
+                .contains("xold")
+                .endsWith("xnew");
+    }
+
+    @Test
+    void masksSecrets() {
+        String secret =
+                "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"uid\":\"1\"},\"data\":{\"password\":\"%s\"}}";
+        assertThat(summary(secret.formatted("b2xk"), secret.formatted("bmV3")))
+                .isEqualTo("data.password: \"*** (before)\" → \"*** (after)\"");
+        assertThat(summary(secret.formatted("b2xk"), secret.formatted("bmV3") + "x"))
+                .doesNotContain("b2xk", "bmV3");
+    }
+
+    @Test
+    void summaryIsEmptyOnlyForEqualData() {
+        for (int seed = 0; seed < 300; seed++) {
+            RandomJson json = new RandomJson(seed);
+            Bytes before = Bytes.of(json.text());
+            String formatted = JsonLayout.of(json.text()).orElseThrow().formatted();
+            String leaf = json.leaves().get(seed % json.leaves().size());
+            assertThat(ValueChange.between(before, Bytes.of(formatted)))
+                    .as("seed %d", seed)
+                    .isEqualTo(ValueChange.SameData.SPACING);
+            assertThat(ValueChange.between(before, Bytes.of(formatted.replace(leaf, "7"))))
+                    .as("seed %d", seed)
+                    .isInstanceOfSatisfying(
+                            ValueChange.Fields.class,
+                            fields -> assertThat(fields.parts())
+                                    .singleElement()
+                                    .extracting(ValueChange.Part::after)
+                                    .isEqualTo(Optional.of("7")));
+        }
+    }
+
+    @Test
+    void diffPutsFieldsInOneOrderButShowsAnOrderThatIsTheOnlyDifference() {
+        Bytes before = Bytes.of("{\"a\":1,\"b\":2}");
+        assertThat(DiffTexts.of(before, Bytes.of("{\"b\":3,\"a\":1}"), Disclosure.NONE))
+                .isEqualTo(new DiffTexts("{\n  \"a\": 1,\n  \"b\": 2\n}", "{\n  \"a\": 1,\n  \"b\": 3\n}"));
+        assertThat(DiffTexts.of(before, Bytes.of("{\"b\":2,\"a\":1}"), Disclosure.NONE)
+                        .after())
+                .isEqualTo("{\n  \"b\": 2,\n  \"a\": 1\n}");
+    }
+
+    private static String summary(String before, String after) {
+        return ChangeText.between(Bytes.of(before), Bytes.of(after), Texts.load());
+    }
+}

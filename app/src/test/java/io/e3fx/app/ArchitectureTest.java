@@ -73,7 +73,7 @@ class ArchitectureTest {
             keys.drafts: session.. ui.diff
             keys.editor: format keys.drafts session.. ui ui.diff ui.text ui.value v2
             keys.events: keys.tree keys.undo page session.. ui ui.diff
-            keys.history: keys.operations keys.tree page session.. ui ui.diff ui.value
+            keys.history: keys.editor keys.operations keys.tree page session.. ui ui.diff ui.value
             keys.importexport: format keys.editor keys.operations keys.tree keys.undo page session.. ui ui.diff
             keys.operations: copyas format keys.browser keys.editor keys.tree keys.undo page session.. ui ui.diff \
                 ui.value v2
@@ -98,7 +98,7 @@ class ArchitectureTest {
             session.v2:
             shell: cluster.health cluster.members connect connect.snapshot copyas diagnostics keys.editor keys.search \
                 keys.tree local page paste session.. shell.settings shell.workspace ssh ui v2
-            shell.settings: connect keys.browser keys.tabs session.. ui
+            shell.settings: connect keys.browser keys.tabs keys.tree session.. ui
             shell.workspace: cluster.auth cluster.health cluster.leases cluster.maintenance cluster.members \
                 cluster.timeline cluster.usage connect.snapshot console keys.browser keys.editor keys.events \
                 keys.history keys.importexport keys.operations keys.search keys.tabs keys.tree keys.undo local \

@@ -216,6 +216,10 @@ class BusyClusterWindowTest extends KitWindow {
     @Test
     void eventsReadThePreviousValueWhenItIsShown() {
         put("/key", "first");
+        // A value that the list has is not read again, so keep the first one out of it.
+        put("/other", "");
+        put("/other", "");
+        cluster.compact(cluster.revision() - 1);
         start();
         driver.choose(EventsTool.OPEN);
         seconds(1);

@@ -71,7 +71,7 @@ class EditorModelTest extends EditorWindow {
                 send(composed("", "interrupted"));
                 shown = values.get((values.indexOf(shown) + 1 + random.nextInt(2)) % values.size());
                 focusKey(shown.key());
-                shown.model().reopen();
+                shown.model().endStep();
             }
             edit(shown, random);
             assertThat(shownText()).as("round %d", round).isEqualTo(shown.text());

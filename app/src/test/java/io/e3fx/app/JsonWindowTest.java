@@ -55,7 +55,8 @@ class JsonWindowTest extends EditorWindow {
         assertThat(get(KEY)).isEqualTo(route(60, 1));
         assertThat(driver.showsToast("at revision " + cluster.revision())).isTrue();
         assertThat(driver.hasFocus("#value")).isTrue();
-        driver.click("#as-is");
+        driver.advance(Duration.ofSeconds(10));
+        driver.click("#value-as-is");
         assertThat(shownText()).isEqualTo(route(60, 1));
         assertThat(Wiring.settingsFile(Optional.of(home)).load().settings().formatsJson())
                 .isFalse();

@@ -98,7 +98,7 @@ class SafeDefaultsWindowTest extends KitWindow {
             driver.switchTo(api);
             driver.advance(Duration.ofSeconds(3));
             driver.click("Load sample keys");
-            driver.expect("the samples", () -> driver.showsToast("15 sample keys") && !samples.isVisible());
+            driver.expect("the samples", () -> driver.showsToast("16 sample keys") && !samples.isVisible());
             driver.choose(ChangesTool.UNDO);
             driver.expect("an empty tree", () -> driver.shows("No keys yet"));
         }

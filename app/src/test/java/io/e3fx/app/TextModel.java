@@ -30,12 +30,6 @@ final class TextModel {
         return text;
     }
 
-    void reopen() {
-        done.clear();
-        undone.clear();
-        moveTo(0, false);
-    }
-
     void endStep() {
         last = Step.SINGLE;
     }

@@ -188,7 +188,7 @@ class TypingWindowTest extends EditorWindow {
         connect();
         focusKey("/jp");
         selectCharset(charset);
-        send(pressed("END"), pressed("LEFT"), pressed("LEFT"), composed("表é", ""), pressed("Shortcut+S"));
+        send(pressed("DOWN"), pressed("END"), pressed("LEFT"), composed("表é", ""), pressed("Shortcut+S"));
         focusKey("/other");
         focusKey("/jp");
         run(AppCommand.SAVE);

@@ -1,11 +1,7 @@
 package io.e3fx.app.format;
 
-import java.util.regex.Pattern;
-
 /** Names a place in a JSON value, as in {@code upstream.nodes["10.2.0.1:80"]} or {@code methods[1]}. Stateless. */
 public final class FieldPath {
-
-    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_$@-]+");
 
     private FieldPath() {}
 
@@ -15,9 +11,18 @@ public final class FieldPath {
             return path + "[" + index + "]";
         }
         String name = container.children().get(index).name();
-        if (!PLAIN.matcher(name).matches()) {
+        if (!isPlain(name)) {
             return path + "[" + Excerpts.quoted(name) + "]";
         }
         return path.isEmpty() ? name : path + "." + name;
+    }
+
+    private static boolean isPlain(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (!Character.isLetterOrDigit(name.charAt(i)) && "_$@-".indexOf(name.charAt(i)) < 0) {
+                return false;
+            }
+        }
+        return !name.isEmpty();
     }
 }

@@ -46,6 +46,11 @@ public sealed interface ValueChange {
         }
     }
 
+    /** Whether a field of this name is one that programs update with every write, such as a timestamp. */
+    static boolean isBookkeeping(String name) {
+        return ValueComparison.isBookkeeping(name);
+    }
+
     /** Compares two values. May be slow. */
     static ValueChange between(Bytes before, Bytes after) {
         return ValueComparison.compare(before, after);

@@ -127,11 +127,16 @@ final class ValueComparison {
         if (parts.size() == ValueChange.MAX_PARTS) {
             return;
         }
-        String end = path.substring(Math.max(0, path.length() - MAX_MATCHED_CHARS));
-        List<Part> list = BOOKKEEPING.matcher(end).find() ? bookkeeping : parts;
+        List<Part> list = isBookkeeping(path) ? bookkeeping : parts;
         if (list.size() < ValueChange.MAX_PARTS) {
             list.add(Part.of(path, before.map(Excerpts::of), after.map(Excerpts::of)));
         }
+    }
+
+    static boolean isBookkeeping(String path) {
+        return BOOKKEEPING
+                .matcher(path.substring(Math.max(0, path.length() - MAX_MATCHED_CHARS)))
+                .find();
     }
 
     private static ValueChange ofLines(String before, String after) {

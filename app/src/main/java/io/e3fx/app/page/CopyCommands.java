@@ -9,8 +9,10 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javafx.beans.value.ObservableValue;
 
 /** Copies keys, values and equivalent command lines to the clipboard. */
@@ -67,17 +69,16 @@ public record CopyCommands(Page page) {
     }
 
     private void copyPath() {
+        List<TreePath> paths = page.cluster().keys().selectedKeys();
+        if (paths.size() > 1) {
+            copy(paths.stream().map(TreePath::text).collect(Collectors.joining("\n")), "copied.path");
+            return;
+        }
         page.cluster().keys().selectedProperty().get().ifPresent(path -> copy(path.text(), "copied.path"));
     }
 
     private void copyValue() {
-        page.cluster()
-                .editor()
-                .stateProperty()
-                .get()
-                .shown()
-                .flatMap(KeyNode::value)
-                .ifPresent(this::copyValue);
+        page.withSelectedNode(node -> node.value().ifPresent(this::copyValue));
     }
 
     /** Copies a value to the clipboard. Binary data is copied as base64, because it would be corrupted as text. */

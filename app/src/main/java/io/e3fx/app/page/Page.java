@@ -7,7 +7,10 @@ import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.icons.Icon;
+import java.util.function.Consumer;
 
 /**
  * The parts of a cluster's page that its tools can use.
@@ -29,6 +32,22 @@ public record Page(ShownCluster cluster, Safeguard safeguard, PageContext contex
 
     public Availability availability() {
         return safeguard.availability();
+    }
+
+    /** Passes the selected key or directory to the action, after reading it if the editor does not show it. */
+    public void withSelectedNode(Consumer<KeyNode> action) {
+        if (!cluster.keys().selection().isInTable()) {
+            cluster.editor().stateProperty().get().shown().ifPresent(action);
+            return;
+        }
+        KeyAccess keys = cluster.source().keys();
+        cluster.keys().selectedProperty().get().ifPresent(path -> {
+            var _ = context.background()
+                    .request(
+                            () -> keys.findInTree(path),
+                            found -> found.ifPresent(action),
+                            failure -> host.warn(describe(failure)));
+        });
     }
 
     public Controls controls(String feature) {

@@ -97,9 +97,20 @@ public interface ShownCluster {
         return keys().isDirectory(path);
     }
 
+    /** Whether the selection is one row of a directory's table that is a key, which the editor does not show. */
+    default boolean isKeyRowSelected() {
+        return keys().selection().isInTable()
+                && keys().selection().count() == 1
+                && keys().selectedProperty()
+                        .get()
+                        .filter(path -> !isDirectory(path))
+                        .isPresent();
+    }
+
     /** The selected directory, or the parent of the selected key. */
     default TreePath selectedDirectory() {
-        TreePath path = keys().selectedProperty().get().orElse(keys().top());
+        TreePath path =
+                keys().selectedProperty().get().or(keys().shownProperty()::get).orElse(keys().top());
         return isDirectory(path) ? path : path.parent();
     }
 }

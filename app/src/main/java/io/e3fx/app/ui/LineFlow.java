@@ -125,6 +125,10 @@ public abstract class LineFlow<C extends Region> extends Region {
         scrollTo(next);
     }
 
+    protected final boolean isAtTop() {
+        return top == 0;
+    }
+
     public final void scrollBy(double pixels) {
         scrollTo(top + pixels);
     }

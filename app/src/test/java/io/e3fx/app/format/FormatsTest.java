@@ -166,7 +166,8 @@ class FormatsTest {
     void stopsValidatingBeyondMaximumNestingDepth() {
         String value = "[".repeat(Formats.MAX_DEPTH) + "]".repeat(Formats.MAX_DEPTH);
         assertThat(Formats.check(Format.JSON, value)).isEqualTo(new FormatCheck.Valid());
-        assertThat(Formats.check(Format.JSON, "[" + value + "]")).isInstanceOf(FormatCheck.Invalid.class);
+        assertThat(Formats.check(Format.JSON, "[" + value + "]"))
+                .isEqualTo(new FormatCheck.Unchecked(FormatCheck.Reason.TOO_DEEP));
         assertThat(Formats.check(Format.YAML, "[" + value + "]"))
                 .isEqualTo(new FormatCheck.Unchecked(FormatCheck.Reason.TOO_DEEP));
     }

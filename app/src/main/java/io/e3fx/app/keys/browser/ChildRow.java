@@ -2,10 +2,13 @@ package io.e3fx.app.keys.browser;
 
 import io.e3fx.app.keys.browser.ColumnWidths.Column;
 import io.e3fx.app.keys.tree.ChangeMarks;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.text.Sizes;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
@@ -14,14 +17,14 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import org.jspecify.annotations.Nullable;
 
-/** One row of a directory's table: name, value preview, TTL and mod revision. */
+/** One row of a directory's table: name, value preview or fields, size, TTL and mod revision. */
 final class ChildRow extends ColumnsLine {
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
 
     private final Texts texts;
     private final InstantSource clock;
-    private final Label name = label(Column.NAME);
+    private final Label size = label(Column.SIZE);
     private final Label ttl = label(Column.TTL);
     private final Label modified = label(Column.MODIFIED);
     private final Node key = Icon.KEY.view();
@@ -39,13 +42,16 @@ final class ChildRow extends ColumnsLine {
         setAccessibleRole(AccessibleRole.LIST_ITEM);
     }
 
-    void show(TreeEntry entry, ChangeMarks marks, int newIndex, boolean isNowSelected) {
+    void show(TreeEntry entry, List<String> cells, KeyTreeViewModel keys, int newIndex) {
+        ChangeMarks marks = keys.marks();
         shown = Optional.of(entry);
         index = newIndex;
-        isSelected = isNowSelected;
+        isSelected = keys.selectionProperty().get().contains(entry.key());
         pseudoClassStateChanged(SELECTED, isSelected);
-        name.setText(entry.name());
-        name.setGraphic(entry.isDirectory() ? directory : key);
+        showFields(cells);
+        size.setText(entry.isDirectory() || entry.lacksValue() ? "" : Sizes.text(entry.valueBytes()));
+        name().show(entry.name(), () -> keys.sharedPrefix(entry));
+        name().setGraphic(entry.isDirectory() ? directory : key);
         value().setText(entry.valuePreview());
         String time = entry.ttlText(clock.instant(), texts);
         ttl.setText(entry.hasUnknownTtl() ? texts.get("details.lease") : time);
@@ -54,10 +60,12 @@ final class ChildRow extends ColumnsLine {
                         "directory.row.accessible",
                         texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),
                         entry.name(),
-                        entry.valuePreview(),
+                        cells.isEmpty() ? entry.valuePreview() : String.join(", ", cells),
                         KeyCell.accessibleTtl(texts, entry, time))
                 + mark.show(marks.of(entry.key(), entry.isDirectory()), entry.isDirectory()));
-        value().setGraphic(mark.isVisible() ? mark : null);
+        Label marked = fields().isEmpty() ? value() : fields().getFirst();
+        value().setGraphic(marked.equals(value()) && mark.isVisible() ? mark : null);
+        marked.setGraphic(mark.isVisible() ? mark : null);
     }
 
     Optional<TreeEntry> entry() {

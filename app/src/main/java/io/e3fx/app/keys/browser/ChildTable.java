@@ -1,51 +1,85 @@
 package io.e3fx.app.keys.browser;
 
-import io.e3fx.app.keys.tree.ChangeMarks;
 import io.e3fx.app.keys.tree.Children;
+import io.e3fx.app.keys.tree.EntryList;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.ui.LineFlow;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
-/** A table of a directory's children, in which one row can be selected and opened. Confined to the FX thread. */
+/** A table of a directory's children. It shows and sets the selection of the tab. Confined to the FX thread. */
 public final class ChildTable extends LineFlow<ChildRow> {
 
+    private final KeyTreeViewModel keys;
     private final Texts texts;
     private final InstantSource clock;
     private final Consumer<TreePath> open;
-    private final UnaryOperator<TreeEntry> complete;
-    private ChangeMarks marks = new ChangeMarks(0);
-    private Children children = Children.none();
-    private Optional<TreePath> selected = Optional.empty();
+    private final Function<TreeEntry, List<String>> fields;
+    private EntryList rows = Children.none();
     private ColumnWidths columns = ColumnWidths.defaults();
 
-    ChildTable(Texts texts, InstantSource clock, Consumer<TreePath> open, UnaryOperator<TreeEntry> complete) {
+    /** The index at which the cursor was last seen, which is used if its row has disappeared. */
+    private int lastIndex = -1;
+
+    private boolean isDragSelecting;
+
+    /**
+     * Creates an empty table.
+     *
+     * @param fields returns the texts of a row's field columns
+     */
+    ChildTable(
+            KeyTreeViewModel keys,
+            Texts texts,
+            InstantSource clock,
+            Consumer<TreePath> open,
+            Function<TreeEntry, List<String>> fields) {
+        this.keys = keys;
         this.texts = texts;
         this.clock = clock;
         this.open = open;
-        this.complete = complete;
+        this.fields = fields;
         setId("directory-table");
         getStyleClass().add("child-table");
         setAccessibleRole(AccessibleRole.LIST_VIEW);
         setAccessibleText(texts.get("directory.accessible"));
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
+        addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
+        addEventHandler(MouseEvent.MOUSE_DRAGGED, this::dragged);
         addEventHandler(MouseEvent.MOUSE_CLICKED, this::clicked);
-        addEventHandler(MouseEvent.MOUSE_PRESSED, press -> select(indexAt(press.getY())));
     }
 
-    void show(Children next) {
-        Children before = children;
-        children = next;
-        linesChanged(before.size(), index -> next.indexOf(before.get(index).key()));
+    /** Shows the rows. If they have a new order, the table starts at the top; otherwise the visible rows keep their place. */
+    void show(EntryList next, boolean hasNewOrder) {
+        EntryList before = rows;
+        rows = next;
+        cursor().map(rows::indexOf).filter(index -> index >= 0).ifPresent(index -> lastIndex = index);
+        if (hasNewOrder) {
+            scrollBy(Double.NEGATIVE_INFINITY);
+        }
+        linesChanged(before.size(), index -> hasNewOrder || isAtTop() ? index : stayingIndex(before, index));
+    }
+
+    /** A row that a change has moved elsewhere must not take the view with it. */
+    private int stayingIndex(EntryList before, int index) {
+        int now = rows.indexOf(before.get(index).key());
+        boolean staysBeforeNext =
+                index + 1 == before.size() || rows.indexOf(before.get(index + 1).key()) == now + 1;
+        return staysBeforeNext ? now : -1;
     }
 
     void setColumnWidths(ColumnWidths next) {
@@ -62,13 +96,9 @@ public final class ChildTable extends LineFlow<ChildRow> {
         }
     }
 
-    void setMarks(ChangeMarks next) {
-        marks = next;
-    }
-
     @Override
     protected int lineCount() {
-        return children.size();
+        return rows.size();
     }
 
     @Override
@@ -78,46 +108,79 @@ public final class ChildTable extends LineFlow<ChildRow> {
 
     @Override
     protected void fill(ChildRow row, int index) {
-        TreeEntry entry = complete.apply(children.get(index));
+        TreeEntry listed = rows.get(index);
+        // The preview of a directory is its key count.
+        TreeEntry entry = keys.counts()
+                .of(listed)
+                .map(count -> listed.with(CountTexts.keys(count, texts), listed.lease(), listed.expiration()))
+                .orElseGet(() -> keys.previews().complete(listed));
         row.setColumnWidths(columns);
-        row.show(entry, marks, index, selected.filter(entry.key()::equals).isPresent());
+        row.show(entry, fields.apply(listed), keys, index);
     }
 
     @Override
     public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
-        return attribute == AccessibleAttribute.FOCUS_ITEM
-                ? cells().stream().filter(ChildRow::isSelected).findFirst().orElse(null)
-                : super.queryAccessibleAttribute(attribute, parameters);
+        return switch (attribute) {
+            case MULTIPLE_SELECTION -> true;
+            case FOCUS_ITEM ->
+                cells().stream()
+                        .filter(row -> row.entry().map(TreeEntry::key).equals(cursor()))
+                        .findFirst()
+                        .orElse(null);
+            default -> super.queryAccessibleAttribute(attribute, parameters);
+        };
     }
 
-    private void select(int index) {
-        if (index < children.size()) {
-            selected = Optional.of(children.get(index).key());
-            scrollIntoView(index);
-            layout();
-            notifyAccessibleAttributeChanged(AccessibleAttribute.FOCUS_ITEM);
-        }
+    private Optional<TreePath> cursor() {
+        return keys.selectionProperty()
+                .get()
+                .cursor()
+                .filter(_ -> keys.selection().isInTable())
+                .map(LineId::key);
     }
 
-    private void step(int from, int to) {
-        if (!children.isEmpty()) {
-            select(from < 0 ? 0 : Math.clamp(to, 0, children.size() - 1));
+    private void select(int index, SelectMode how) {
+        lastIndex = index;
+        keys.selection().selectRow(rows.get(index).key(), how, rows);
+        scrollIntoView(index);
+        layout();
+        notifyAccessibleAttributeChanged(AccessibleAttribute.FOCUS_ITEM);
+    }
+
+    private void step(int index, KeyEvent press) {
+        if (rows.size() > 0) {
+            select(Math.clamp(index, 0, rows.size() - 1), press.isShiftDown() ? SelectMode.EXTEND : SelectMode.ONLY);
         }
     }
 
     private void pressed(KeyEvent press) {
-        int index = selected.map(children::indexOf).orElse(-1);
+        if (press.isAltDown()) {
+            return;
+        }
+        int found = cursor().map(rows::indexOf).orElse(-1);
+        int index = found < 0 && cursor().isPresent() ? lastIndex : found;
         switch (press.getCode()) {
-            case UP -> step(index, index - 1);
-            case DOWN -> step(index, index + 1);
-            case PAGE_UP -> step(index, index - visibleLineCount());
-            case PAGE_DOWN -> step(index, index + visibleLineCount());
-            case HOME -> step(0, 0);
-            case END -> step(0, Integer.MAX_VALUE);
-            case ENTER -> {
-                if (index >= 0) {
-                    open.accept(children.get(index).key());
+            case UP -> step(index - 1, press);
+            case DOWN -> step(found < 0 ? index : index + 1, press);
+            case PAGE_UP -> step(index - visibleLineCount(), press);
+            case PAGE_DOWN -> step(index + visibleLineCount(), press);
+            case HOME -> step(0, press);
+            case END -> step(Integer.MAX_VALUE, press);
+            case SPACE -> {
+                if (found >= 0) {
+                    select(found, SelectMode.TOGGLE);
                 }
+            }
+            case ENTER -> {
+                if (found >= 0) {
+                    open.accept(rows.get(found).key());
+                }
+            }
+            case A -> {
+                if (!press.isShortcutDown()) {
+                    return;
+                }
+                keys.selection().selectAllRows(rows);
             }
             default -> {
                 return;
@@ -126,10 +189,35 @@ public final class ChildTable extends LineFlow<ChildRow> {
         press.consume();
     }
 
+    private void pressed(MouseEvent press) {
+        int index = indexAt(press.getY());
+        boolean isPrimary = press.getButton() == MouseButton.PRIMARY;
+        isDragSelecting = isPrimary && index < rows.size() && !press.isShortcutDown();
+        if (index >= rows.size()) {
+            // Below the last row is the directory itself.
+            keys.select(keys.shownProperty().get());
+        } else if (isPrimary && (press.isShiftDown() || press.isShortcutDown())) {
+            select(index, press.isShiftDown() ? SelectMode.EXTEND : SelectMode.TOGGLE);
+        } else if (isPrimary
+                || !keys.selection().isInTable()
+                || !keys.selectionProperty().get().contains(rows.get(index).key())) {
+            select(index, SelectMode.ONLY);
+        }
+    }
+
+    private void dragged(MouseEvent drag) {
+        int index =
+                Math.min(indexAt(Math.clamp(drag.getY(), -lineHeight(), getHeight() + lineHeight())), rows.size() - 1);
+        if (isDragSelecting && index >= 0 && index != lastIndex) {
+            select(index, SelectMode.EXTEND);
+        }
+    }
+
     private void clicked(MouseEvent click) {
         int index = indexAt(click.getY());
-        if (click.getClickCount() == 2 && index < children.size()) {
-            open.accept(children.get(index).key());
+        boolean isPlain = click.getButton() == MouseButton.PRIMARY && !click.isShiftDown() && !click.isShortcutDown();
+        if (isPlain && click.getClickCount() == 2 && index < rows.size()) {
+            open.accept(rows.get(index).key());
         }
     }
 }

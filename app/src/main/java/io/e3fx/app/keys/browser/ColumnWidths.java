@@ -21,6 +21,7 @@ public record ColumnWidths(Map<Column, Double> widths) {
     /** A resizable column. */
     public enum Column {
         NAME,
+        SIZE,
         TTL,
         MODIFIED
     }

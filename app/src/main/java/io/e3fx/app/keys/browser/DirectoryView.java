@@ -1,35 +1,45 @@
 package io.e3fx.app.keys.browser;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.keys.tree.Children;
+import io.e3fx.app.keys.tree.DirectoryTableViewModel;
 import io.e3fx.app.keys.tree.KeyTree;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.RowPreviews;
+import io.e3fx.app.keys.tree.TableOrder;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeRow;
+import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Breadcrumb;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.text.Sizes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Point2D;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
 
 /** A directory as a table of its children, kept up to date. */
 public final class DirectoryView extends BorderPane implements AutoCloseable {
@@ -47,8 +57,15 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
             return true;
         }
 
-        /** Deletes the directory after confirmation. */
-        void delete(TreePath directory);
+        /** Deletes the selection after confirmation. */
+        void deleteSelected();
+
+        /** Copies the text to the clipboard and notifies the user. */
+        void copy(String text, String what);
+
+        void warn(String message);
+
+        String describe(EtcdException failure);
     }
 
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -57,6 +74,10 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private final Texts texts;
     private final Breadcrumb breadcrumb;
     private final Label summary = Nodes.label("", "footer-text");
+    private final Label sorting = Nodes.truncating(Nodes.label("", "footer-text"));
+    private final DirectoryTableViewModel rows;
+    private final Actions actions;
+    private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private final ChildTable table;
     private final ColumnHeader columnHeader;
     private final VBox children;
@@ -66,40 +87,66 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private final Button addDirectory;
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<TreePath> shown = Optional.empty();
+    private Subscription copying = Subscription.EMPTY;
+
+    /** The directory and the order of the rows in the table. */
+    private List<Object> shownOrder = List.of();
 
     /**
      * Creates an empty table.
      *
      * @param columns the column widths, updated when the user resizes a column
+     * @param browsing has the fields that are columns, and is updated when the user changes them
      */
     public DirectoryView(
             KeyTreeViewModel model,
             Actions actions,
             ObjectProperty<ColumnWidths> columns,
+            ObjectProperty<Browsing> browsing,
             Texts texts,
-            Scheduler clock) {
+            Background background) {
+        Scheduler clock = background.scheduler();
+        this.actions = actions;
         this.model = model;
         this.texts = texts;
         getStyleClass().add("editor");
         breadcrumb = new Breadcrumb(actions::open);
         HBox.setHgrow(breadcrumb, Priority.SOMETIMES);
-        delete = Nodes.iconButton(
-                Icon.DELETE, texts.get("directory.delete"), () -> withShown(actions::delete), Styles.DANGER);
+        delete = Nodes.iconButton(Icon.DELETE, texts.get("directory.delete"), actions::deleteSelected, Styles.DANGER);
+        delete.setId("directory-delete");
+        Button columnButton = Nodes.button(Icon.CHEVRON_DOWN, texts.get("directory.columns"), () -> {}, Styles.FLAT);
+        columnButton.setId("directory-columns");
         addKey = Nodes.button(
                 Icon.ADD_KEY, texts.get("directory.newKey"), () -> withShown(actions::newKey), Styles.ACCENT);
         addDirectory = Nodes.button(
                 Icon.ADD_DIRECTORY, texts.get("directory.newDirectory"), () -> withShown(actions::newDirectory));
         Nodes.show(addDirectory, actions.hasDirectories());
-        HBox header = new HBox(breadcrumb, Nodes.spacer(), addDirectory, addKey, delete);
+        HBox header =
+                new HBox(breadcrumb, Nodes.spacer(), Nodes.unshrinkable(columnButton), addDirectory, addKey, delete);
         header.getStyleClass().add("pane-header");
         header.setAlignment(Pos.CENTER_LEFT);
-        HBox footer = new HBox(summary);
+        HBox footer = new HBox(summary, Nodes.spacer(), sorting);
         footer.getStyleClass().add("pane-footer");
         setTop(new VBox(header));
-        table = new ChildTable(texts, clock, actions::open, this::complete);
+        rows = new DirectoryTableViewModel(model, browsing, background, this::visibleRows, this::refresh);
+        table = new ChildTable(model, texts, clock, actions::open, rows::cells);
         subscriptions.add(model.previews().add(new RowPreviews.Viewport(this::visible, this::refresh)));
         VBox.setVgrow(table, Priority.ALWAYS);
-        columnHeader = new ColumnHeader(table, columns, texts);
+        columnHeader = new ColumnHeader(table, rows, columns, texts);
+        ColumnMenu menu = new ColumnMenu(rows, columnHeader, texts);
+        columnHeader.setOnContextMenuRequested(request -> {
+            menu.open(this, request.getScreenX(), request.getScreenY());
+            request.consume();
+        });
+        columnButton.setOnAction(_ -> {
+            Point2D corner = columnButton.localToScreen(0, columnButton.getHeight());
+            menu.open(this, corner.getX(), corner.getY());
+        });
+        subscriptions.add(menu::hide);
+        subscriptions.add(rows::close);
+        subscriptions.add(() -> copying.unsubscribe());
+        subscriptions.add(isOnScreen.subscribe((_, _) -> refresh()));
+        subscriptions.add(model.selectionProperty().subscribe((_, _) -> showSelection()));
         subscriptions.add(columnHeader.follow());
         children = new VBox(columnHeader, table);
         setCenter(new StackPane(children, empty));
@@ -117,12 +164,37 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         }
         shown = Optional.of(directory);
         breadcrumb.show(directory);
-        Nodes.show(delete, !directory.isRoot());
-
+        rows.show(directory);
+        showSelection();
         refresh();
     }
 
-    /** Enables or disables the buttons for creating keys and for deleting the directory. */
+    /** The delete button acts on the selection, and says what that is. */
+    private void showSelection() {
+        boolean hasRows = model.selection().isInTable()
+                || model.selectionProperty().get().keys().size() > 1;
+        String name = texts.get(hasRows ? "directory.delete.selected" : "directory.delete");
+        delete.setAccessibleText(name);
+        delete.setOnMouseEntered(_ -> delete.setTooltip(new Tooltip(name)));
+        table.refresh();
+    }
+
+    /** Copies the selected rows for a spreadsheet. */
+    public void copyRows() {
+        copying.unsubscribe();
+        copying = rows.copySelected(
+                text -> text.ifPresentOrElse(
+                        lines -> {
+                            if (!lines.isEmpty()) {
+                                actions.copy(lines, texts.get("directory.copied"));
+                            }
+                        },
+                        () -> actions.warn(texts.get(
+                                "directory.copy.tooLarge", Sizes.text(DirectoryTableViewModel.MAX_VALUE_BYTES)))),
+                failure -> actions.warn(actions.describe(failure)));
+    }
+
+    /** Enables or disables the buttons for creating keys and for deleting the selection. */
     public void setDenied(boolean isCreateDenied, boolean isDeleteDenied) {
         addKey.setDisable(isCreateDenied);
         addDirectory.setDisable(isCreateDenied);
@@ -148,12 +220,10 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         subscriptions.close();
     }
 
-    /** Fills in the row's preview. For a directory, the preview is its key count. */
-    private TreeEntry complete(TreeEntry row) {
-        return model.counts()
-                .of(row)
-                .map(count -> row.with(CountTexts.keys(count, texts), row.lease(), row.expiration()))
-                .orElseGet(() -> model.previews().complete(row));
+    private List<TreeEntry> visibleRows() {
+        return table.showingCells().stream()
+                .flatMap(row -> row.entry().stream())
+                .toList();
     }
 
     /** Returns the visible rows, plus the directory itself because the footer shows its key count. */
@@ -176,8 +246,15 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
                 .orElse(Children.none());
         Optional<TreeRow> status = model.loader().status(directory);
         summary.setText(now.isEmpty() ? "" : summary(directory, now, status));
-        table.setMarks(model.marks());
-        table.show(now);
+        rows.update(isOnScreen.getValue());
+        boolean isSorted = rows.status() == DirectoryTableViewModel.Status.SORTED;
+        List<Object> order = List.of(directory, rows.order().filter(_ -> isSorted));
+        table.show(rows.rows(), !order.equals(shownOrder));
+        shownOrder = order;
+        columnHeader.update();
+        sorting.setText(sortingText());
+        Nodes.toggleStyleClass(
+                sorting, "field-problem", !isSorted && rows.status() != DirectoryTableViewModel.Status.READING);
         Nodes.show(children, !now.isEmpty());
         Nodes.show(empty, now.isEmpty());
         if (now.isEmpty()) {
@@ -188,6 +265,19 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
                             texts.get("directory.empty.title"),
                             texts.get("directory.empty.sentence")));
         }
+    }
+
+    private String sortingText() {
+        return switch (rows.status()) {
+            case UNSORTED -> "";
+            case SORTED ->
+                rows.order().orElseThrow().by() == TableOrder.Property.TTL ? texts.get("directory.sort.ttl") : "";
+            case READING, INCOMPLETE, TOO_MANY_ROWS, TOO_MANY_BYTES, NARROWED, FAILED ->
+                texts.get(
+                        "directory.sort." + rows.status(),
+                        DirectoryTableViewModel.MAX_SORTED_ROWS,
+                        Sizes.text(DirectoryTableViewModel.MAX_VALUE_BYTES));
+        };
     }
 
     private void explain(TreeRow status) {

@@ -27,7 +27,6 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
@@ -55,7 +54,7 @@ final class KeyCell extends HBox {
     private final IconView fold = new IconView(Icon.CHEVRON_RIGHT);
     private final StackPane arrow = new StackPane(fold);
     private final IconView glyph = new IconView(Icon.KEY);
-    private final Label name = Nodes.label("", "key-name");
+    private final SiblingName name = new SiblingName("key-name");
     private final IconView star = new IconView(Icon.STAR);
     private final IconView bell = new IconView(Icon.BELL);
     private final Label draft = Nodes.label("\u25CF", "draft-dot");
@@ -63,9 +62,6 @@ final class KeyCell extends HBox {
     private final Label badge = Nodes.label("", "badge");
     private final ChangeMark mark;
     private final Button cancel;
-
-    /** Shows the full name when the label is truncated. */
-    private Optional<Tooltip> nameTooltip = Optional.empty();
 
     private Optional<TreeLine> shown = Optional.empty();
     private Optional<TreeEntry> entry = Optional.empty();
@@ -101,7 +97,7 @@ final class KeyCell extends HBox {
         HBox.setHgrow(preview, Priority.ALWAYS);
         cancel = Nodes.iconButton(Icon.CLOSE, texts.get("tree.loading.cancel"), this::cancel, "small");
         cancel.setFocusTraversable(false);
-        name.textTruncatedProperty().subscribe(this::updateTooltip);
+
         for (Node optionalNode : List.of(star, bell, draft, badge, cancel)) {
             Nodes.show(optionalNode, false);
         }
@@ -148,7 +144,20 @@ final class KeyCell extends HBox {
         boolean isMarkedKey =
                 mark.isVisible() && entry.filter(TreeEntry::isDirectory).isEmpty();
         name.setMinWidth(isMarkedKey ? Math.min(name.prefWidth(-1), MIN_MARKED_NAME_WIDTH) : 0);
+        if (entry.filter(shownEntry -> !shownEntry.isDirectory()).isPresent()
+                && !badge.getText().isEmpty()) {
+            Nodes.show(badge, hasSpaceForBadge());
+        }
         super.layoutChildren();
+    }
+
+    /** A key's TTL gives way before its name does. */
+    private boolean hasSpaceForBadge() {
+        double needed = snappedLeftInset() + snappedRightInset() + badge.prefWidth(-1);
+        for (Node part : getManagedChildren()) {
+            needed += part.equals(badge) ? 0 : part.prefWidth(-1) + getSpacing();
+        }
+        return needed <= getWidth();
     }
 
     @Override
@@ -215,7 +224,7 @@ final class KeyCell extends HBox {
         Optional<KeyCount> count = model.counts().of(entry);
         String end = count.map(known -> CountTexts.number(known, texts)).orElse("");
         String time = entry.ttlText(clock.instant(), texts);
-        showName(shownName);
+        name.show(shownName, () -> model.sharedPrefix(entry));
         preview.setText(row.status().map(status -> status(status, texts)).orElse(entry.valuePreview()));
         badge.setText(
                 entry.hasUnknownTtl()
@@ -284,7 +293,7 @@ final class KeyCell extends HBox {
     private void showPlaceholder(TreeRow row) {
         String title = title(row, texts);
         String rest = row instanceof TreeRow.Unreadable(var _, String problem) ? problem : "";
-        showName(title);
+        name.show(title, () -> 0);
         preview.setText(rest);
         Nodes.show(mark, false);
         Nodes.show(badge, false);
@@ -347,17 +356,6 @@ final class KeyCell extends HBox {
     private boolean has(Flag flag) {
         return entry.isPresent()
                 && flags.getOrDefault(flag, Set.of()).contains(entry.get().key());
-    }
-
-    private void showName(String text) {
-        name.setText(text);
-        nameTooltip.ifPresent(tip -> tip.setText(text));
-    }
-
-    private void updateTooltip(boolean isTruncated) {
-        nameTooltip.ifPresent(tip -> Tooltip.uninstall(name, tip));
-        nameTooltip = isTruncated ? Optional.of(new Tooltip(name.getText())) : Optional.empty();
-        nameTooltip.ifPresent(tip -> Tooltip.install(name, tip));
     }
 
     private void toggleFrom(TreeLine.State state) {

@@ -63,7 +63,9 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
                 KeyEvent.KEY_PRESSED, new TreeKeyBindings(model, list::visibleLineCount, this::activate)::pressed);
         setCenter(list);
         subscriptions.add(model.linesProperty().subscribe(list::show));
-        subscriptions.add(model.selectionProperty().subscribe(now -> list.follow(now.cursor())));
+        subscriptions.add(model.selectionProperty()
+                .subscribe(now ->
+                        list.follow(now.cursor().filter(_ -> !model.selection().isInTable()))));
         subscriptions.add(model.subscribe((_, keys) -> {
             flash(keys);
             if (model.treeProperty().get().loadedDirectories().isEmpty()) {
@@ -126,7 +128,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         } else if (model.isOpen(line.key())) {
             model.close(line.key());
         } else {
-            model.open(line.key());
+            model.expand(line.key());
         }
     }
 

@@ -39,7 +39,8 @@ public final class TreeClipboard {
 
     /** Pastes into the selected directory, or the selected key's parent. Cut keys can be pasted only once. */
     public void paste() {
-        TreePath selected = model.selectedProperty().get().orElse(TreePath.ROOT);
+        TreePath selected =
+                model.selectedProperty().get().or(model.shownProperty()::get).orElse(TreePath.ROOT);
         TreePath directory = model.isDirectory(selected) ? selected : selected.parent();
         held.ifPresent(keys -> {
             if (keys.kind() == TreeDrops.Kind.MOVE) {

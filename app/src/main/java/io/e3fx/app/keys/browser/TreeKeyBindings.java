@@ -96,7 +96,7 @@ final class TreeKeyBindings {
         return switch (line(index).state()) {
             case LEAF -> true;
             case CLOSED -> {
-                model.open(line(index).key());
+                model.expand(line(index).key());
                 yield true;
             }
             case OPEN -> moveCursor(index + 1, press);

@@ -89,6 +89,11 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         subscriptions.add(value.charsetProperty().subscribe(model::setCharset));
         subscriptions.onChange(this::show, model.stateProperty(), pages.pageProperty());
 
+        subscriptions.add(model.stateProperty().subscribe((before, now) -> {
+            if (before instanceof EditState.Editing && now instanceof EditState.Saving) {
+                value.endUndoStep();
+            }
+        }));
         addEventHandler(KeyEvent.KEY_PRESSED, this::undoTyping);
         addEventFilter(KeyEvent.KEY_PRESSED, this::undoDiscard);
         subscriptions.add(own.recordedChanges().subscribe(_ -> refreshAuthor()));

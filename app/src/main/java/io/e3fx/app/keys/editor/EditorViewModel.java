@@ -74,6 +74,9 @@ public final class EditorViewModel {
     private Predicate<TreePath> hasDraftInOtherPage = _ -> false;
     private Listener listener = new Listener() {};
 
+    /** The key that the user has asked to edit before it was read. */
+    private Optional<TreePath> editsOnceRead = Optional.empty();
+
     /** The draft that was discarded last, until it is restored or the user edits its key again. */
     private Optional<Draft> discarded = Optional.empty();
 
@@ -228,6 +231,7 @@ public final class EditorViewModel {
     }
 
     private void show(Optional<TreePath> key) {
+        editsOnceRead = Optional.empty();
         Optional<EditState> back = key.filter(_ -> !isPast()).map(retained::remove);
         state.set(back.orElseGet(() -> EditState.initial().next(new Input.Selected(key))));
         reload();
@@ -276,6 +280,10 @@ public final class EditorViewModel {
     /** Starts editing the displayed key, unless another page has a draft of it or the draft limit has been reached. */
     public void edit() {
         if (isPast()) {
+            return;
+        }
+        if (state.get() instanceof EditState.Loading(TreePath key)) {
+            editsOnceRead = Optional.of(key);
             return;
         }
         if (hasDraftInOtherPage()) {
@@ -589,6 +597,11 @@ public final class EditorViewModel {
         if (state.get() instanceof EditState.Viewing(KeyRow node, var _)) {
             // If the key became a directory while it was being edited, show that directory now.
             knownDirectory.apply(node.path()).map(EditState.Viewing::new).ifPresent(state::set);
+        }
+        if (state.get() instanceof EditState.Viewing
+                && editsOnceRead.equals(state.get().path())) {
+            editsOnceRead = Optional.empty();
+            edit();
         }
     }
 }

@@ -119,11 +119,12 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     /** Reuses the buttons, so that a write to the key does not replace one during a click. */
     private void drawRows() {
         List<KeyEntry> versions = versions();
+        int count = Math.min(versions.size(), RecentVersions.MAX_LISTED);
         rows.getChildren()
                 .remove(
-                        Math.min(versions.size(), rows.getChildren().size()),
+                        Math.min(count, rows.getChildren().size()),
                         rows.getChildren().size());
-        for (int i = 0; i < versions.size(); i++) {
+        for (int i = 0; i < count; i++) {
             if (i == rows.getChildren().size()) {
                 rows.getChildren().add(new Row());
             }

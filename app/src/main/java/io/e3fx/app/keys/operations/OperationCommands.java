@@ -161,7 +161,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                     @Override
                     public void deleted(KeyNode key) {
                         done(context.texts().get("delete.done", key.path().toString()), keys.entryNumber());
-                        cluster.keys().reveal(key.path().parent());
+                        cluster.keys().showParentOf(key.path());
                     }
 
                     @Override
@@ -188,7 +188,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                                         Activity.DELETE, nodes.size() == 1 ? first.toString() : first + ", \u2026"),
                                 plan.tally(),
                                 task -> work.apply(isUnguarded ? task.withUnguardedDeletes() : task),
-                                () -> cluster.keys().reveal(first.parent()));
+                                () -> cluster.keys().showParentOf(first));
                         page.safeguard().beforeWriting(plan.size().growth(), delete, delete);
                     }
                 })
@@ -342,6 +342,10 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void rename() {
+        if (selected().size() > 1) {
+            askDestination(Activity.MOVE);
+            return;
+        }
         selected().stream()
                 .findFirst()
                 .ifPresent(path ->
@@ -349,6 +353,10 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void duplicate() {
+        if (selected().size() > 1) {
+            askDestination(Activity.COPY);
+            return;
+        }
         selected().stream()
                 .findFirst()
                 .ifPresent(path -> showTransferDialog(new TransferDialog.Request(
@@ -403,6 +411,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void write() {
+        if (cluster.isKeyRowSelected()) {
+            page.withSelectedNode(row ->
+                    new WriteDialog(page, row.path(), Optional.of(row), access, node -> delete(List.of(node))).show());
+            return;
+        }
         TreePath path = cluster.keys().selectedProperty().get().orElse(TreePath.ROOT);
         Optional<KeyNode> shown = cluster.editor()
                 .stateProperty()
@@ -446,7 +459,10 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Returns the selected keys, or the root's children if nothing below the root is selected. */
     public List<TreePath> selectedOrAll() {
         List<TreePath> selected = selected();
-        if (!selected.isEmpty()) {
+        // A selection whose keys have expired does not stand for all keys.
+        boolean hasSelection =
+                cluster.keys().selectionProperty().get().keys().stream().anyMatch(key -> !key.isRoot());
+        if (hasSelection) {
             return selected;
         }
         List<TreePath> all = new ArrayList<>();

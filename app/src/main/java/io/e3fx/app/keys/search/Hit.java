@@ -48,7 +48,8 @@ public record Hit(
     }
 
     TreeEntry entry() {
-        return new TreeEntry(key, isDirectory, "", !isDirectory, expiration, lease, modRevision, 0);
+        return new TreeEntry(
+                key, isDirectory, "", isDirectory ? 0 : TreeEntry.UNKNOWN_SIZE, expiration, lease, modRevision, 0);
     }
 
     /**

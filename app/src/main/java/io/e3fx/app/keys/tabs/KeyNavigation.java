@@ -25,7 +25,7 @@ final class KeyNavigation {
 
     KeyNavigation(KeyTreeViewModel keys) {
         this.keys = keys;
-        keys.selectedProperty()
+        keys.shownProperty()
                 .subscribe(selected ->
                         selected.ifPresent(key -> visited.set(visited.get().visit(key))));
     }

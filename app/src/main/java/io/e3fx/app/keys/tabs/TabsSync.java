@@ -25,7 +25,7 @@ public final class TabsSync {
     /** Synchronizes the models until the subscription is cancelled. */
     public Subscription follow() {
         Subscriptions subscriptions = new Subscriptions();
-        subscriptions.add(keys.selectedProperty().subscribe(path -> path.ifPresent(tabs::show)));
+        subscriptions.add(keys.shownProperty().subscribe(path -> path.ifPresent(tabs::show)));
         subscriptions.add(tabs.tabsProperty().subscribe(this::show));
         subscriptions.add(editor.draftKeysProperty().subscribe(all -> all.forEach(tabs::pin)));
         subscriptions.add(editor.stateProperty()
@@ -36,7 +36,7 @@ public final class TabsSync {
     private void show(KeyTabs now) {
         editor.keepOpen(tabs.paths());
         editor.select(now.shown());
-        if (!now.shown().equals(keys.selectedProperty().get())) {
+        if (!now.shown().equals(keys.shownProperty().get())) {
             now.shown().ifPresentOrElse(keys::reveal, () -> keys.select(Optional.empty()));
         }
     }

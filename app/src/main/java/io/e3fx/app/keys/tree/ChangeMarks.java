@@ -91,7 +91,7 @@ public final class ChangeMarks {
                 break;
             }
             if (listed.indexOf(child) < 0) {
-                all = all.plus(new TreeEntry(child, addedBelow(child) > 0, "", false, Optional.empty(), 0, 0, 0));
+                all = all.plus(new TreeEntry(child, addedBelow(child) > 0, "", 0, Optional.empty(), 0, 0, 0));
             }
         }
         return all;

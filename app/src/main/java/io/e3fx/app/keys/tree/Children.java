@@ -3,6 +3,7 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.function.Predicate;
  * The entries of one directory in display order: directories first, then keys, each sorted by name. Size and index
  * lookups are fast even for very large directories. Immutable.
  */
-public final class Children {
+public final class Children implements EntryList {
 
     private static final Children NONE = new Children(SortedEntries.none(), SortedEntries.none());
 
@@ -37,6 +38,7 @@ public final class Children {
         return new Children(SortedEntries.of(directories), SortedEntries.of(keys));
     }
 
+    @Override
     public int size() {
         return directories.size() + keys.size();
     }
@@ -53,6 +55,7 @@ public final class Children {
         return keys.size();
     }
 
+    @Override
     public TreeEntry get(int index) {
         return index < directories.size() ? directories.get(index) : keys.get(index - directories.size());
     }
@@ -61,7 +64,7 @@ public final class Children {
         return directories.find(key).or(() -> keys.find(key));
     }
 
-    /** Returns the index of the entry with this full path, or a negative number if there is none. */
+    @Override
     public int indexOf(TreePath key) {
         int index = directories.indexOf(key);
         if (index >= 0) {
@@ -69,6 +72,21 @@ public final class Children {
         }
         int among = keys.indexOf(key);
         return among < 0 ? -1 : directories.size() + among;
+    }
+
+    /** Returns how many characters the entry's name shares with the start of the most similar name beside it. */
+    public int sharedPrefix(TreeEntry entry) {
+        int index = indexOf(entry.key());
+        int shared = 0;
+        for (int other : new int[] {index - 1, index + 1}) {
+            if (index >= 0 && other >= 0 && other < size()) {
+                shared = Math.max(
+                        shared,
+                        Arrays.mismatch(
+                                entry.name().toCharArray(), get(other).name().toCharArray()));
+            }
+        }
+        return shared;
     }
 
     /** Returns a copy with the entry added, replacing any entry with the same path. */

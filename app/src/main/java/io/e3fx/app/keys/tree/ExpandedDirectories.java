@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.tree.TreePath;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,15 @@ final class ExpandedDirectories {
         return byParent.getOrDefault(directory, Set.of()).stream()
                 .filter(child -> !child.isRoot())
                 .toList();
+    }
+
+    /** Returns the expanded directories that can be reached from {@code top}, the outer ones first. */
+    List<TreePath> below(TreePath top, int maxCount) {
+        List<TreePath> found = new ArrayList<>(expandedChildren(top));
+        for (int i = 0; i < Math.min(found.size(), maxCount); i++) {
+            found.addAll(expandedChildren(found.get(i)));
+        }
+        return List.copyOf(found.subList(0, Math.min(found.size(), maxCount)));
     }
 
     /** Collapses the directory's descendants. */

@@ -116,19 +116,18 @@ public final class KeyTree {
         return listed(key.parent()).flatMap(parent -> parent.children().find(key));
     }
 
-    /**
-     * Returns those of the given keys that may still exist, sorted by path. A key may exist if it is in the tree or if
-     * its directory is only partly loaded.
-     */
+    /** Returns those of the given keys that may still exist, sorted by path. */
     List<TreePath> present(Collection<TreePath> keys) {
-        return keys.stream()
-                .filter(key -> key.isRoot()
-                        || listed(key.parent())
-                                .filter(parent -> !parent.isComplete()
-                                        || parent.children().indexOf(key) >= 0)
-                                .isPresent())
-                .sorted()
-                .toList();
+        return keys.stream().filter(this::mayExist).sorted().toList();
+    }
+
+    /** Whether the key is in the tree, or its directory is only partly loaded. */
+    boolean mayExist(TreePath key) {
+        return key.isRoot()
+                || listed(key.parent())
+                        .filter(parent ->
+                                !parent.isComplete() || parent.children().indexOf(key) >= 0)
+                        .isPresent();
     }
 
     /** Returns the entries that expired before the given time but are still in the tree, up to the given limit. */

@@ -13,10 +13,13 @@ import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -56,6 +59,11 @@ public final class KeyTreeViewModel {
     private final ExpandedDirectories expanded = new ExpandedDirectories();
 
     private final List<Listener> listeners = new ArrayList<>();
+    private final List<ValueListener> valueListeners = new ArrayList<>();
+    private final ReadOnlyObjectWrapper<List<TreePath>> visiblyExpanded = new ReadOnlyObjectWrapper<>(List.of());
+
+    /** The directories that the user has expanded, until their listing shows whether they have only one child. */
+    private final Set<TreePath> descending = new HashSet<>();
 
     /** Whether a past revision is shown. If so, a directory stays expanded even at revisions where it is missing. */
     private boolean isPast;
@@ -114,7 +122,12 @@ public final class KeyTreeViewModel {
         return lines.getReadOnlyProperty();
     }
 
-    /** The most recently selected path, which is shown beside the tree. */
+    /** The path that is shown beside the tree. It is the selected one, unless rows of its table are selected. */
+    public ReadOnlyObjectProperty<Optional<TreePath>> shownProperty() {
+        return selection.shownProperty();
+    }
+
+    /** The most recently selected path, which the commands for one key act on. */
     public ReadOnlyObjectProperty<Optional<TreePath>> selectedProperty() {
         return selection.selectedProperty();
     }
@@ -201,6 +214,64 @@ public final class KeyTreeViewModel {
         }
     }
 
+    /** Expands a directory for the user, and then its child if that is a directory without siblings. */
+    public void expand(TreePath directory) {
+        descending.add(directory);
+        open(directory);
+        descend(directory);
+    }
+
+    private void descend(TreePath directory) {
+        Optional<Children> listed = tree.get().directory(directory).map(KeyTree.Directory::children);
+        if (listed.isEmpty() || !descending.remove(directory)) {
+            return;
+        }
+        if (isOpen(directory) && listed.get().size() == 1 && listed.get().directoryCount() == 1) {
+            expand(listed.get().get(0).key());
+        }
+    }
+
+    /** The expanded directories that have a line, up to {@link Browsing#MAX_EXPANDED}. */
+    public ReadOnlyObjectProperty<List<TreePath>> expandedProperty() {
+        return visiblyExpanded.getReadOnlyProperty();
+    }
+
+    /** Expands the directories of an earlier run. Each is read once its parent's listing has shown that it exists. */
+    public void restoreExpanded(List<TreePath> directories) {
+        directories.stream().filter(path -> path.isAtOrBelow(top)).forEach(expanded::expand);
+        tree.get().loadedDirectories().forEach(this::listed);
+        showLines();
+    }
+
+    /** Shows the directory of a path that the user has deleted, unless its table is already shown. */
+    public void showParentOf(TreePath deleted) {
+        if (!selection.isInTable() || !isDirectory(deleted.parent())) {
+            reveal(deleted.parent());
+        }
+    }
+
+    /** See {@link Children#sharedPrefix}. */
+    public int sharedPrefix(TreeEntry entry) {
+        return tree.get()
+                .listed(entry.key().parent())
+                .map(parent -> parent.children().sharedPrefix(entry))
+                .orElse(0);
+    }
+
+    /** The source of the shown keys. */
+    KeyAccess source() {
+        return Objects.requireNonNull(source.get());
+    }
+
+    /** Passes the watch's events to the listener before the tree changes, and calls {@code reset} if values may differ at equal revisions. */
+    Subscription onEvents(Consumer<List<Event>> listener, Runnable reset) {
+        ValueListener added = new ValueListener(listener, reset);
+        valueListeners.add(added);
+        return () -> valueListeners.remove(added);
+    }
+
+    private record ValueListener(Consumer<List<Event>> events, Runnable reset) {}
+
     /** Expands the directory and all its loaded descendants. */
     public void openLoaded(TreePath directory) {
         open(directory);
@@ -234,6 +305,7 @@ public final class KeyTreeViewModel {
         poll.cancel();
 
         previews.invalidateAll();
+        valueListeners.forEach(listener -> listener.reset().run());
         counts.invalidateAll();
         loader.reloadAll();
     }
@@ -293,7 +365,7 @@ public final class KeyTreeViewModel {
         if (isNarrowed && !isHidden) {
             List<TreeEntry> rows = previews.visible();
             Stream<TreePath> shown = Stream.concat(
-                    Stream.concat(Stream.of(top), selectedProperty().get().stream()),
+                    Stream.concat(Stream.of(top), shownProperty().get().stream()),
                     rows.stream().map(TreeEntry::key).filter(this::isOpen));
             poll.start(shown.toList(), rows);
             loader.loadUnlessStopped(top);
@@ -330,6 +402,7 @@ public final class KeyTreeViewModel {
         }
         if (!events.isEmpty()) {
             events.forEach(counts::accept);
+            valueListeners.forEach(listener -> listener.events().accept(events));
             KeyTree.Step step = loader.apply(events);
             step.directories().forEach(this::closeGone);
             changed(step.directories(), step.keys());
@@ -381,9 +454,10 @@ public final class KeyTreeViewModel {
 
     private void listed(TreePath directory) {
         closeGone(directory);
-        Stream.concat(expanded.expandedChildren(directory).stream(), selectedProperty().get().stream())
+        Stream.concat(expanded.expandedChildren(directory).stream(), shownProperty().get().stream())
                 .filter(child -> child.parent().equals(directory) && isDirectory(child))
                 .forEach(loader::loadUnlessStopped);
+        descend(directory);
     }
 
     private void changed(Set<TreePath> directories, Set<TreePath> keys) {
@@ -394,6 +468,10 @@ public final class KeyTreeViewModel {
     }
 
     private void showLines() {
+        List<TreePath> open = expanded.below(top, Browsing.MAX_EXPANDED);
+        if (!open.equals(visiblyExpanded.get())) {
+            visiblyExpanded.set(open);
+        }
         lines.set(TreeLines.of(
                 top,
                 expanded.isExpanded(top),

@@ -109,7 +109,10 @@ public final class RowPreviews {
             schedule();
         }
         TreeEntry row = entry.with(
-                preview.orElse(entry).valuePreview(), lease, entry.expiration().filter(_ -> lease == 0));
+                        preview.orElse(entry).valuePreview(),
+                        lease,
+                        entry.expiration().filter(_ -> lease == 0))
+                .withSize(preview.orElse(entry).valueBytes());
         return leases.timeLeft(lease)
                 .map(left -> row.with(left, leases.expiration(lease)))
                 .orElse(row);

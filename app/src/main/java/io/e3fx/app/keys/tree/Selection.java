@@ -5,9 +5,11 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.ToIntFunction;
 
 /**
- * The tree's selection. It stores paths rather than indexes, so it is stable when lines are added or removed.
+ * The selection of a cluster's tab. It stores paths rather than indexes, so it is stable when lines are added or removed.
  * Immutable.
  *
  * @param cursor the line with the keyboard cursor, which may be a placeholder row
@@ -53,8 +55,25 @@ public record Selection(
 
     /** Selects the range from the anchor to this line. */
     Selection extendedTo(LineId id, TreeLines lines) {
-        int end = lines.indexOf(id);
-        int start = anchor.map(lines::indexOf).orElse(-1);
+        return extendedTo(
+                id,
+                lines::indexOf,
+                index -> lines.keyAt(index)
+                        .map(LineId::of)
+                        .orElseGet(() -> lines.get(index).id()));
+    }
+
+    /** Selects the range from the anchor to this row of a table. */
+    Selection extendedTo(TreePath key, EntryList rows) {
+        return extendedTo(
+                LineId.of(key),
+                id -> rows.indexOf(id.key()),
+                index -> LineId.of(rows.get(index).key()));
+    }
+
+    private Selection extendedTo(LineId id, ToIntFunction<LineId> indexOf, IntFunction<LineId> lineAt) {
+        int end = indexOf.applyAsInt(id);
+        int start = anchor.isPresent() ? indexOf.applyAsInt(anchor.get()) : -1;
         if (end < 0) {
             return this;
         }
@@ -66,10 +85,8 @@ public record Selection(
         Set<TreePath> unfinished = new HashSet<>();
         Set<TreePath> next = new HashSet<>();
         while (index != end + step && next.size() < MAX_KEYS) {
-            int at = index;
-            lines.keyAt(at)
-                    .ifPresentOrElse(
-                            next::add, () -> unfinished.add(lines.get(at).key()));
+            LineId line = lineAt.apply(index);
+            (line.isPlaceholder() ? unfinished : next).add(line.key());
             index += step;
         }
         return new Selection(

@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param key the full path
  * @param valuePreview the start of the value on one line; empty for directories
- * @param lacksValue whether the key was listed without its value
+ * @param valueBytes the size of the value; {@link #UNKNOWN_SIZE} if the key was listed without it, and 0 for a directory
  * @param expiration the expiration time; the tree does not store it for a key with a lease (see
  *     {@link RowPreviews})
  * @param lease the ID of the v3 lease, or 0 for none
@@ -29,7 +29,7 @@ public record TreeEntry(
         TreePath key,
         boolean isDirectory,
         String valuePreview,
-        boolean lacksValue,
+        int valueBytes,
         Optional<Instant> expiration,
         long lease,
         long modRevision,
@@ -38,11 +38,13 @@ public record TreeEntry(
 
     static final int MAX_PREVIEW_CHARS = 100;
 
+    public static final int UNKNOWN_SIZE = -1;
+
     public TreeEntry(
             TreePath key,
             boolean isDirectory,
             String valuePreview,
-            boolean lacksValue,
+            int valueBytes,
             Optional<Instant> expiration,
             long lease,
             long modRevision,
@@ -51,7 +53,7 @@ public record TreeEntry(
                 key,
                 isDirectory,
                 valuePreview,
-                lacksValue,
+                valueBytes,
                 expiration,
                 lease,
                 modRevision,
@@ -64,7 +66,7 @@ public record TreeEntry(
                 node.path(),
                 node instanceof DirectoryNode,
                 node.value().map(TreeEntry::valuePreview).orElse(""),
-                node instanceof KeyRow && node.value().isEmpty(),
+                node instanceof KeyRow ? node.value().map(Bytes::size).orElse(UNKNOWN_SIZE) : 0,
                 node.expiration().filter(_ -> node.lease() == 0),
                 node.lease(),
                 node.modRevision(),
@@ -73,12 +75,22 @@ public record TreeEntry(
 
     /** Creates an entry for a directory that is known to exist, but has not been read. */
     public static TreeEntry directory(TreePath key, long createRevision) {
-        return new TreeEntry(key, true, "", false, Optional.empty(), 0, createRevision, createRevision);
+        return new TreeEntry(key, true, "", 0, Optional.empty(), 0, createRevision, createRevision);
     }
 
     /** Creates a directory entry from a marker key, which the web UI e3w stores to represent a directory. */
     static TreeEntry fromDirectoryMarker(KeyRow marker) {
-        return new TreeEntry(marker.path(), true, "", false, Optional.empty(), 0, marker.modRevision(), 0);
+        return new TreeEntry(marker.path(), true, "", 0, Optional.empty(), 0, marker.modRevision(), 0);
+    }
+
+    /** Whether the key was listed without its value. */
+    public boolean lacksValue() {
+        return valueBytes == UNKNOWN_SIZE;
+    }
+
+    TreeEntry withSize(int bytes) {
+        return new TreeEntry(
+                key, isDirectory, valuePreview, bytes, expiration, lease, modRevision, createRevision, timeLeft);
     }
 
     /** Whether the key has a lease whose TTL has not been read. */
@@ -96,12 +108,12 @@ public record TreeEntry(
     /** Returns a copy with the lazily loaded preview, lease and expiration. */
     public TreeEntry with(String preview, long leaseId, Optional<Instant> newExpiration) {
         return new TreeEntry(
-                key, isDirectory, preview, lacksValue, newExpiration, leaseId, modRevision, createRevision);
+                key, isDirectory, preview, valueBytes, newExpiration, leaseId, modRevision, createRevision);
     }
 
     TreeEntry with(TimeLeft left, Optional<Instant> end) {
         return new TreeEntry(
-                key, isDirectory, valuePreview, lacksValue, end, lease, modRevision, createRevision, Optional.of(left));
+                key, isDirectory, valuePreview, valueBytes, end, lease, modRevision, createRevision, Optional.of(left));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.tree.TreePath;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
- * The selected rows of the tree or of the search results, and the paths that commands act on. Confined to the FX
+ * The one selection that the tree, the directory table and the search results set, and the paths that commands act on. Confined to the FX
  * thread.
  */
 public final class TreeSelection {
@@ -31,6 +32,11 @@ public final class TreeSelection {
 
     private final ReadOnlyObjectWrapper<Selection> selection = new ReadOnlyObjectWrapper<>(Selection.none());
     private final ReadOnlyObjectWrapper<Optional<TreePath>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
+
+    private final ReadOnlyObjectWrapper<Optional<TreePath>> shown = new ReadOnlyObjectWrapper<>(Optional.empty());
+
+    /** Whether the selection consists of rows of the shown directory's table. */
+    private boolean isInTable;
 
     /** The selected search results; empty if the selection was made in the tree. */
     private Map<TreePath, TreeEntry> found = Map.of();
@@ -74,10 +80,10 @@ public final class TreeSelection {
     }
 
     /** Selects search results without loading their directories, and shows one of them beside the tree. */
-    public void selectFound(List<TreeEntry> entries, TreePath shown) {
+    public void selectFound(List<TreeEntry> entries, TreePath current) {
         found = entries.stream().collect(Collectors.toMap(TreeEntry::key, entry -> entry));
-        selected.set(Optional.of(shown));
-        selection.set(new Selection(Optional.of(LineId.of(shown)), Optional.empty(), found.keySet(), 0, false));
+        show(Optional.of(current));
+        selection.set(new Selection(Optional.of(LineId.of(current)), Optional.empty(), found.keySet(), 0, false));
     }
 
     ReadOnlyObjectProperty<Optional<TreePath>> selectedProperty() {
@@ -91,7 +97,7 @@ public final class TreeSelection {
     /** Selects only this path. */
     void select(Optional<TreePath> key) {
         found = Map.of();
-        selected.set(key);
+        show(key);
         selection.set(key.map(Selection::only).orElse(Selection.none()));
     }
 
@@ -105,9 +111,73 @@ public final class TreeSelection {
             case TOGGLE -> id.isPlaceholder() ? before.withCursor(id) : before.toggled(id.key());
         };
         if (!id.isPlaceholder() && next.contains(id.key())) {
-            selected.set(Optional.of(id.key()));
+            show(Optional.of(id.key()));
+        } else if (!id.isPlaceholder()) {
+            followRemaining(next);
         }
         selection.set(next);
+    }
+
+    /** Selects a row of the shown directory's table, which stays shown. */
+    public void selectRow(TreePath key, SelectMode how, EntryList rows) {
+        Selection before = isInTable ? selection.get() : Selection.none();
+        Selection next = switch (how) {
+            case ONLY -> Selection.only(key);
+            case TOGGLE -> before.toggled(key);
+            case EXTEND -> before.extendedTo(key, rows);
+        };
+        found = Map.of();
+        isInTable = true;
+        if (next.contains(key)) {
+            selected.set(Optional.of(key));
+        } else {
+            followRemaining(next);
+        }
+        selection.set(next);
+    }
+
+    /** Selects all rows of the shown directory's table. */
+    public void selectAllRows(EntryList rows) {
+        shown.get().flatMap(tree.get()::listed).filter(_ -> rows.size() > 0).ifPresent(directory -> {
+            selectRow(rows.get(0).key(), SelectMode.ONLY, rows);
+            selection.set(selection.get().allOf(directory));
+        });
+    }
+
+    /** After a row was deselected, the commands for one key must not act on it. */
+    private void followRemaining(Selection next) {
+        if (selected.get().filter(next::contains).isPresent()) {
+            return;
+        }
+        Optional<TreePath> remaining = next.keys().stream().min(Comparator.naturalOrder());
+        if (isInTable) {
+            selected.set(remaining);
+        } else if (remaining.isPresent()) {
+            show(remaining);
+        }
+    }
+
+    public boolean isInTable() {
+        return isInTable;
+    }
+
+    /** The number of selected paths that still exist. */
+    public int count() {
+        return found.isEmpty()
+                ? (int) selection.get().keys().stream()
+                        .filter(tree.get()::mayExist)
+                        .count()
+                : found.size();
+    }
+
+    ReadOnlyObjectProperty<Optional<TreePath>> shownProperty() {
+        return shown.getReadOnlyProperty();
+    }
+
+    private void show(Optional<TreePath> key) {
+        isInTable = false;
+        shown.set(key);
+        selected.set(key);
     }
 
     /** Selects all entries of the directory that contains the cursor. */

@@ -10,6 +10,7 @@ import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Retries;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
@@ -20,6 +21,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
@@ -53,6 +55,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
 
     private final Table<JournalEntry> table;
     private final EntryPane details;
+    private final Predicate<JournalEntry> hasState;
     private final ChangeSummaries<JournalEntry> summaries;
     private final EmptyState empty = new EmptyState();
     private final Button undo;
@@ -69,6 +72,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
      */
     public ChangesView(UndoViewModel model, ChangeTexts texts, Actions actions, ComparisonView comparison) {
         this.actions = actions;
+        hasState = entry -> !texts.state(entry).isEmpty();
 
         getStyleClass().add("changes");
         Controls ui = texts.controls("changes");
@@ -81,21 +85,18 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
                 .column("time", 95, entry -> TIME.format(entry.at().atZone(ZoneId.systemDefault())))
                 .column(
                         "action",
-                        150,
-                        texts::action,
+                        330,
+                        entry -> (isEdit(entry) ? summaries.of(entry) : Optional.<String>empty())
+                                .orElseGet(() -> texts.action(entry)),
                         (cell, entry) -> cell.setGraphic(ChangeTexts.icon(entry).view()))
                 .column("key", 200, entry -> entry.label().subject())
-                .column(
-                        "value",
-                        260,
-                        entry -> isEdit(entry) ? summaries.of(entry).orElse("") : "")
                 .column("count", 75, entry -> entry.isBusy() ? "" : Texts.number(entry.stepCount()))
                 .column("index", 105, entry -> entry.revision() == 0 ? "" : Texts.number(entry.revision()))
                 .column("state", 135, texts::state);
         Label note = Nodes.truncating(Nodes.label(ui.text("remark"), "remark", "footer-text"));
         HBox bar = Nodes.row("tool-head", undo, redo, resume, Nodes.spacer(), note);
 
-        SplitPane split = Nodes.masterDetail(table, Nodes.scrolling(details), 0.6);
+        SplitPane split = Nodes.masterDetail(table, Nodes.scrolling(details), 0.68);
         setMinHeight(0);
         empty.display(Icon.HISTORY, texts.get("changes.empty.title"), texts.get("changes.empty.sentence"));
         setTop(bar);
@@ -130,7 +131,9 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
 
         @Override
         public Retries.Call<Optional<ChangeSummaries.Values>> values(JournalEntry entry) {
-            return () -> EntryPane.read(entry, 0).flatMap(EntryPane::values);
+            return () -> EntryPane.read(entry, 0)
+                    .filter(change -> change.kind() == Change.Kind.VALUE_CHANGED)
+                    .flatMap(EntryPane::values);
         }
 
         @Override
@@ -153,6 +156,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
                         () -> table.getSelectionModel().selectFirst());
         isReplacingRows = false;
         Nodes.show(empty, journal.entries().isEmpty());
+        table.getColumns().getLast().setVisible(journal.entries().stream().anyMatch(hasState));
         showSelected();
     }
 

@@ -17,8 +17,11 @@ import java.util.stream.Stream;
  */
 public record RecentVersions(List<KeyEntry> versions, End end) {
 
-    /** How many versions are kept, including the current one. */
-    public static final int MAX_VERSIONS = 5;
+    /** How many versions are listed, including the current one. */
+    public static final int MAX_LISTED = 5;
+
+    /** One more version is kept, to tell what the oldest listed one changed. */
+    static final int MAX_VERSIONS = MAX_LISTED + 1;
 
     /** The limit on the total size of the values. Once it is reached, no older version is read. */
     static final long MAX_VALUE_BYTES = 1L << 20;

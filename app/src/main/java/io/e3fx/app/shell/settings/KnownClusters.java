@@ -2,6 +2,7 @@ package io.e3fx.app.shell.settings;
 
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.keys.tabs.OpenTabs;
+import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param marks the bookmarked and watched paths, by cluster ID, most recently changed first
  * @param lastUsedWithV2 the clusters that the user switched to v2, most recent first; each is identified by its first
  *     address
+ * @param browsing the expanded directories and the columns, by cluster ID, most recently changed first
  */
 public record KnownClusters(
         List<Connection> connections,
@@ -31,7 +33,8 @@ public record KnownClusters(
         Map<String, OpenTabs> tabs,
         ProductionMarks production,
         Map<String, Marks> marks,
-        List<String> lastUsedWithV2) {
+        List<String> lastUsedWithV2,
+        Map<String, Browsing> browsing) {
 
     /**
      * The bookmarked and watched paths of one cluster. Immutable.
@@ -69,18 +72,20 @@ public record KnownClusters(
         tabs = Collections.unmodifiableMap(new LinkedHashMap<>(tabs));
         marks = Collections.unmodifiableMap(new LinkedHashMap<>(marks));
         lastUsedWithV2 = List.copyOf(lastUsedWithV2);
+        browsing = Collections.unmodifiableMap(new LinkedHashMap<>(browsing));
     }
 
     static KnownClusters none() {
-        return new KnownClusters(List.of(), List.of(), List.of(), Map.of(), ProductionMarks.NONE, Map.of(), List.of());
+        return new KnownClusters(
+                List.of(), List.of(), List.of(), Map.of(), ProductionMarks.NONE, Map.of(), List.of(), Map.of());
     }
 
     KnownClusters with(List<Connection> saved) {
-        return new KnownClusters(saved, open, recent, tabs, production, marks, lastUsedWithV2);
+        return new KnownClusters(saved, open, recent, tabs, production, marks, lastUsedWithV2, browsing);
     }
 
     KnownClusters withOpen(List<Connection> pages) {
-        return new KnownClusters(connections, pages, recent, tabs, production, marks, lastUsedWithV2);
+        return new KnownClusters(connections, pages, recent, tabs, production, marks, lastUsedWithV2, browsing);
     }
 
     /** Records the keyspace that the user selected at this address. */
@@ -90,7 +95,7 @@ public record KnownClusters(
                 .distinct()
                 .limit(MAX_CLUSTERS)
                 .toList();
-        return new KnownClusters(connections, open, recent, tabs, production, marks, next);
+        return new KnownClusters(connections, open, recent, tabs, production, marks, next, browsing);
     }
 
     /** Moves or adds the address to the front of the recent list. */
@@ -105,24 +110,30 @@ public record KnownClusters(
                 tabs,
                 production,
                 marks,
-                lastUsedWithV2);
+                lastUsedWithV2,
+                browsing);
     }
 
     /** Records which keys of a cluster are open in tabs, and marks that cluster as the most recently used. */
     KnownClusters with(String clusterId, OpenTabs keys) {
         Map<String, OpenTabs> next =
                 putFirst(tabs, clusterId, keys, keys.paths().isEmpty(), MAX_CLUSTERS);
-        return new KnownClusters(connections, open, recent, next, production, marks, lastUsedWithV2);
+        return new KnownClusters(connections, open, recent, next, production, marks, lastUsedWithV2, browsing);
     }
 
     KnownClusters with(ProductionMarks next) {
-        return new KnownClusters(connections, open, recent, tabs, next, marks, lastUsedWithV2);
+        return new KnownClusters(connections, open, recent, tabs, next, marks, lastUsedWithV2, browsing);
+    }
+
+    KnownClusters with(String clusterId, Browsing now) {
+        Map<String, Browsing> next = putFirst(browsing, clusterId, now, now.equals(Browsing.NONE), MAX_CLUSTERS);
+        return new KnownClusters(connections, open, recent, tabs, production, marks, lastUsedWithV2, next);
     }
 
     /** Replaces the bookmarks and watched paths of a cluster. */
     KnownClusters with(String clusterId, Marks newMarks) {
         Map<String, Marks> next = putFirst(marks, clusterId, newMarks, newMarks.equals(Marks.NONE), MAX_MARKS);
-        return new KnownClusters(connections, open, recent, tabs, production, next, lastUsedWithV2);
+        return new KnownClusters(connections, open, recent, tabs, production, next, lastUsedWithV2, browsing);
     }
 
     /**

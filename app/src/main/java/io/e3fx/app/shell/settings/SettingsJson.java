@@ -6,6 +6,7 @@ import io.e3fx.app.connect.Connections;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
+import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.session.connection.Format1;
 import io.e3fx.app.shell.settings.KnownClusters.Marks;
 import io.e3fx.client.Bytes;
@@ -69,6 +70,11 @@ final class SettingsJson {
                 .with("leftOnV2", clusters.lastUsedWithV2())
                 .with("tabs", tabs)
                 .with("bookmarks", marks)
+                .with(
+                        "browsing",
+                        clusters.browsing().entrySet().stream()
+                                .map(each -> json(each.getKey(), each.getValue()))
+                                .toList())
                 .with("connections", json(clusters.connections()))
                 .with("open", json(clusters.open()));
         // Omit the bounds of a window that was never shown, because its position is NaN.
@@ -132,6 +138,32 @@ final class SettingsJson {
                 .withoutNulls();
     }
 
+    private static JsonObject json(String clusterId, Browsing browsing) {
+        List<JsonObject> columns = new ArrayList<>();
+        browsing.fields()
+                .forEach((directory, fields) -> columns.add(json(directory).with("fields", fields)));
+        return JsonObject.EMPTY
+                .with("cluster", clusterId)
+                .with("expanded", keys(browsing.expanded()))
+                .with("columns", columns);
+    }
+
+    private static Map<String, Browsing> browsing(JsonObject json) {
+        Map<String, Browsing> all = new LinkedHashMap<>();
+        for (JsonObject each : json.objects("browsing")) {
+            Map<TreePath, List<String>> fields = new LinkedHashMap<>();
+            each.objects("columns").forEach(columns -> fields.put(key(columns), columns.texts("fields")));
+            all.put(
+                    each.text("cluster"),
+                    new Browsing(
+                            each.objects("expanded").stream()
+                                    .map(SettingsJson::key)
+                                    .toList(),
+                            fields));
+        }
+        return all;
+    }
+
     private static List<JsonObject> keys(List<TreePath> keys) {
         return keys.stream().map(SettingsJson::json).toList();
     }
@@ -189,7 +221,8 @@ final class SettingsJson {
                                 seen(json, "productionClusters"),
                                 seen(json, "notProduction")),
                         marks(json),
-                        json.texts("leftOnV2")));
+                        json.texts("leftOnV2"),
+                        browsing(json)));
     }
 
     private static List<Connection> connections(JsonObject json, String name) {

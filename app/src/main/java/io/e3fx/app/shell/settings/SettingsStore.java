@@ -3,6 +3,7 @@ package io.e3fx.app.shell.settings;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
+import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Screens;
@@ -173,6 +174,16 @@ public final class SettingsStore {
     public void rememberTabs(String clusterId, OpenTabs open) {
         if (!open.equals(tabs(clusterId))) {
             clusters.set(clusters.get().with(clusterId, open));
+        }
+    }
+
+    public Browsing browsing(String clusterId) {
+        return settings.clusters().browsing().getOrDefault(clusterId, Browsing.NONE);
+    }
+
+    public void rememberBrowsing(String clusterId, Browsing now) {
+        if (!now.equals(browsing(clusterId))) {
+            clusters.set(clusters.get().with(clusterId, now));
         }
     }
 

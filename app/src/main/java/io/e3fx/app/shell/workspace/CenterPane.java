@@ -64,7 +64,8 @@ final class CenterPane extends BorderPane implements AutoCloseable {
                 context.values(),
                 context.failureMessages(),
                 new WindowChanges(cluster.changes(), context.texts()));
-        directory = new DirectoryView(cluster.keys(), commands, columns, context.texts(), context.clock());
+        directory = new DirectoryView(
+                cluster.keys(), commands, columns, cluster.browsingProperty(), context.texts(), context.background());
         subscriptions.add(cluster.editor().stateProperty().subscribe(this::show));
         subscriptions.watch(cluster.keys().linesProperty(), _ -> {
             if (cluster.editor().stateProperty().get() instanceof EditState.Gone gone) {
@@ -101,6 +102,9 @@ final class CenterPane extends BorderPane implements AutoCloseable {
 
     /** Starts editing the selected key. */
     void edit() {
+        if (cluster.keys().selection().isInTable()) {
+            cluster.keys().selectedProperty().get().ifPresent(cluster.keys()::reveal);
+        }
         cluster.editor().edit();
         editor.focus();
     }
@@ -115,8 +119,16 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         return editor;
     }
 
+    DirectoryView directory() {
+        return directory;
+    }
+
     void focusValue() {
-        editor.focus();
+        if (directory.equals(getCenter())) {
+            directory.table().requestFocus();
+        } else {
+            editor.focus();
+        }
     }
 
     @Override
@@ -146,7 +158,11 @@ final class CenterPane extends BorderPane implements AutoCloseable {
             setCenter(directory);
             hasDetails.set(state.shown().filter(KeyNode::expires).isPresent());
         } else {
+            boolean hadFocus = directory.isFocusWithin();
             setCenter(editor);
+            if (hadFocus) {
+                editor.requestFocus();
+            }
             hasDetails.set(true);
         }
     }

@@ -2,12 +2,14 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.keys.tabs.RestoredDrafts;
 import io.e3fx.app.keys.tabs.RestoredTabs;
+import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.shell.settings.KnownClusters;
 import io.e3fx.app.shell.settings.SettingsStore;
 import java.util.List;
 import java.util.function.Consumer;
+import javafx.beans.property.ObjectProperty;
 import javafx.util.Subscription;
 
 /**
@@ -25,7 +27,7 @@ final class ClusterIdentification {
         this.listeners = List.copyOf(listeners);
     }
 
-    /** Restores a page's saved drafts, marks and tabs, and keeps saving them until unsubscribed. */
+    /** Restores a page's saved drafts, marks, expanded directories, columns and tabs, and keeps saving them until unsubscribed. */
     static Subscription restore(Page page, ClusterViewModel cluster, SettingsStore settingsStore) {
         RestoredDrafts drafts = new RestoredDrafts(page);
         RestoredTabs keys = new RestoredTabs(
@@ -38,11 +40,22 @@ final class ClusterIdentification {
                 List.of(
                         drafts::open,
                         id -> openMarks(id, cluster, settingsStore),
+                        id -> page.scope().add(openBrowsing(id, cluster, settingsStore)),
                         id -> keys.open(settingsStore.tabs(id), now -> settingsStore.rememberTabs(id, now))));
         return cluster.statusProperty()
                 .subscribe(identification::changed)
                 .and(keys::close)
                 .and(drafts::close);
+    }
+
+    private static Subscription openBrowsing(String id, ClusterViewModel cluster, SettingsStore settingsStore) {
+        ObjectProperty<Browsing> browsing = cluster.browsingProperty();
+        browsing.set(settingsStore.browsing(id));
+        cluster.keys().restoreExpanded(browsing.get().expanded());
+        return browsing.subscribe((_, now) -> settingsStore.rememberBrowsing(id, now))
+                .and(cluster.keys()
+                        .expandedProperty()
+                        .subscribe((_, open) -> browsing.set(browsing.get().withExpanded(open))));
     }
 
     private static void openMarks(String id, ClusterViewModel cluster, SettingsStore settingsStore) {

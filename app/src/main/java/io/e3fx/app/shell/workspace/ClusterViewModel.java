@@ -7,6 +7,7 @@ import io.e3fx.app.cluster.timeline.TimelineViewModel;
 import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.tabs.KeyTabsViewModel;
 import io.e3fx.app.keys.tabs.TabsSync;
+import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
 import io.e3fx.app.keys.undo.UndoViewModel;
@@ -42,8 +43,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleObjectProperty;
 
 /**
  * An open cluster: its session and the view-models that track it. Other features subscribe to watch updates with {@link
@@ -65,6 +68,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final KeyTabsViewModel tabs;
     private final MarkedKeys bookmarks = new MarkedKeys();
     private final MarkedKeys watched = new MarkedKeys();
+    private final ObjectProperty<Browsing> browsing = new SimpleObjectProperty<>(Browsing.NONE);
     private final MembersViewModel members;
     private final TimelineViewModel timeline;
     private final HealthViewModel health;
@@ -199,6 +203,10 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     public KeyTabsViewModel tabs() {
         return tabs;
+    }
+
+    ObjectProperty<Browsing> browsingProperty() {
+        return browsing;
     }
 
     public MarkedKeys bookmarks() {

@@ -146,7 +146,7 @@ final class CommandRules {
                 SearchTool.BOOKMARK);
         require(
                 computed(
-                        () -> keys.selectionProperty().get().keys().size() > 1
+                        () -> keys.selection().count() > 1
                                 || keys.selectedKeys().stream().anyMatch(key -> !key.isRoot()),
                         keys.selectionProperty(),
                         keys.selectedProperty(),
@@ -168,11 +168,15 @@ final class CommandRules {
 
     private void followEditor() {
         ObservableValue<EditState> state = cluster.editor().stateProperty();
+        ObservableValue<Selection> selection = cluster.keys().selectionProperty();
         require(
-                state.map(now -> now.shown().flatMap(KeyNode::value).isPresent()),
+                computed(
+                        () -> state.getValue().shown().flatMap(KeyNode::value).isPresent()
+                                || cluster.isKeyRowSelected(),
+                        state,
+                        selection),
                 AppCommand.EDIT,
                 AppCommand.COPY_VALUE);
-        ObservableValue<Selection> selection = cluster.keys().selectionProperty();
         require(
                 computed(
                         () -> state.getValue().typed().isEmpty()

@@ -14,6 +14,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -92,13 +93,18 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     @Override
-    public void delete(TreePath directory) {
-        cluster.editor()
-                .stateProperty()
-                .get()
-                .shown()
-                .filter(node -> node.path().equals(directory))
-                .ifPresent(this::delete);
+    public void deleteSelected() {
+        operations.deleteSelected();
+    }
+
+    @Override
+    public void warn(String message) {
+        page.host().warn(message);
+    }
+
+    @Override
+    public String describe(EtcdException failure) {
+        return page.describe(failure);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.app.keys.browser.ChildTable;
+import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.browser.KeyTreeView;
 import io.e3fx.app.keys.browser.TreeClipboard;
 import io.e3fx.app.keys.browser.TreeDrops;
@@ -25,7 +27,8 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 
 /**
- * The tree's context menu and keyboard shortcuts. The tree and the menu bar handle the shortcuts. The context menu only
+ * The context menu and keyboard shortcuts of the tree, the directory table and the search results. These and the menu
+ * bar handle the shortcuts. The context menu only
  * displays them, because it is not attached to a control. Confined to the FX thread.
  */
 final class TreeMenu {
@@ -45,6 +48,7 @@ final class TreeMenu {
     private final MenuItem openAll;
     private final MenuItem closeAll;
     private final MenuItem cut;
+    private Runnable copyRows = () -> {};
 
     TreeMenu(
             KeyTreeView tree,
@@ -87,6 +91,30 @@ final class TreeMenu {
         });
     }
 
+    /** Offers the tree's context menu in a directory's table. Its shortcuts act only on rows, never on the directory. */
+    void attachTo(DirectoryView directory) {
+        copyRows = directory::copyRows;
+        ChildTable table = directory.table();
+        table.setOnContextMenuRequested(request -> {
+            popup.show(table, request.getScreenX(), request.getScreenY());
+            request.consume();
+        });
+        table.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> popup.hide());
+        table.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (model.selection().isInTable() || PASTE.match(press)) {
+                pressed(press);
+            }
+        });
+    }
+
+    /** Other programs get the rows of a table, and otherwise the paths. */
+    private void copy() {
+        clipboard.copy();
+        if (model.selection().isInTable()) {
+            copyRows.run();
+        }
+    }
+
     private ContextMenu clusterMenu() {
         MenuItem delete = item(AppCommand.DELETE);
         delete.setAccelerator(Shortcuts.DELETE);
@@ -106,7 +134,7 @@ final class TreeMenu {
                                 item(AppCommand.FILES)),
                         new SeparatorMenuItem(),
                         cut,
-                        item("tree.menu.copy", COPY, clipboard::copy),
+                        item("tree.menu.copy", COPY, this::copy),
                         paste,
                         copyAs(),
                         new SeparatorMenuItem(),
@@ -194,7 +222,7 @@ final class TreeMenu {
         if (Shortcuts.isDelete(press)) {
             commands.run(AppCommand.DELETE);
         } else if (COPY.match(press)) {
-            clipboard.copy();
+            copy();
         } else if (CUT.match(press)) {
             clipboard.cut();
         } else if (PASTE.match(press)) {
@@ -206,8 +234,11 @@ final class TreeMenu {
     }
 
     private void open() {
+        if (model.selection().isInTable()) {
+            model.selectedProperty().get().ifPresent(model::reveal);
+        }
         Optional<TreePath> directory = selectedDirectory();
-        directory.ifPresent(model::open);
+        directory.ifPresent(model::expand);
         if (directory.isEmpty()) {
             commands.run(AppCommand.FOCUS_EDITOR);
         }

@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.workspace;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.browser.KeyTreeView;
 import io.e3fx.app.keys.browser.TreeDrops;
 import io.e3fx.app.keys.search.SearchTool;
@@ -54,6 +55,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private final CommandTable commands;
     private final KeyTreeView tree;
     private final SearchTool search;
+    private final TreeMenu menu;
     private final EmptyState empty = new EmptyState();
 
     private final Button firstKey;
@@ -79,7 +81,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.setDrops(drops);
         tree.setOpener(_ -> commands.run(AppCommand.OPEN_IN_TAB));
         boolean hasDirectories = cluster.session().has(Trait.DIRECTORIES);
-        TreeMenu menu = new TreeMenu(tree, model, cluster.session(), commands, drops, texts);
+        menu = new TreeMenu(tree, model, cluster.session(), commands, drops, texts);
         menu.attachTo(search.list());
         Runnable switchKeyspace = () -> commands.run(AppCommand.OTHER_API);
         Button newKey = button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY);
@@ -120,7 +122,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         search.results().visibleProperty().subscribe(isFinding -> setCenter(isFinding ? search.results() : keys));
         selectionCount.setMaxWidth(Double.MAX_VALUE);
         setBottom(selectionCount);
-        subscriptions.add(model.selectionProperty().subscribe(this::showSelectionCount));
+        subscriptions.onChange(this::showSelectionCount, model.selectionProperty(), model.treeProperty());
         firstKey = commands.bind(
                 AppCommand.NEW_KEY,
                 Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.run(AppCommand.NEW_KEY)));
@@ -161,6 +163,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 other.map(count -> KeyspaceSwitch.message(count, api.other(), texts))
                         .orElseGet(() -> texts.get("tree.none.title")),
                 texts.get(other.isPresent() ? "tree.none.other" : "tree.none.sentence", api));
+    }
+
+    void shareMenuWith(DirectoryView directory) {
+        menu.attachTo(directory);
     }
 
     /** Marks the keys that have unsaved edits. */
@@ -220,8 +226,9 @@ final class TreePane extends BorderPane implements AutoCloseable {
         }
     }
 
-    private void showSelectionCount(Selection now) {
-        int count = now.keys().size();
+    private void showSelectionCount() {
+        Selection now = model.selectionProperty().get();
+        int count = model.selection().count();
         Nodes.show(selectionCount, count > 1);
         if (count > 1) {
             selectionCount.setText(

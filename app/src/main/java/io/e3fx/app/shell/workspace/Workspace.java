@@ -179,6 +179,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         setCenter(panes);
         keyCommands.register(commands, keysPage);
         center.register(commands, banners());
+        treePane.shareMenuWith(center.directory());
         editor().setListener(new SaveFeedback(page, center::focusValue));
         ValueCommands.register(commands, center.editor(), context.choices());
         operations.register(commands);

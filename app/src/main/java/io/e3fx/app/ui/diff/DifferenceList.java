@@ -70,11 +70,22 @@ final class DifferenceList extends ListView<WrappedRow> {
         }
     }
 
-    /** Shows the diff, scrolled to its first change. */
+    /** Shows the diff, scrolled to its first change that is more than a timestamp. */
     void show(Difference difference) {
         rows = difference.first(MAX_ROWS).rows();
         wrap();
-        changeStarts().stream().findFirst().ifPresent(this::reveal);
+        List<Integer> starts = changeStarts();
+        starts.stream()
+                .filter(this::changesData)
+                .findFirst()
+                .or(() -> starts.stream().findFirst())
+                .ifPresent(this::reveal);
+    }
+
+    private boolean changesData(int start) {
+        return getItems().subList(start, getItems().size()).stream()
+                .takeWhile(WrappedRow::hasChange)
+                .anyMatch(row -> !row.isBookkeeping());
     }
 
     List<Integer> changeStarts() {

@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.diff;
 
+import io.e3fx.app.format.ValueChange;
 import io.e3fx.app.ui.diff.Difference.Row;
 import io.e3fx.app.ui.text.Rows;
 import java.util.ArrayList;
@@ -104,7 +105,16 @@ record WrappedRow(int line, Row row, boolean isFirst, String text, List<Marks.Sp
         return starts;
     }
 
-    private boolean hasChange() {
+    /** Whether the row is a field such as {@code "update_time": 1}. */
+    boolean isBookkeeping() {
+        int colon = text.indexOf(':');
+        return isFirst
+                && colon > 0
+                && ValueChange.isBookkeeping(
+                        text.substring(0, colon).replace("\"", "").strip());
+    }
+
+    boolean hasChange() {
         if (!(row instanceof Row.Line shown) || shown.sign() == Difference.Sign.SAME) {
             return false;
         }

@@ -58,7 +58,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
         jump = ui.id("problem", ui.button("jump", showError, Styles.FLAT, Styles.ACCENT));
         back = ui.id("as-is", ui.button("back", showAsIs, Styles.FLAT, Styles.ACCENT));
         expand = ui.button("expand", () -> model.showAs(Display.EXPANDED), Styles.FLAT, Styles.ACCENT);
-        getChildren().addAll(picture, Nodes.truncating(message), Nodes.spacer(), boxes, jump, back, expand);
+        getChildren().addAll(picture, Nodes.truncating(message), jump, back, expand, Nodes.spacer(), boxes);
         subscriptions.add(model.stateProperty().subscribe(this::show));
         subscriptions.add(model.contentProperty()
                 .subscribe((_, _) -> show(model.stateProperty().get())));

@@ -128,6 +128,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         view.setOnTyping(() -> model.startTyping(edit));
     }
 
+    /** Makes what is typed next an undo step of its own. */
+    public void endUndoStep() {
+        model.buffer().endUndoStep();
+    }
+
     public void focus() {
         view.focus();
     }

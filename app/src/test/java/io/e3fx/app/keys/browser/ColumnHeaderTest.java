@@ -4,15 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.e3fx.app.keys.browser.ColumnWidths.Column;
+import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.keys.tree.Children;
+import io.e3fx.app.keys.tree.DirectoryTableViewModel;
 import io.e3fx.app.keys.tree.KeyNodes;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.KitKeys;
+import io.e3fx.testkit.TestKit;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.event.EventType;
@@ -26,6 +37,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -38,14 +50,27 @@ class ColumnHeaderTest {
     private static final String LONG = "a-name-that-is-rather-long-for-a-column.json";
 
     private final ObjectProperty<ColumnWidths> columns = new SimpleObjectProperty<>(ColumnWidths.defaults());
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
     private ChildTable table;
     private ColumnHeader header;
 
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load();
-        table = new ChildTable(texts, InstantSource.fixed(Instant.EPOCH), _ -> {}, entry -> entry);
-        header = new ColumnHeader(table, columns, texts);
+        Background background = new Background(_ -> {}, new FxMailbox(Scheduler.SYSTEM, _ -> {}));
+        KeyTreeViewModel keys = new KeyTreeViewModel(
+                TreePath.ROOT, Optional.empty(), new KitKeys(kit, ApiVersion.V3), background, Object::toString);
+        table = new ChildTable(keys, texts, InstantSource.fixed(Instant.EPOCH), _ -> {}, _ -> List.of());
+        header = new ColumnHeader(
+                table,
+                new DirectoryTableViewModel(
+                        keys, new SimpleObjectProperty<>(Browsing.NONE), background, List::of, () -> {}),
+                columns,
+                texts);
+        header.update();
         header.follow();
         VBox.setVgrow(table, Priority.ALWAYS);
         Scene scene = new Scene(new VBox(header, table), 800, 280);
@@ -55,9 +80,11 @@ class ColumnHeaderTest {
                         .toExternalForm());
         stage.setScene(scene);
         stage.show();
-        table.show(Children.of(List.of(
-                TreeEntry.of(KeyNodes.key("/d/" + LONG, "value", 7)),
-                TreeEntry.of(KeyNodes.key("/d/b", "value", 1234567)))));
+        table.show(
+                Children.of(List.of(
+                        TreeEntry.of(KeyNodes.key("/d/" + LONG, "value", 7)),
+                        TreeEntry.of(KeyNodes.key("/d/b", "value", 1234567)))),
+                true);
     }
 
     @Test

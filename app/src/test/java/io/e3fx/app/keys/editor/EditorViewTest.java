@@ -175,8 +175,7 @@ class EditorViewTest implements EditorActions {
         robot.interact(model::reload);
         assertThat(shown(robot))
                 .contains("Modified by you at index 3", "Use new value")
-                .contains("You set it to \u201cblue\u201d with a request. Your draft, based on"
-                        + " \u201cgreen\u201d, is unchanged.");
+                .contains("green \u2192 blue. You set it with a request. Your draft is unchanged.");
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.transport.Scheduler;
@@ -75,8 +76,9 @@ class KeyTreeBenchmark {
                 model,
                 new NoActions(),
                 new SimpleObjectProperty<>(ColumnWidths.defaults()),
+                new SimpleObjectProperty<>(Browsing.NONE),
                 Texts.load(),
-                Scheduler.SYSTEM);
+                new Background(executor, FxMailbox.onPulse()));
         stage.setScene(new Scene(new HBox(view, table), 900, 800));
         stage.show();
     }
@@ -304,6 +306,17 @@ class KeyTreeBenchmark {
         public void newDirectory(TreePath directory) {}
 
         @Override
-        public void delete(TreePath directory) {}
+        public void deleteSelected() {}
+
+        @Override
+        public void copy(String text, String what) {}
+
+        @Override
+        public void warn(String message) {}
+
+        @Override
+        public String describe(EtcdException failure) {
+            return failure.toString();
+        }
     }
 }

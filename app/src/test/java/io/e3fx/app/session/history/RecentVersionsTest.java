@@ -10,11 +10,13 @@ class RecentVersionsTest {
     private final FakeVersions past = new FakeVersions(0);
 
     @Test
-    void loadsLongHistoryWithFourReads() throws InterruptedException {
+    void loadsLongHistoryWithFiveReads() throws InterruptedException {
         RecentVersions recent = RecentVersions.of(past.version("/a", 1000)).complete(past);
-        assertThat(recent.versions()).extracting(KeyEntry::version).containsExactly(1000L, 999L, 998L, 997L, 996L);
+        assertThat(recent.versions())
+                .extracting(KeyEntry::version)
+                .containsExactly(1000L, 999L, 998L, 997L, 996L, 995L);
         assertThat(recent.end()).isEqualTo(RecentVersions.End.LIMIT);
-        assertThat(past.reads()).hasSize(4);
+        assertThat(past.reads()).hasSize(5);
     }
 
     @Test

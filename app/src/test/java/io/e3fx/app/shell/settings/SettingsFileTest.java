@@ -8,6 +8,7 @@ import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
+import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.client.ApiVersion;
@@ -160,7 +161,11 @@ class SettingsFileTest {
                                 new KnownClusters.Marks(
                                         List.of(TreePath.of("/marked"), TreePath.of("plain")),
                                         List.of(TreePath.of("/watched")))),
-                        List.of("http://a:1")));
+                        List.of("http://a:1"),
+                        Map.of(
+                                "id",
+                                new Browsing(
+                                        List.of(TreePath.of("/open")), Map.of(TreePath.ROOT, List.of("a.b", "c"))))));
         SettingsFile file = new SettingsFile(folder.resolve("new"));
         file.save(settings);
         assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(settings, Optional.empty()));
@@ -305,7 +310,8 @@ class SettingsFileTest {
                                                         Optional.of(TreePath.of("/a")))),
                                         ProductionMarks.NONE.with(List.of("http://p:2379")),
                                         Map.of(),
-                                        List.of())),
+                                        List.of(),
+                                        Map.of())),
                         Optional.empty()));
     }
 

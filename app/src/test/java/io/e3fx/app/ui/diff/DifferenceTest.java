@@ -44,14 +44,12 @@ class DifferenceTest {
     void marksChangedWords() {
         assertThat(Marks.between("\"port\": 5432,", "\"port\": 5433,"))
                 .isEqualTo(new Marks(List.of(new Span(8, 12)), List.of(new Span(8, 12))));
-        assertThat(Marks.between("a b", "a new b")).isEqualTo(new Marks(List.of(), List.of(new Span(1, 5))));
+        assertThat(Marks.between("a b", "a new b")).isEqualTo(new Marks(List.of(), List.of(new Span(2, 6))));
     }
 
     @Test
-    void doesNotMarkWordsOfDissimilarOrVeryLongLines() {
+    void doesNotMarkWordsOfDissimilarLines() {
         assertThat(Marks.between("one line", "quite another thing")).isEqualTo(new Marks(List.of(), List.of()));
-        String longer = "word ".repeat(1_000);
-        assertThat(Marks.between(longer, longer + "x")).isEqualTo(new Marks(List.of(), List.of()));
     }
 
     @Test

@@ -133,10 +133,10 @@ class ValuePaneTest {
 
     @Test
     void prettyPrintedViewShowsNoticeAndCanBeReverted(FxRobot robot) {
-        show(robot, "{\"a\":1}", false);
+        show(robot, "{\"a\":\n1}", false);
         robot.clickOn("#pretty-print");
         assertThat(text(robot, ".problem-sentence")).contains("(read-only)");
-        assertThat(pane.valueProperty().get().text()).isEqualTo("{\"a\":1}");
+        assertThat(pane.valueProperty().get().text()).isEqualTo("{\"a\":\n1}");
         robot.clickOn("#value-as-is");
         assertThat(isShown(robot, ".problem-bar")).isFalse();
     }

@@ -72,7 +72,7 @@ class ValueViewModelTest {
 
     @Test
     void formattingWithoutDraftChangesOnlyDisplay() {
-        String value = "{\"a\":1}";
+        String value = "{\"a\":\n1}";
         model.show(TreePath.of("/a"), Bytes.of(value));
         model.prettyPrint();
         settle();
@@ -100,7 +100,7 @@ class ValueViewModelTest {
         model.show(TreePath.of("/a"), Bytes.of("{\"a\":1}"));
         model.setEditable(true);
         model.prettyPrint();
-        model.buffer().replace(5, 6, "2");
+        model.buffer().replace(9, 10, "2");
         settle();
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("{\"a\":2}"));
     }
@@ -145,7 +145,7 @@ class ValueViewModelTest {
 
     @Test
     void analysesLargeValueInBackgroundAndDropsStaleResults() {
-        String large = "[" + "1,".repeat(ValueViewModel.MAX_SYNC_HIGHLIGHT_BYTES) + "1]";
+        String large = "[" + "1,".repeat(ValueViewModel.MAX_SYNC_HIGHLIGHT_BYTES) + "\n1]";
         model.show(TreePath.of("/a"), Bytes.of(large));
         assertThat(shown()).isEqualTo(large);
         assertThat(model.coloursProperty().get().count()).isZero();

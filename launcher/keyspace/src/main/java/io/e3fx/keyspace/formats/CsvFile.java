@@ -53,10 +53,6 @@ final class CsvFile {
      */
     private static final List<String> SEPARATORS = List.of(", ", ",", "; ", ";", "\t");
 
-    /** Matches a formula, including one that is already escaped with leading apostrophes. */
-    private static final Pattern FORMULA =
-            Pattern.compile("'*+[=+\\-@\\t\\r\uFF1D\uFF0B\uFF0D\uFF20].*", Pattern.DOTALL);
-
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F]");
 
     /** Matches a number that means 3 in English and 3000 in German. */
@@ -88,12 +84,11 @@ final class CsvFile {
     }
 
     private static String cell(String text) {
-        String safe = FORMULA.matcher(text).matches() ? "'" + text : text;
-        return '"' + safe.replace("\"", "\"\"") + '"';
+        return SpreadsheetText.quoted(SpreadsheetText.escaped(text));
     }
 
     private static String text(String cell) {
-        return cell.startsWith("'") && FORMULA.matcher(cell).matches() ? cell.substring(1) : cell;
+        return SpreadsheetText.unescaped(cell);
     }
 
     /**

@@ -1,0 +1,48 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.client.tree.TreePath;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/**
+ * How the user has left the tree and the tables of one cluster. Immutable.
+ *
+ * @param fields the JSON fields that are columns, by directory, the most recently changed last
+ */
+public record Browsing(List<TreePath> expanded, Map<TreePath, List<String>> fields) {
+
+    public static final Browsing NONE = new Browsing(List.of(), Map.of());
+
+    /** Each restored directory costs a listing when the cluster is opened. */
+    static final int MAX_EXPANDED = 50;
+
+    static final int MAX_DIRECTORIES = 100;
+
+    /** More columns would not be readable. */
+    public static final int MAX_FIELDS = 6;
+
+    public Browsing {
+        expanded = expanded.stream().limit(MAX_EXPANDED).toList();
+        SequencedMap<TreePath, List<String>> kept = new LinkedHashMap<>();
+        fields.forEach((directory, names) ->
+                kept.put(directory, names.stream().distinct().limit(MAX_FIELDS).toList()));
+        kept.values().removeIf(List::isEmpty);
+        while (kept.size() > MAX_DIRECTORIES) {
+            kept.pollFirstEntry();
+        }
+        fields = Collections.unmodifiableMap(kept);
+    }
+
+    public Browsing withExpanded(List<TreePath> directories) {
+        return new Browsing(directories, fields);
+    }
+
+    Browsing withFields(TreePath directory, List<String> names) {
+        SequencedMap<TreePath, List<String>> next = new LinkedHashMap<>(fields);
+        next.putLast(directory, names);
+        return new Browsing(expanded, next);
+    }
+}

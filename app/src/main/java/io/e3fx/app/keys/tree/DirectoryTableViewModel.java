@@ -1,0 +1,430 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.app.format.JsonFields;
+import io.e3fx.app.keys.tree.TableOrder.Cell;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.LeaseTime;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyRow;
+import io.e3fx.client.tree.TreePath;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javafx.beans.property.ObjectProperty;
+import javafx.util.Subscription;
+
+/**
+ * The rows of a directory's table: their order, and the JSON fields that are columns. Sorting happens in the app, and
+ * only if it covers the whole directory. Confined to the FX thread.
+ */
+public final class DirectoryTableViewModel implements AutoCloseable {
+
+    /** A larger directory is not sorted, because every change would sort it again. */
+    public static final int MAX_SORTED_ROWS = 10_000;
+
+    public static final long MAX_VALUE_BYTES = RowReads.MAX_BYTES;
+
+    /** The most fields that are offered as columns. */
+    private static final int MAX_OFFERED_FIELDS = 200;
+
+    /** The delay before visible rows are read, so that those that scroll past cost nothing. */
+    private static final Duration PAUSE = Duration.ofMillis(80);
+
+    /** Whether the rows are in the selected order, and why not. */
+    public enum Status {
+        UNSORTED,
+        SORTED,
+        READING,
+        INCOMPLETE,
+        TOO_MANY_ROWS,
+        TOO_MANY_BYTES,
+        NARROWED,
+        FAILED
+    }
+
+    /** What the table needs of one version of a key. */
+    private record Digest(long modRevision, int valueBytes, long lease, Map<String, Cell> fields) {
+        static Digest of(KeyEntry entry, List<String> paths) {
+            Bytes value = entry.value().orElse(Bytes.EMPTY);
+            Map<String, Cell> cells = new HashMap<>();
+            if (!paths.isEmpty()) {
+                JsonFields json = JsonFields.of(value);
+                paths.forEach(path -> json.get(path).ifPresent(field -> cells.put(path, Cell.of(field))));
+            }
+            return new Digest(entry.modRevision(), value.size(), entry.lease(), Map.copyOf(cells));
+        }
+    }
+
+    private record Batch(Map<Key, Digest> digests, Map<Long, Optional<Instant>> expirations, boolean isComplete) {}
+
+    private final KeyTreeViewModel keys;
+    private final ObjectProperty<Browsing> browsing;
+    private final Background background;
+    private final Supplier<List<TreeEntry>> visibleRows;
+    private final Runnable changed;
+    private final Latest reading;
+    private final Subscription events;
+    private final Map<Key, Digest> digests = new HashMap<>();
+    private final Map<Long, Optional<Instant>> expirations = new HashMap<>();
+    private TreePath directory = TreePath.ROOT;
+    private Optional<TableOrder> order = Optional.empty();
+    private EntryList rows = Children.none();
+    private Status status = Status.UNSORTED;
+
+    /** The listing from which the sorted rows were made; absent if they must be sorted again. */
+    private Optional<Children> sortedFrom = Optional.empty();
+
+    /** Why values are no longer read, until the user changes the table or refreshes it. */
+    private Optional<Status> obstacle = Optional.empty();
+
+    private boolean isReading;
+    private boolean isVisibleReadDue;
+
+    /**
+     * Creates a model of the root directory.
+     *
+     * @param changed asks the view to call {@link #update} and to redraw
+     */
+    public DirectoryTableViewModel(
+            KeyTreeViewModel keys,
+            ObjectProperty<Browsing> browsing,
+            Background background,
+            Supplier<List<TreeEntry>> visibleRows,
+            Runnable changed) {
+        this.keys = keys;
+        this.browsing = browsing;
+        this.background = background;
+        this.visibleRows = visibleRows;
+        this.changed = changed;
+        reading = new Latest(background);
+        events = keys.onEvents(this::accept, this::forgetValues)
+                .and(browsing.map(_ -> fields()).subscribe((_, _) -> fieldsChanged()));
+    }
+
+    /** Shows another directory. An order that needs no values stays selected. */
+    public void show(TreePath next) {
+        directory = next;
+        order = order.filter(selected -> !selected.needsValues());
+        status = Status.UNSORTED;
+        forgetValues();
+    }
+
+    public EntryList rows() {
+        return rows;
+    }
+
+    public Status status() {
+        return status;
+    }
+
+    public Optional<TableOrder> order() {
+        return order;
+    }
+
+    /** The paths of the fields that are columns. */
+    public List<String> fields() {
+        return browsing.get().fields().getOrDefault(directory, List.of());
+    }
+
+    /** Sorts ascending by this column; if it is sorted so, descending; and after that, in etcd's order again. */
+    public void cycleOrder(TableOrder.By by) {
+        Optional<TableOrder> same = order.filter(selected -> selected.by().equals(by));
+        order = same.isEmpty()
+                ? Optional.of(new TableOrder(by, false))
+                : same.filter(selected -> !selected.isDescending()).map(_ -> new TableOrder(by, true));
+        stopReading();
+        expirations.clear();
+        obstacle = obstacle.filter(Status.TOO_MANY_BYTES::equals);
+        status = Status.UNSORTED;
+        changed.run();
+    }
+
+    /** Adds or removes the column of a field. */
+    public void toggleField(String path) {
+        List<String> next = new ArrayList<>(fields());
+        if (!next.remove(path)) {
+            next.add(path);
+        }
+        browsing.set(browsing.get().withFields(directory, next));
+    }
+
+    private void fieldsChanged() {
+        order = order.filter(
+                selected -> !(selected.by() instanceof TableOrder.Field(String path)) || fields().contains(path));
+        forgetValues();
+        changed.run();
+    }
+
+    /** Returns the texts of a visible row's field columns. Those that are missing are read if it stays visible. */
+    public List<String> cells(TreeEntry row) {
+        if (!fields().isEmpty() && lacksDigest(row) && !isVisibleReadDue) {
+            isVisibleReadDue = true;
+            background.mailbox().postAfter(PAUSE, this::readVisible);
+        }
+        return fields().stream()
+                .map(path -> digest(row)
+                        .map(known -> known.fields().get(path))
+                        .map(Cell::text)
+                        .orElse(""))
+                .toList();
+    }
+
+    /** Reads the visible rows, and passes on the paths of their fields. */
+    public Subscription offerFields(Consumer<List<String>> offer, Consumer<EtcdException> failed) {
+        List<TreePath> visible = keysOf(visibleRows.get());
+        KeyAccess access = keys.source();
+        return background.request(
+                () -> {
+                    Set<String> paths = new LinkedHashSet<>();
+                    var _ = RowReads.read(
+                            access,
+                            visible,
+                            false,
+                            entry -> JsonFields.of(entry.value().orElse(Bytes.EMPTY))
+                                    .addPaths(paths, MAX_OFFERED_FIELDS));
+                    return List.copyOf(paths);
+                },
+                offer,
+                failed);
+    }
+
+    /** Reads the selected rows, and passes them on as text for a spreadsheet; empty if they are too large. */
+    public Subscription copySelected(Consumer<Optional<String>> copy, Consumer<EtcdException> failed) {
+        List<TreeEntry> selected = keys.selectedKeys().stream()
+                .mapToInt(rows::indexOf)
+                .filter(index -> index >= 0)
+                .sorted()
+                .mapToObj(rows::get)
+                .toList();
+        CopiedRows copied = new CopiedRows(selected, fields(), background.scheduler());
+        KeyAccess access = keys.source();
+        return background.request(() -> copied.read(access), copy, failed);
+    }
+
+    /** Brings the rows and the status up to date with the tree. Values are read only if the table is on screen. */
+    public void update(boolean isOnScreen) {
+        Optional<KeyTree.Directory> listed = keys.treeProperty().get().listed(directory);
+        Children children = listed.map(KeyTree.Directory::children).orElse(Children.none());
+        Optional<Status> unsorted = whyUnsorted(
+                children, listed.filter(KeyTree.Directory::isComplete).isPresent());
+        if (unsorted.isPresent()) {
+            status = unsorted.get();
+            rows = children;
+            sortedFrom = Optional.empty();
+            return;
+        }
+        if (sortedFrom.filter(children::equals).isPresent()) {
+            return;
+        }
+        if (!isOnScreen) {
+            status = Status.READING;
+            rows = children;
+            sortedFrom = Optional.empty();
+            return;
+        }
+        TableOrder selected = order.orElseThrow();
+        List<TreeEntry> all =
+                IntStream.range(0, children.size()).mapToObj(children::get).toList();
+        List<TreeEntry> missing =
+                selected.needsValues() ? all.stream().filter(this::lacksSortKey).toList() : List.of();
+        if (!missing.isEmpty()) {
+            read(missing, children.directoryCount() == 0 && missing.size() > all.size() / 2);
+        }
+        // A new key whose lease is being read waits at the end. It does not put all rows back in etcd's order.
+        boolean keepsOrder = status == Status.SORTED && missing.size() <= all.size() / 2;
+        status = missing.isEmpty() || keepsOrder ? Status.SORTED : Status.READING;
+        rows = status == Status.SORTED ? selected.sort(children, row -> sortKey(row, selected.by())) : children;
+        sortedFrom = Optional.of(children);
+    }
+
+    private Optional<Status> whyUnsorted(Children children, boolean isComplete) {
+        if (order.isEmpty()) {
+            return Optional.of(Status.UNSORTED);
+        }
+        if (children.size() > MAX_SORTED_ROWS) {
+            return Optional.of(Status.TOO_MANY_ROWS);
+        }
+        if (!isComplete) {
+            return Optional.of(Status.INCOMPLETE);
+        }
+        return keys.isNarrowed()
+                ? Optional.of(Status.NARROWED)
+                : obstacle.filter(_ -> order.get().needsValues());
+    }
+
+    private Optional<Cell> sortKey(TreeEntry row, TableOrder.By by) {
+        return switch (by) {
+            case TableOrder.Property.NAME -> Optional.empty();
+            case TableOrder.Property.MODIFIED ->
+                row.hasRevisions() ? Optional.of(Cell.of(row.modRevision())) : Optional.empty();
+            case TableOrder.Property.SIZE -> digest(row).map(known -> Cell.of(known.valueBytes()));
+            case TableOrder.Property.TTL ->
+                row.expiration()
+                        .or(() ->
+                                digest(row).flatMap(known -> expirations.getOrDefault(known.lease(), Optional.empty())))
+                        .map(end -> Cell.of(end.toEpochMilli()));
+            case TableOrder.Field(String path) ->
+                digest(row).map(known -> known.fields().get(path));
+        };
+    }
+
+    private Optional<Digest> digest(TreeEntry row) {
+        return row.isDirectory()
+                ? Optional.empty()
+                : Optional.ofNullable(digests.get(row.key().key()));
+    }
+
+    private boolean lacksDigest(TreeEntry row) {
+        return !row.isDirectory()
+                && digest(row)
+                        .filter(known -> known.modRevision() >= row.modRevision())
+                        .isEmpty();
+    }
+
+    private boolean lacksSortKey(TreeEntry row) {
+        return lacksDigest(row)
+                || digest(row).filter(known -> needsLease(known.lease())).isPresent();
+    }
+
+    private boolean needsLease(long lease) {
+        return lease != 0 && sortsByTtl() && !expirations.containsKey(lease);
+    }
+
+    private boolean sortsByTtl() {
+        return order.filter(selected -> selected.by() == TableOrder.Property.TTL)
+                        .isPresent()
+                && status != Status.TOO_MANY_ROWS;
+    }
+
+    private void readVisible() {
+        isVisibleReadDue = false;
+        List<TreeEntry> missing =
+                visibleRows.get().stream().filter(this::lacksDigest).toList();
+        if (!missing.isEmpty() && obstacle.filter(Status.FAILED::equals).isEmpty()) {
+            read(missing, false);
+        }
+    }
+
+    private void read(List<TreeEntry> missing, boolean isFlat) {
+        if (isReading) {
+            return;
+        }
+        isReading = true;
+        KeyAccess access = keys.source();
+        List<String> paths = fields();
+        List<TreePath> unread =
+                keysOf(missing.stream().filter(this::lacksDigest).toList());
+        Set<Long> leases = missing.stream()
+                .flatMap(row -> digest(row).stream())
+                .map(Digest::lease)
+                .filter(this::needsLease)
+                .collect(Collectors.toSet());
+        reading.request(
+                () -> {
+                    Map<Key, Digest> found = new HashMap<>();
+                    boolean isComplete = RowReads.read(
+                            access, unread, isFlat, entry -> found.put(entry.key(), Digest.of(entry, paths)));
+                    Map<Long, LeaseTime> times = leases.isEmpty() ? Map.of() : access.leaseTimes(List.copyOf(leases));
+                    return new Batch(
+                            found,
+                            leases.stream()
+                                    .collect(Collectors.toMap(
+                                            lease -> lease,
+                                            lease -> Optional.ofNullable(times.get(lease))
+                                                    .map(LeaseTime::expiration))),
+                            isComplete);
+                },
+                batch -> store(missing, batch),
+                _ -> finish(Optional.of(Status.FAILED)));
+    }
+
+    private void store(List<TreeEntry> asked, Batch batch) {
+        if (digests.size() > 2 * MAX_SORTED_ROWS) {
+            digests.clear();
+        }
+        batch.digests().forEach(this::store);
+        expirations.putAll(batch.expirations());
+        if (batch.isComplete()) {
+            // These keys were deleted meanwhile, or the member lags. Asking again at once would not help.
+            asked.stream()
+                    .filter(this::lacksDigest)
+                    .forEach(row -> store(row.key().key(), new Digest(row.modRevision(), 0, 0, Map.of())));
+        }
+        finish(batch.isComplete() ? obstacle : Optional.of(Status.TOO_MANY_BYTES));
+    }
+
+    private void store(Key key, Digest digest) {
+        digests.merge(key, digest, (old, next) -> old.modRevision() > next.modRevision() ? old : next);
+    }
+
+    private void finish(Optional<Status> problem) {
+        stopReading();
+        obstacle = problem;
+        changed.run();
+    }
+
+    /** Takes new values from the watch, so that live rows cost no request. */
+    private void accept(List<Event> batch) {
+        if (digests.isEmpty()) {
+            return;
+        }
+        for (Event event : batch) {
+            if (!(event.node() instanceof KeyRow row) || !row.path().parent().equals(directory)) {
+                continue;
+            }
+            if (event.isDelete()) {
+                digests.remove(row.path().key());
+            } else if (isCheap(row) && digests.size() <= 2 * MAX_SORTED_ROWS) {
+                store(row.path().key(), Digest.of(row.entry(), fields()));
+            }
+        }
+    }
+
+    /** A larger value is read and parsed in the background instead. */
+    private static boolean isCheap(KeyRow row) {
+        return row.value().filter(value -> value.size() <= 64 << 10).isPresent();
+    }
+
+    private void forgetValues() {
+        stopReading();
+        digests.clear();
+        expirations.clear();
+        obstacle = Optional.empty();
+    }
+
+    private void stopReading() {
+        reading.cancel();
+        isReading = false;
+        sortedFrom = Optional.empty();
+    }
+
+    private static List<TreePath> keysOf(List<TreeEntry> rows) {
+        return rows.stream()
+                .filter(row -> !row.isDirectory())
+                .map(TreeEntry::key)
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        events.unsubscribe();
+        stopReading();
+        obstacle = Optional.of(Status.FAILED);
+    }
+}

@@ -1,0 +1,137 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.page.AppCommand;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Label;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.TextField;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Window;
+import org.junit.jupiter.api.Test;
+
+/** Works in the table of a directory with the mouse. */
+class TableWindowTest extends EditorWindow {
+
+    @Test
+    void findsCopiesDeletesAndRestoresTheLargestTenants() throws Throwable {
+        IntStream.rangeClosed(1, 12)
+                .forEach(n -> put("/eu/all/tenants/t" + n, "{\"limits\":{\"seats\":%d}}".formatted(n * 7 % 13)));
+        connect();
+        driver.expect("the tree", () -> driver.isInTree("/eu"));
+        driver.robot().doubleClickOn(inTree("/eu"));
+        driver.expect("the only children are open", () -> driver.isInTree("/eu/all/tenants/t1"));
+        driver.robot().clickOn(inTree("tenants"));
+        driver.click("#directory-columns");
+        driver.expect("the fields", () -> menuItems().anyMatch(item -> "limits.seats".equals(item.getText())));
+        driver.robot().interact(() -> {
+            menuItems()
+                    .filter(item -> "limits.seats".equals(item.getText()))
+                    .findFirst()
+                    .orElseThrow()
+                    .fire();
+            menu().hide();
+        });
+        driver.click(".child-names .child-field");
+        driver.click(".child-names .child-field");
+        driver.expect("most seats first", () -> names().subList(0, 3).equals(List.of("t11", "t9", "t7")));
+        put("/eu/all/tenants/t2", "{\"limits\":{\"seats\":100}}");
+        driver.expect("the live order", () -> names().getFirst().equals("t2"));
+
+        driver.robot().drag(row("t2")).moveTo(row("t9")).drop();
+        driver.press(KeyCode.SHORTCUT, KeyCode.C);
+        driver.expect(
+                "the rows",
+                () -> Clipboard.getSystemClipboard()
+                        .getString()
+                        .lines()
+                        .map(line -> line.split("\t")[1])
+                        .toList()
+                        .equals(List.of("100", "12", "11")));
+        driver.click("#directory-delete");
+        driver.click("#dialog-action");
+        driver.expect(
+                "three deleted",
+                () -> cluster.entries().size() == 9 && names().getFirst().equals("t7"));
+        assertThat(driver.workspace().keys().selectedKeys())
+                .as("not the directory")
+                .isEmpty();
+        driver.click("#toast-action");
+        driver.expect("restored", () -> cluster.entries().size() == 12);
+
+        restart(() -> {});
+        driver.expect("the expanded directories", () -> driver.isInTree("/eu/all/tenants/t1"));
+        driver.robot().clickOn(inTree("tenants"));
+        driver.expect("the column", () -> driver.shows("limits.seats") && driver.shows("100"));
+    }
+
+    @Test
+    void commandsActOnTheSelectedRowUntilItExpires() {
+        long lease = cluster.grantLease(Duration.ofMinutes(5));
+        put("/d/a", "first");
+        cluster.put("/d/b", "leased", lease);
+        put("/d/c", "third");
+        connect();
+        driver.reveal("/d");
+        driver.expect("the table", () -> names().size() == 3);
+        driver.robot().clickOn(row("b"));
+        run(AppCommand.COPY_VALUE);
+        driver.expect(
+                "its value",
+                () -> "leased".equals(Clipboard.getSystemClipboard().getString()));
+        put("/d/0", "before it");
+        run(AppCommand.RENAME);
+        driver.expect(
+                "its path",
+                () -> ((TextField) node("#transfer-place")).getText().equals("/d/b"));
+        driver.click("#dialog-cancel");
+        cluster.expireLease(lease);
+        driver.expect("nothing to delete", () -> !driver.isUsable("#directory-delete"));
+        driver.press(KeyCode.DELETE);
+        assertThat(Screenshots.windows()).hasSize(1);
+        driver.press(KeyCode.DOWN);
+        run(AppCommand.EDIT);
+        driver.expect("the next row is edited", () -> driver.value().equals("third") && driver.isUsable("#revert"));
+        driver.reveal("/d");
+        driver.expect("the table", () -> names().size() == 3);
+        driver.robot().doubleClickOn(row("a"));
+        driver.expect("the opened key", () -> driver.value().equals("first"));
+    }
+
+    private ContextMenu menu() {
+        return (ContextMenu) Window.getWindows().stream()
+                .filter(ContextMenu.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Stream<MenuItem> menuItems() {
+        return menu().getItems().stream()
+                .flatMap(item -> item instanceof Menu object ? object.getItems().stream() : Stream.of(item));
+    }
+
+    private Node inTree(String name) {
+        return driver.robot().from(node("#key-tree")).lookup(name).query();
+    }
+
+    private Node row(String name) {
+        return driver.robot().from(node("#directory-table")).lookup(name).query();
+    }
+
+    private List<String> names() {
+        return node("#directory-table").lookupAll(".child-name").stream()
+                .filter(Driver::isShown)
+                .sorted(Comparator.comparingDouble(name -> name.getParent().getLayoutY()))
+                .map(name -> ((Label) name).getText())
+                .toList();
+    }
+}

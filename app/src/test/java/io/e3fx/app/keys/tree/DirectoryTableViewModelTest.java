@@ -1,0 +1,130 @@
+package io.e3fx.app.keys.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.keys.tree.DirectoryTableViewModel.Status;
+import io.e3fx.app.keys.tree.TableOrder.Property;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.stream.IntStream;
+import javafx.beans.property.SimpleObjectProperty;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class DirectoryTableViewModelTest {
+    private static final TreePath DIRECTORY = TreePath.of("/d");
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final TestCluster cluster = kit.cluster();
+    private final Queue<Runnable> work = new ArrayDeque<>();
+    private final Background background = new Background(work::add, new FxMailbox(kit.clock(), Runnable::run));
+    private final V3Client client = new V3Client(cluster.endpoints(), kit.options());
+    private final KeyTreeViewModel tree =
+            new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), client.keys(), background, Object::toString);
+    private final DirectoryTableViewModel table = new DirectoryTableViewModel(
+            tree, new SimpleObjectProperty<>(Browsing.NONE), background, List::of, () -> {});
+
+    @Test
+    void sortsByEachColumn() {
+        cluster.put("/d/k10", "{\"a\":{\"n\":9}}", cluster.grantLease(Duration.ofMinutes(9)));
+        cluster.put("/d/k2", "{\"a\":{\"n\":-1.5e1}}", cluster.grantLease(Duration.ofMinutes(30)));
+        cluster.put("/d/k02x", "{\"a\":{\"n\":\"text\"}}", cluster.grantLease(Duration.ofMinutes(2)));
+        cluster.put("/d/k1", "plain");
+        cluster.put("/d/z/below", "{\"a\":{\"n\":0}}");
+        open();
+        table.toggleField("a.n");
+        assertThat(sortedBy(Property.NAME)).containsExactly("z", "k1", "k2", "k02x", "k10");
+        assertThat(sortedBy(Property.NAME)).containsExactly("z", "k10", "k02x", "k2", "k1");
+        assertThat(sortedBy(Property.NAME)).as("etcd's order").containsExactly("z", "k02x", "k1", "k10", "k2");
+        assertThat(sortedBy(Property.SIZE)).containsExactly("z", "k1", "k10", "k2", "k02x");
+        assertThat(sortedBy(Property.MODIFIED)).containsExactly("z", "k10", "k2", "k02x", "k1");
+        assertThat(sortedBy(Property.TTL)).containsExactly("z", "k02x", "k10", "k2", "k1");
+        assertThat(sortedBy(new TableOrder.Field("a.n"))).containsExactly("z", "k2", "k10", "k02x", "k1");
+        assertThat(sortedBy(new TableOrder.Field("a.n"))).containsExactly("z", "k02x", "k10", "k2", "k1");
+    }
+
+    @Test
+    void sortsAtTheRowLimitAndSaysWhyNotAboveIt() {
+        List<Event> events = IntStream.range(0, DirectoryTableViewModel.MAX_SORTED_ROWS + 1)
+                .mapToObj(n -> Event.create(KeyNodes.key("/d/" + n, "", 100 + n)))
+                .toList();
+        cluster.put("/d/0", "");
+        open();
+        tree.accept(events.subList(1, events.size() - 1).stream()
+                .<WatchUpdate>map(WatchUpdate.Changed::new)
+                .toList());
+        assertThat(sortedBy(Property.NAME)).startsWith("0", "1", "2");
+        tree.accept(List.of(new WatchUpdate.Changed(events.getLast())));
+        assertThat(names()).startsWith("0", "1", "10");
+        assertThat(table.status()).isEqualTo(Status.TOO_MANY_ROWS);
+    }
+
+    @Test
+    void doesNotSortValuesBeyondTheByteLimit() {
+        String large = "x".repeat(1 << 20);
+        for (int n = 0; n <= DirectoryTableViewModel.MAX_VALUE_BYTES >> 20; n++) {
+            cluster.put("/d/" + n, large);
+        }
+        open();
+        assertThat(sortedBy(Property.SIZE)).startsWith("0", "1", "10");
+        assertThat(table.status()).isEqualTo(Status.TOO_MANY_BYTES);
+    }
+
+    @Test
+    void copiesFieldsAsTextAndMasksSecrets() {
+        cluster.put("/d/a", "{\"data\":{\"p\":\"=1+1\"},\"id\":1152921504606846976}");
+        cluster.put(
+                "/d/b",
+                "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"uid\":\"1\"},\"data\":{\"p\":\"c2VjcmV0\"},\"id\":\"a\\tb\"}");
+        open();
+        table.toggleField("data.p");
+        table.toggleField("id");
+        tree.select(Optional.of(DIRECTORY));
+        tree.selection().selectAllRows(table.rows());
+        List<Optional<String>> copied = new ArrayList<>();
+        var _ = table.copySelected(copied::add, _ -> {});
+        names();
+        assertThat(copied)
+                .singleElement()
+                .extracting(Optional::orElseThrow)
+                .isEqualTo("/d/a\t'=1+1\t'1152921504606846976\t46\t\t2\n/d/b\t***\t***\t94\t\t3\n");
+    }
+
+    private void open() {
+        tree.open(TreePath.ROOT);
+        tree.open(DIRECTORY);
+        table.show(DIRECTORY);
+        names();
+    }
+
+    private List<String> sortedBy(TableOrder.By by) {
+        table.cycleOrder(by);
+        return names();
+    }
+
+    private List<String> names() {
+        do {
+            while (!work.isEmpty()) {
+                work.remove().run();
+            }
+            table.update(true);
+        } while (!work.isEmpty());
+        return IntStream.range(0, table.rows().size())
+                .mapToObj(row -> table.rows().get(row).name())
+                .toList();
+    }
+}

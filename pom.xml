@@ -21,6 +21,7 @@
     <module>node/base</module>
     <module>node/messages</module>
     <module>node/snapshot</module>
+    <module>node/kubernetes</module>
     <module>node</module>
     <module>launcher/client</module>
     <module>launcher/keyspace</module>
@@ -38,6 +39,7 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <atlantafx.version>2.1.0</atlantafx.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <controlsfx.version>11.2.4</controlsfx.version>
@@ -106,6 +108,8 @@
       <dependency><groupId>io.e3fx</groupId><artifactId>base</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>snapshot</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.e3fx</groupId><artifactId>kubernetes</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version></dependency>
       <dependency>
         <groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version><classifier>classes</classifier>

@@ -21,7 +21,6 @@
     <dependency><groupId>org.controlsfx</groupId><artifactId>controlsfx</artifactId></dependency>
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
-    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
     <dependency><groupId>com.github.javakeyring</groupId><artifactId>java-keyring</artifactId></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-core</artifactId><scope>test</scope></dependency>
@@ -58,13 +57,12 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- What the generators below need. These are not dependencies, so that they stay off the app's class path. -->
+            <!-- What the generator of the manual needs. These are not dependencies, so that they stay off the app's class path. -->
             <id>generator-input</id>
             <phase>initialize</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
-                <artifactItem><groupId>io.kubernetes</groupId><artifactId>client-java-proto</artifactId><version>${kubernetes-proto.version}</version></artifactItem>
                 <artifactItem><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></artifactItem>
                 <artifactItem><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></artifactItem>
                 <artifactItem><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version></artifactItem>
@@ -99,22 +97,6 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
-          <execution>
-            <id>kubernetes-descriptors</id>
-            <phase>generate-resources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${jdk.bin}java</executable>
-              <classpathScope>compile</classpathScope>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-classpath</argument><classpath/>
-                <argument>${project.basedir}/src/build/java/KubernetesDescriptors.java</argument>
-                <argument>${project.build.directory}/generator-input/client-java-proto-${kubernetes-proto.version}.jar</argument>
-                <argument>${project.build.outputDirectory}/io/e3fx/app/format/kubernetes/descriptors.pb</argument>
-              </arguments>
-            </configuration>
-          </execution>
           <execution>
             <id>manual</id>
             <phase>prepare-package</phase>

@@ -14,6 +14,7 @@
     <dependency><groupId>io.e3fx</groupId><artifactId>base</artifactId></dependency>
     <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId></dependency>
     <dependency><groupId>io.e3fx</groupId><artifactId>snapshot</artifactId></dependency>
+    <dependency><groupId>io.e3fx</groupId><artifactId>kubernetes</artifactId></dependency>
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>

@@ -31,6 +31,7 @@
     <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId></dependency>
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-crypto</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
@@ -84,6 +85,7 @@
                 <root>${maven.multiModuleProjectDirectory}/icons/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/base/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/snapshot/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/node/kubernetes/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/client/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/keyspace/src/main/java</root>
@@ -107,6 +109,7 @@
                 <root>${maven.multiModuleProjectDirectory}/node/base/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/messages/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/snapshot/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/node/kubernetes/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/client/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/keyspace/src/test/java</root>

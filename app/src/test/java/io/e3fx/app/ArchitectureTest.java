@@ -67,8 +67,7 @@ class ArchitectureTest {
             console: copyas page paste session.. ui
             copyas: paste session.. ssh v2
             diagnostics: page session.. ui
-            format: format.kubernetes
-            format.kubernetes:
+            format:
             keys.browser: keys.tree ui
             keys.drafts: session.. ui.diff
             keys.editor: format keys.drafts session.. ui ui.diff ui.text ui.value v2
@@ -106,9 +105,9 @@ class ArchitectureTest {
                 ui.diff ui.text ui.value
             ssh:
             ui: session.connection
-            ui.diff: format format.kubernetes ui ui.text
-            ui.text: format.kubernetes ui
-            ui.value: format format.kubernetes ui ui.text
+            ui.diff: format ui ui.text
+            ui.text: ui
+            ui.value: format ui ui.text
             v2:
             """);
 

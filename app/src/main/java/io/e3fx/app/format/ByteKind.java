@@ -1,10 +1,11 @@
 package io.e3fx.app.format;
 
-import io.e3fx.app.format.kubernetes.Disclosure;
-import io.e3fx.app.format.kubernetes.KubernetesObject;
-import io.e3fx.app.format.kubernetes.Protobuf;
+import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
-import io.e3fx.keyspace.tree.guard.EncryptedValue;
+import io.e3fx.keyspace.kubernetes.Disclosure;
+import io.e3fx.keyspace.kubernetes.EncryptedValue;
+import io.e3fx.keyspace.kubernetes.KubernetesObject;
+import io.e3fx.kubernetes.Protobuf;
 import java.util.Optional;
 
 /** The detected encoding of a value. */
@@ -36,10 +37,20 @@ public enum ByteKind {
         if (KubernetesObject.of(value).isPresent()) {
             return value.isText() ? KUBERNETES_JSON : KUBERNETES;
         }
-        if (Protobuf.isMessage(value)) {
+        if (isProtobuf(value)) {
             return PROTOBUF;
         }
         return value.isText() ? TEXT : OTHER;
+    }
+
+    private static boolean isProtobuf(Bytes value) {
+        // Fast path that avoids a copy: reject text that starts with a printable character. A message normally starts
+        // with a control character, namely the tag of field 1, 2 or 3.
+        if (value.isEmpty()
+                || (value.isText() && Byte.toUnsignedInt(value.slice(0, 1).toArray()[0]) >= ' ')) {
+            return false;
+        }
+        return Protobuf.isMessage(ByteString.copyFrom(value.toArray()));
     }
 
     /** Whether the value is edited as text. */
@@ -87,7 +98,7 @@ public enum ByteKind {
                 Gzip.decompress(value).filter(packed -> of(packed).isText()).map(ByteKind::readable);
             case KUBERNETES, KUBERNETES_JSON ->
                 KubernetesObject.of(value).flatMap(object -> object.yaml(modRevision, Disclosure.NONE));
-            case PROTOBUF -> Protobuf.yaml(value);
+            case PROTOBUF -> Protobuf.yaml(ByteString.copyFrom(value.toArray()));
             case ENCRYPTED, OTHER -> Optional.empty();
         };
     }

@@ -1,8 +1,8 @@
 package io.e3fx.app.format;
 
-import io.e3fx.app.format.kubernetes.Disclosure;
-import io.e3fx.app.format.kubernetes.KubernetesObject;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.kubernetes.Disclosure;
+import io.e3fx.keyspace.kubernetes.KubernetesObject;
 import java.util.Optional;
 
 /**

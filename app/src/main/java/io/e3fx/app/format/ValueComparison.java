@@ -2,9 +2,9 @@ package io.e3fx.app.format;
 
 import io.e3fx.app.format.ValueChange.Part;
 import io.e3fx.app.format.ValueChange.SameData;
-import io.e3fx.app.format.kubernetes.Disclosure;
-import io.e3fx.app.format.kubernetes.KubernetesObject;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.kubernetes.Disclosure;
+import io.e3fx.keyspace.kubernetes.KubernetesObject;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.e3fx.app.ui.diff;
 
 import io.e3fx.app.format.ValueChange;
-import io.e3fx.app.format.kubernetes.Disclosure;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Form;
@@ -12,6 +11,7 @@ import io.e3fx.app.ui.text.DisclosureBoxes;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.client.Bytes;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.kubernetes.Disclosure;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;

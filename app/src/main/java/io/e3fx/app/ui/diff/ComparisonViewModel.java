@@ -2,9 +2,9 @@ package io.e3fx.app.ui.diff;
 
 import io.e3fx.app.format.DiffTexts;
 import io.e3fx.app.format.ValueChange;
-import io.e3fx.app.format.kubernetes.Disclosure;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.kubernetes.Disclosure;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;

@@ -1,10 +1,10 @@
 package io.e3fx.app.ui.text;
 
-import io.e3fx.app.format.kubernetes.Disclosure;
-import io.e3fx.app.format.kubernetes.KubernetesObject;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.kubernetes.Disclosure;
+import io.e3fx.keyspace.kubernetes.KubernetesObject;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.control.CheckBox;

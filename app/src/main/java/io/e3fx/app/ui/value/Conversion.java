@@ -1,18 +1,19 @@
 package io.e3fx.app.ui.value;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.app.format.Base64Content;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.Gzip;
 import io.e3fx.app.format.HexDump;
-import io.e3fx.app.format.kubernetes.Disclosure;
-import io.e3fx.app.format.kubernetes.KubernetesObject;
-import io.e3fx.app.format.kubernetes.Protobuf;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.kubernetes.Disclosure;
+import io.e3fx.keyspace.kubernetes.KubernetesObject;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.keyspace.syntax.Reformatted;
+import io.e3fx.kubernetes.Protobuf;
 import java.nio.charset.Charset;
 import java.util.Optional;
 
@@ -47,7 +48,9 @@ sealed interface Conversion {
                         .map(text -> coloured(Format.YAML, text))
                         .orElseGet(Conversion::corrupt);
             case PROTOBUF ->
-                Protobuf.yaml(value).map(text -> coloured(Format.YAML, text)).orElseGet(Conversion::corrupt);
+                Protobuf.yaml(ByteString.copyFrom(value.toArray()))
+                        .map(text -> coloured(Format.YAML, text))
+                        .orElseGet(Conversion::corrupt);
             case DECODED_BYTES ->
                 Base64Content.of(stored.text())
                         .<Conversion>map(content -> new Text(content.hex(), Spans.none()))

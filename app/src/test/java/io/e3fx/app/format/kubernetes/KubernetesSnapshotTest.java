@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.kubernetes.Disclosure;
+import io.e3fx.keyspace.kubernetes.KubernetesObject;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.io.IOException;

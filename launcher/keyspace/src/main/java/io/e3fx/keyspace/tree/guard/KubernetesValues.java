@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.tree.guard;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.kubernetes.EncryptedValue;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -1,8 +1,7 @@
-package io.e3fx.app.format.kubernetes;
+package io.e3fx.kubernetes;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.WireFormat;
-import io.e3fx.client.Bytes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,15 +23,8 @@ public final class Protobuf {
     private Protobuf() {}
 
     /** Whether the value is plausibly a protobuf message rather than text or other binary data. */
-    public static boolean isMessage(Bytes value) {
-        // Fast path that avoids a copy: reject text that starts with a printable character. A message normally starts
-        // with a control character, namely the tag of field 1, 2 or 3.
-        if (value.isEmpty()
-                || (value.isText() && Byte.toUnsignedInt(value.slice(0, 1).toArray()[0]) >= ' ')) {
-            return false;
-        }
+    public static boolean isMessage(ByteString bytes) {
         try {
-            ByteString bytes = ByteString.copyFrom(value.toArray());
             return !isText(bytes) && plausibleFields(new Wire(), bytes).isPresent();
         } catch (UndecodableException _) {
             return false;
@@ -40,11 +32,10 @@ public final class Protobuf {
     }
 
     /** The message as YAML; empty if it is malformed or too large. */
-    public static Optional<String> yaml(Bytes value) {
+    public static Optional<String> yaml(ByteString value) {
         try {
             Wire wire = new Wire();
-            return wire.fields(ByteString.copyFrom(value.toArray()))
-                    .map(fields -> YamlWriter.write(byNumber(wire, fields, 0)));
+            return wire.fields(value).map(fields -> YamlWriter.write(byNumber(wire, fields, 0)));
         } catch (UndecodableException _) {
             return Optional.empty();
         }
@@ -89,7 +80,7 @@ public final class Protobuf {
                 .filter(fields -> fields.stream().allMatch(field -> field.number() <= MAX_PLAUSIBLE_NUMBER));
     }
 
-    static boolean isText(ByteString bytes) {
+    public static boolean isText(ByteString bytes) {
         for (int i = 0; i < bytes.size(); i++) {
             byte next = bytes.byteAt(i);
             if (next >= 0 && next < ' ' && next != '\n' && next != '\r' && next != '\t') {

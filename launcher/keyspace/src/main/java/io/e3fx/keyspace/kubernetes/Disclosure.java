@@ -1,4 +1,4 @@
-package io.e3fx.app.format.kubernetes;
+package io.e3fx.keyspace.kubernetes;
 
 /**
  * Selects which normally hidden parts of a Kubernetes object are shown.

@@ -11,7 +11,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Copies the protobuf descriptors out of the jar of {@code io.kubernetes:client-java-proto}, so that the app needs none
+ * Copies the protobuf descriptors out of the jar of {@code io.kubernetes:client-java-proto}, so that e3fx needs none
  * of its classes. The arguments are the jar and the {@code FileDescriptorSet} file to write. In the output, each
  * descriptor follows those that it imports. The same jar always gives the same output.
  */

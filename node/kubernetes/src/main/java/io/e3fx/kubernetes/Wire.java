@@ -1,4 +1,4 @@
-package io.e3fx.app.format.kubernetes;
+package io.e3fx.kubernetes;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;

@@ -1,16 +1,19 @@
-package io.e3fx.app.format.kubernetes;
+package io.e3fx.keyspace.kubernetes;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import io.e3fx.client.Bytes;
-import java.io.IOException;
+import io.e3fx.kubernetes.JsonTree;
+import io.e3fx.kubernetes.Protobuf;
+import io.e3fx.kubernetes.StoredObject;
+import io.e3fx.kubernetes.UndecodableException;
+import io.e3fx.kubernetes.YamlWriter;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * A Kubernetes object as the API server stores it: protobuf for built-in kinds, JSON or CBOR for custom resources.
@@ -18,67 +21,36 @@ import java.util.stream.Stream;
  */
 public final class KubernetesObject {
 
-    private static final Bytes MAGIC = Bytes.of("k8s\0");
-    private static final Bytes JSON_START = Bytes.of("{\"");
-    private static final Bytes CBOR_START = Bytes.of(new byte[] {(byte) 0xd9, (byte) 0xd9, (byte) 0xf7});
-    private static final int TYPE_META_TAG = 0x0a;
-    private static final int MAX_TYPE_META_BYTES = 512;
+    private static final int MAGIC_BYTES = 4;
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     private static final String MASK = "***";
 
     private final String apiVersion;
     private final String kind;
-    private final Bytes value;
+    private final StoredObject stored;
 
-    private KubernetesObject(String apiVersion, String kind, Bytes value) {
-        this.apiVersion = apiVersion;
-        this.kind = kind;
-        this.value = value;
+    private KubernetesObject(StoredObject stored) {
+        this.stored = stored;
+        apiVersion = stored.apiVersion();
+        kind = stored.kind();
     }
 
     /** Whether the value starts with the magic bytes of the protobuf form. */
     public static boolean isProtobuf(Bytes value) {
-        return value.startsWith(MAGIC);
+        return StoredObject.isProtobuf(start(value));
+    }
+
+    private static ByteString start(Bytes value) {
+        return ByteString.copyFrom(
+                value.slice(0, Math.min(value.size(), MAGIC_BYTES)).toArray());
     }
 
     /** Recognizes an object. For the protobuf form, only the header is read. */
     public static Optional<KubernetesObject> of(Bytes value) {
-        return isProtobuf(value) ? ofProtobuf(value) : ofDocument(value);
-    }
-
-    private static Optional<KubernetesObject> ofProtobuf(Bytes value) {
-        CodedInputStream in =
-                CodedInputStream.newInstance(value.slice(MAGIC.size(), Math.min(value.size(), MAX_TYPE_META_BYTES))
-                        .toArray());
-        try {
-            return new Wire()
-                    .fields(in.readTag() == TYPE_META_TAG ? in.readBytes() : ByteString.EMPTY)
-                    .map(type -> new KubernetesObject(
-                            Wire.bytes(type, 1).toStringUtf8(),
-                            Wire.bytes(type, 2).toStringUtf8(),
-                            value))
-                    .filter(object -> !object.kind.isEmpty());
-        } catch (IOException _) {
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * Recognizes an object that the API server stored as CBOR or compact JSON. The object must have a UID, so that a
-     * manifest stored by another application is treated as plain text.
-     */
-    private static Optional<KubernetesObject> ofDocument(Bytes value) {
-        boolean isJson = value.startsWith(JSON_START)
-                && value.isText()
-                && Stream.of("\"apiVersion\":\"", "\"uid\":\"").allMatch(value.text()::contains);
-        if ((isJson || value.startsWith(CBOR_START))
-                && document(value).orElse("") instanceof Map<?, ?> object
-                && object.get("apiVersion") instanceof String apiVersion
-                && object.get("kind") instanceof String kind
-                && child(object, "metadata").containsKey("uid")) {
-            return Optional.of(new KubernetesObject(apiVersion, kind, value));
-        }
-        return Optional.empty();
+        return StoredObject.mayBe(start(value))
+                ? StoredObject.of(UnsafeByteOperations.unsafeWrap(value.toArray()))
+                        .map(KubernetesObject::new)
+                : Optional.empty();
     }
 
     /** The kind and API version, such as {@code Deployment (apps/v1)}. */
@@ -123,7 +95,7 @@ public final class KubernetesObject {
             Function<Object, String> writer) {
         boolean isMasked = isSecret() && !disclosure.secrets();
         try {
-            Map<Object, Object> object = new LinkedHashMap<>(tree());
+            Map<Object, Object> object = new LinkedHashMap<>(stored.tree());
             Map<Object, Object> metadata = new LinkedHashMap<>(child(object, "metadata"));
             if (!disclosure.managedFields()) {
                 metadata.remove("managedFields");
@@ -139,7 +111,7 @@ public final class KubernetesObject {
             }
             return Optional.of(writer.apply(object));
         } catch (UndecodableException _) {
-            String mask = value.equals(other.value) ? MASK : MASK + marker;
+            String mask = stored.equals(other.stored) ? MASK : MASK + marker;
             return isMasked
                     ? Optional.of(writer.apply(Map.of("apiVersion", apiVersion, "kind", kind, "undecodable", mask)))
                     : Optional.empty();
@@ -209,20 +181,9 @@ public final class KubernetesObject {
                 || text.contains("\"stringData\"");
     }
 
-    private Map<?, ?> tree() {
-        if (isProtobuf(value)) {
-            return ObjectDecoder.decode(ByteString.copyFrom(value.toArray()).substring(MAGIC.size()));
-        }
-        return (Map<?, ?>) document(value).orElseThrow();
-    }
-
-    private static Optional<Object> document(Bytes value) {
-        return value.startsWith(CBOR_START) ? JsonTree.readCbor(value.toArray()) : JsonTree.read(value.toArray());
-    }
-
     private Map<?, ?> treeOrEmpty() {
         try {
-            return tree();
+            return stored.tree();
         } catch (UndecodableException _) {
             return Map.of();
         }

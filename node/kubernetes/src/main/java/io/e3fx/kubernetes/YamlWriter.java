@@ -1,4 +1,4 @@
-package io.e3fx.app.format.kubernetes;
+package io.e3fx.kubernetes;
 
 import com.google.protobuf.ByteString;
 import java.math.BigInteger;
@@ -29,10 +29,10 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  * quoting. Unlike kubectl, it does not fold long lines, because a search would miss a phrase that is split across
  * lines.
  */
-final class YamlWriter {
+public final class YamlWriter {
 
     /** A scalar that is written without quotes. */
-    record Literal(String text) {}
+    public record Literal(String text) {}
 
     static final Literal NULL = new Literal("null");
 
@@ -67,7 +67,7 @@ final class YamlWriter {
     private YamlWriter() {}
 
     /** Writes the tree as one YAML document. Throws {@link UndecodableException} if the document would be too long. */
-    static String write(Object tree) {
+    public static String write(Object tree) {
         YamlWriter writer = new YamlWriter();
         writer.emitter.emit(new StreamStartEvent());
         writer.emitter.emit(new DocumentStartEvent(false, Optional.empty(), Map.of()));

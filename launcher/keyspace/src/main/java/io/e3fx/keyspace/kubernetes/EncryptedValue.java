@@ -1,4 +1,4 @@
-package io.e3fx.keyspace.tree.guard;
+package io.e3fx.keyspace.kubernetes;
 
 import io.e3fx.client.Bytes;
 import java.util.Optional;

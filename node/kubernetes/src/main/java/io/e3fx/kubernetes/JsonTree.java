@@ -1,4 +1,4 @@
-package io.e3fx.app.format.kubernetes;
+package io.e3fx.kubernetes;
 
 import com.google.protobuf.ByteString;
 import java.io.StringWriter;
@@ -21,7 +21,7 @@ import tools.jackson.dataformat.cbor.CBORFactory;
 import tools.jackson.dataformat.cbor.CBORParser;
 
 /** Parses JSON or CBOR into an object tree for {@link YamlWriter}. JSON numbers keep their original text. */
-final class JsonTree {
+public final class JsonTree {
 
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -102,7 +102,7 @@ final class JsonTree {
     }
 
     /** Writes a tree as JSON. Binary data becomes base64. */
-    static String write(Object tree) {
+    public static String write(Object tree) {
         StringWriter text = new StringWriter();
         try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             write(tree, out);

@@ -46,7 +46,7 @@ public final class JsonTree {
      * Parses the bytes as one JSON value. Returns empty if they are invalid, contain more than one value, or exceed the
      * parser's limits.
      */
-    static Optional<Object> read(byte[] json) {
+    public static Optional<Object> read(byte[] json) {
         return read(JSON, json);
     }
 

@@ -33,8 +33,16 @@ public record Export(FileFormat format, char separator, Spool<FileEntry> entries
 
     private static final int MAX_PREVIEW_CHARACTERS = 2_000;
 
-    /** The beginning of the file, without its byte-order mark. */
+    /** Creates a spool for the entries of an export. */
+    public static Spool<FileEntry> newEntries() {
+        return FileEntryCodec.newSpool();
+    }
+
+    /** The beginning of the file, without its byte-order mark. For Kubernetes it lists the objects, to keep Secrets masked. */
     public String preview() throws IOException {
+        if (format == FileFormat.KUBERNETES) {
+            return new Export(FileFormat.FOLDER, separator, entries, keyCount, losses).preview();
+        }
         StringWriter out = new StringWriter();
         // Allow one extra character for the byte-order mark.
         write(out, () -> out.getBuffer().length() > MAX_PREVIEW_CHARACTERS + 1, _ -> {});
@@ -111,6 +119,11 @@ public record Export(FileFormat format, char separator, Spool<FileEntry> entries
             case ENV -> EnvFile.write(some, out);
             case PROPERTIES -> PropertiesFile.write(some, out);
             case CSV -> CsvFile.write(some, out);
+            case KUBERNETES -> {
+                for (FileEntry entry : some) {
+                    out.append("---\n").append(entry.value().text());
+                }
+            }
             case FOLDER -> {
                 for (FileEntry entry : some) {
                     out.append(entry.name().text()).append('\n');

@@ -139,7 +139,7 @@ public final class ExportAdapter {
                         .collect(Collectors.joining(String.valueOf(separator)));
                 yield path.isEmpty() ? filler : path;
             }
-            case NESTED_JSON, FLAT_JSON, YAML, PROPERTIES, CSV, ETCDCTL -> name;
+            case NESTED_JSON, FLAT_JSON, YAML, PROPERTIES, CSV, ETCDCTL, KUBERNETES -> name;
         };
     }
 
@@ -147,7 +147,7 @@ public final class ExportAdapter {
         return switch (format) {
             case NESTED_JSON, YAML -> nestedSortKey(name);
             case PROPERTIES -> Bytes.of(name.getBytes(StandardCharsets.UTF_16BE));
-            case FLAT_JSON, ENV, CSV, ETCDCTL, FOLDER -> Bytes.EMPTY;
+            case FLAT_JSON, ENV, CSV, ETCDCTL, FOLDER, KUBERNETES -> Bytes.EMPTY;
         };
     }
 

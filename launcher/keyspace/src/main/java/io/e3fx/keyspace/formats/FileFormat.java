@@ -17,7 +17,9 @@ public enum FileFormat {
     /** The output format of {@code etcdctl get --prefix -w json}. */
     ETCDCTL("json"),
     /** A file for each key. */
-    FOLDER("");
+    FOLDER(""),
+    /** Kubernetes objects for {@code kubectl apply}. It has no keys, so it cannot be imported. */
+    KUBERNETES("yaml");
 
     private final String extension;
 

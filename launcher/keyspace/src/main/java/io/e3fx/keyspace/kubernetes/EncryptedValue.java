@@ -18,16 +18,40 @@ public record EncryptedValue(String provider, String version, String keyName) {
     private static final Pattern HEADER = Pattern.compile("k8s:enc:(\\w++):(v\\d++):([^:\\p{Cntrl}]++):");
     private static final int MAX_HEADER_BYTES = 512;
 
+    /** A further part of a name that has colons, such as a time. Ciphertext begins like this once in 3,000 values. */
+    private static final Pattern NAME_PART = Pattern.compile("[\\w.+-]{2,}+:");
+
+    private static final int AES_BLOCK_BYTES = 16;
+
     /** Parses the value's encryption header; empty if it has none. */
     public static Optional<EncryptedValue> of(Bytes value) {
         if (!value.startsWith(MAGIC)) {
             return Optional.empty();
         }
-        Matcher header = HEADER.matcher(
-                value.slice(0, Math.min(value.size(), MAX_HEADER_BYTES)).text());
-        return header.lookingAt()
-                ? Optional.of(new EncryptedValue(header.group(1), header.group(2), header.group(3)))
-                : Optional.empty();
+        String start = value.slice(0, Math.min(value.size(), MAX_HEADER_BYTES)).text();
+        Matcher header = HEADER.matcher(start);
+        if (!header.lookingAt()) {
+            return Optional.empty();
+        }
+        String provider = header.group(1);
+        int end = header.end();
+        Matcher part = NAME_PART.matcher(start);
+        while (!provider.equals("kms")
+                && part.region(end, start.length()).lookingAt()
+                && !endsHeader(provider, value, start.substring(0, end))) {
+            end = part.end();
+        }
+        return Optional.of(new EncryptedValue(provider, header.group(2), start.substring(header.start(3), end - 1)));
+    }
+
+    /** Only CBC shows where the name ends: whole blocks follow it. */
+    private static boolean endsHeader(String provider, Bytes value, String header) {
+        return provider.equals("aescbc") && (value.size() - Bytes.of(header).size()) % AES_BLOCK_BYTES == 0;
+    }
+
+    /** Whether the value has this header, or one that continues its name. */
+    boolean begins(Bytes value) {
+        return value.startsWith(Bytes.of(label() + ":"));
     }
 
     /** The header as Kubernetes spells it. */

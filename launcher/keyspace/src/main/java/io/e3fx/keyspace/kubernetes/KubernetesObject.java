@@ -53,6 +53,10 @@ public final class KubernetesObject {
                 : Optional.empty();
     }
 
+    StoredObject stored() {
+        return stored;
+    }
+
     /** The kind and API version, such as {@code Deployment (apps/v1)}. */
     public String summary() {
         return kind + " (" + apiVersion + ")";

@@ -6,14 +6,19 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.formats.Export;
 import io.e3fx.keyspace.formats.ExportAdapter;
 import io.e3fx.keyspace.formats.ExportLists;
 import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
+import io.e3fx.keyspace.kubernetes.ExportReport;
+import io.e3fx.keyspace.kubernetes.ObjectExport;
 import io.e3fx.launcher.cli.command.BackupFile;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
@@ -37,6 +42,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -59,13 +65,15 @@ import picocli.CommandLine.Parameters;
             "  e3fx export config.yaml --prefix /app",
             "  e3fx export keys.json --endpoints 10.0.0.1:2379 --user root",
             "  e3fx export - --prefix /app --endpoints 10.0.0.1:2379 | e3fx import -",
-            "  e3fx export config.yaml --file backup.db --prefix /app"
+            "  e3fx export config.yaml --file backup.db --prefix /app",
+            "  e3fx export shop.yaml --file backup.db --format kubernetes --namespace shop"
         })
 public final class ExportCommand implements Callable<Integer> {
 
     private static final List<Loss> OMITTED_KEYS =
             List.of(Loss.UNREADABLE, Loss.BYTES, Loss.NAME_TAKEN, Loss.OWN_VALUE);
-    private static final String FORMATS = "nested-json, flat-json, yaml, env, properties, csv, etcdctl or folder";
+    private static final String FORMATS =
+            "nested-json, flat-json, yaml, env, properties, csv, etcdctl, folder or kubernetes";
 
     private final CommandContext context;
 
@@ -114,6 +122,20 @@ public final class ExportCommand implements Callable<Integer> {
             description = "Write NAME/0, NAME/1 as a mapping in YAML and nested JSON, not as a list.")
     private boolean avoidsLists;
 
+    @Option(
+            names = "--namespace",
+            paramLabel = "NAME",
+            description = "With --format kubernetes: the namespace to export, with its volumes and definitions.")
+    private Optional<String> namespace = Optional.empty();
+
+    @Option(
+            names = "--encryption-config",
+            paramLabel = "CONFIG",
+            description = "With --format kubernetes: the API server's encryption configuration; can be repeated.")
+    private List<Path> encryptionConfigs = new ArrayList<>();
+
+    private EncryptionKeys encryption = EncryptionKeys.NONE;
+
     public ExportCommand(CommandContext context) {
         this.context = context;
         options = new TargetOptions(context);
@@ -122,6 +144,7 @@ public final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         FileFormat wanted = wantedFormat();
+        readKubernetesOptions(wanted);
         if (backup.isPresent()) {
             exportBackup(backup.get(), wanted);
         } else {
@@ -132,6 +155,87 @@ public final class ExportCommand implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
+    }
+
+    private void readKubernetesOptions(FileFormat wanted) throws CommandFailure, IOException {
+        if (wanted != FileFormat.KUBERNETES && (namespace.isPresent() || !encryptionConfigs.isEmpty())) {
+            throw options.invalid("--namespace and --encryption-config need --format kubernetes");
+        }
+        if (namespace.filter(String::isBlank).isPresent()) {
+            throw options.invalid("--namespace is empty; omit it to export all objects");
+        }
+        for (Path config : encryptionConfigs) {
+            try {
+                encryption = encryption.and(EncryptionKeys.read(config));
+            } catch (InvalidFileException e) {
+                throw failed(e.describe(ENGLISH));
+            } catch (EncryptionKeys.InvalidException e) {
+                throw failed(config + ": " + e.describe(ENGLISH));
+            }
+            if (Files.exists(file) && Files.isSameFile(file, config)) {
+                throw failed(file + " is the encryption configuration: specify another output file");
+            }
+        }
+    }
+
+    private void exportObjects(V3Client client, String origin) throws CommandFailure, InterruptedException {
+        TreePath path = TreePath.parse(prefix, options.separator());
+        try (ProgressLine progress = new ProgressLine(context.console())) {
+            ObjectExport.Result result = ObjectExport.read(
+                    client.keys(),
+                    List.of(path),
+                    namespace.orElse(""),
+                    encryption,
+                    (keys, total) -> progress.show("Read", keys, total));
+            progress.clear();
+            try (Export export = result.export()) {
+                writeObjects(export, result.report());
+                printObjects(result, origin);
+            }
+        } catch (EtcdException e) {
+            throw failed(e.is(EtcdException.Reason.NOT_FOUND) ? "no key is at or below " + path : FailureText.of(e));
+        } catch (IOException e) {
+            throw failed(ClusterException.reason(e));
+        } catch (UncheckedIOException e) {
+            throw failed(FailureText.of(e));
+        }
+    }
+
+    private void writeObjects(Export export, ExportReport report) throws CommandFailure, IOException {
+        report.losses(ENGLISH).forEach(context::warn);
+        if (report.isPartial() && !mayOmit) {
+            throw failed("the file would be incomplete: "
+                    + (encryptionConfigs.isEmpty() ? "pass --encryption-config for encrypted values, or " : "")
+                    + "accept this with --partial");
+        }
+        if (export.keyCount() == 0) {
+            report.changes(ENGLISH).stream().limit(report.hasSkipped() ? 1 : 0).forEach(context::warn);
+            throw failed("there is no object to export"
+                    + namespace
+                            .map(name -> " in the namespace " + TerminalText.cell(name))
+                            .orElse(""));
+        }
+        write(export);
+    }
+
+    private void printObjects(ObjectExport.Result result, String origin) {
+        PrintStream messages =
+                isPiped() ? context.console().err() : context.console().out();
+        int count = result.export().keyCount();
+        messages.println(String.format(
+                Locale.ROOT,
+                "Exported %,d %s of %s at revision %d to %s (kubernetes)",
+                count,
+                count == 1 ? "object" : "objects",
+                origin,
+                result.revision(),
+                isPiped() ? "standard output" : file));
+        result.report().changes(ENGLISH).forEach(line -> messages.println(TerminalText.cell(line)));
+        messages.println();
+        messages.println("Next steps:");
+        String name =
+                Shell.detect(context.environment(), OperatingSystem.current()).line(List.of(file.toString()));
+        result.report().nextSteps(name, ENGLISH).forEach(line -> messages.println(TerminalText.cell(line)));
     }
 
     private void exportBackup(Path path, FileFormat wanted) throws CommandFailure, IOException, InterruptedException {
@@ -154,6 +258,10 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     private void export(V3Client client, String origin, FileFormat wanted) throws CommandFailure, InterruptedException {
+        if (wanted == FileFormat.KUBERNETES) {
+            exportObjects(client, origin);
+            return;
+        }
         char separator = options.separator();
         Bytes start = new KeyNaming(false, separator).prefix(prefix);
         try (ProgressLine progress = new ProgressLine(context.console());

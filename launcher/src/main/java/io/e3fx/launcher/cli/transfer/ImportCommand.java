@@ -16,6 +16,8 @@ import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
+import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanSize;
 import io.e3fx.keyspace.task.KeyTally;
@@ -141,6 +143,7 @@ public final class ImportCommand implements Callable<Integer> {
     private KeyTally applied = KeyTally.NONE;
     private PlanSize size = PlanSize.NONE;
     private List<QuotaGuard.Database> members = List.of();
+    private RestoreHazards hazards = RestoreHazards.none();
     private int unchangedCount;
     private int ignoredTtlCount;
     private int detachedCount;
@@ -206,7 +209,7 @@ public final class ImportCommand implements Callable<Integer> {
         }
         return FileFormat.ofOption(name)
                 .or(() -> FileFormat.ofName(name))
-                .filter(found -> found != FileFormat.FOLDER)
+                .filter(found -> found != FileFormat.FOLDER && found != FileFormat.KUBERNETES)
                 .orElseThrow(() -> options.invalid("--format must be json, yaml, env, properties or csv"));
     }
 
@@ -233,6 +236,11 @@ public final class ImportCommand implements Callable<Integer> {
                 item.existing().ifPresent(guard::observe);
                 preview(item, writable);
             }
+            try {
+                hazards = RestoreHazards.of(plan.puts(), client.keys(), EncryptionKeys.NONE);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
         };
         // Each takes several round trips, so they run concurrently.
         var _ = client.keys().inBulk().map(List.of(Preparation.values()), step -> {
@@ -254,6 +262,7 @@ public final class ImportCommand implements Callable<Integer> {
         print("Plan for " + target.name() + ": "
                 + planned.plannedText(ENGLISH).toLowerCase(Locale.ROOT)
                 + String.format(Locale.ROOT, "; %,d unchanged", unchangedCount));
+        hazards.describe(ENGLISH).forEach(context::warn);
         checkSize();
         if (ignoredTtlCount > 0) {
             print("The file gives a TTL for " + ignoredTtlCount

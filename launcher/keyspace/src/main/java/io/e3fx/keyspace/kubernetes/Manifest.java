@@ -1,0 +1,190 @@
+package io.e3fx.keyspace.kubernetes;
+
+import io.e3fx.keyspace.kubernetes.ExportReport.Note;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Turns a stored object into one that can be applied, and that Kubernetes neither deletes nor lets erase data. Stateless. */
+final class Manifest {
+
+    /** The kinds that other objects need, in order. */
+    private static final List<String> FIRST = List.of(
+            "CustomResourceDefinition",
+            "Namespace",
+            "StorageClass",
+            "PriorityClass",
+            "RuntimeClass",
+            "IngressClass",
+            "PersistentVolume",
+            "PersistentVolumeClaim",
+            "ServiceAccount",
+            "Secret",
+            "ConfigMap");
+
+    /** These would change or reject the restored Pods. */
+    private static final List<String> LAST = List.of("LimitRange", "ResourceQuota");
+
+    private Manifest() {}
+
+    /** The object's place in the file. */
+    static int rank(ApiObject object) {
+        int first = FIRST.indexOf(object.builtInKind());
+        return first >= 0 ? first : FIRST.size() + 1 + LAST.indexOf(object.builtInKind());
+    }
+
+    /** Changes the object, and reports each change that an administrator may have to act on. */
+    static void prepare(ApiObject object, BiConsumer<Note, String> notes) {
+        if (!object.owners().isEmpty()) {
+            notes.accept(Note.OWNER_REMOVED, object.label() + " (" + object.ownerLabels() + ")");
+        }
+        object.metadata()
+                .remove(
+                        "uid",
+                        "resourceVersion",
+                        "generation",
+                        "generateName",
+                        "selfLink",
+                        "creationTimestamp",
+                        "deletionTimestamp",
+                        "deletionGracePeriodSeconds",
+                        "ownerReferences",
+                        "managedFields");
+        // Without a status subresource, the status of a custom resource is data.
+        if (!object.isCustom()) {
+            object.fields().remove("status");
+        }
+        Consumer<Note> changed = note -> notes.accept(note, object.label());
+        switch (object.builtInKind()) {
+            case "CustomResourceDefinition" -> convertDefinition(object, changed);
+            case "APIService" -> object.fields().map().put("apiVersion", object.group() + "/v1");
+            case "PersistentVolume" -> prepareVolume(object, changed);
+            case "PersistentVolumeClaim" -> removeBinding(object);
+            case "Service" -> removeAddress(object.spec(), changed);
+            case "Job" -> removeSelector(object, changed);
+            case "Pod" -> {
+                if (object.spec().remove("ephemeralContainers", "nodeName", "priority")) {
+                    changed.accept(Note.NODE_REMOVED);
+                }
+            }
+            case "Secret" -> removeToken(object, changed);
+            default -> {}
+        }
+        if (removeUnknownFields(object.fields().map())) {
+            changed.accept(Note.UNKNOWN_FIELDS);
+        }
+    }
+
+    private static void prepareVolume(ApiObject volume, Consumer<Note> changed) {
+        removeBinding(volume);
+        volume.spec().at("claimRef").remove("uid", "resourceVersion");
+        if (volume.isErasedWithoutClaim()) {
+            changed.accept(Note.RETAINED);
+        }
+        volume.spec().map().put("persistentVolumeReclaimPolicy", "Retain");
+    }
+
+    private static void removeBinding(ApiObject object) {
+        object.metadata()
+                .at("annotations")
+                .remove("pv.kubernetes.io/bind-completed", "pv.kubernetes.io/bound-by-controller");
+    }
+
+    private static void removeAddress(Fields spec, Consumer<Note> changed) {
+        if (!spec.text("clusterIP").equals("None") && spec.remove("clusterIP", "clusterIPs")) {
+            changed.accept(Note.ADDRESS_REMOVED);
+        }
+    }
+
+    private static void removeSelector(ApiObject job, Consumer<Note> changed) {
+        if (job.spec().isTrue("manualSelector")) {
+            return;
+        }
+        job.spec().remove("selector");
+        for (Fields metadata : List.of(job.metadata(), job.spec().at("template", "metadata"))) {
+            metadata.at("labels").remove("controller-uid", "batch.kubernetes.io/controller-uid");
+        }
+        changed.accept(Note.JOB_RESTARTS);
+    }
+
+    private static void removeToken(ApiObject secret, Consumer<Note> changed) {
+        if (secret.fields().text("type").equals("kubernetes.io/service-account-token")) {
+            secret.fields().remove("data");
+            secret.metadata().at("annotations").remove("kubernetes.io/service-account.uid");
+            changed.accept(Note.TOKEN_REMOVED);
+        }
+    }
+
+    /** Definitions are stored as v1beta1, which the server no longer serves. */
+    private static void convertDefinition(ApiObject definition, Consumer<Note> changed) {
+        if (!definition.fields().text("apiVersion").endsWith("/v1beta1")) {
+            return;
+        }
+        definition.fields().map().put("apiVersion", definition.group() + "/v1");
+        Fields spec = definition.spec();
+        if (!spec.isTrue("preserveUnknownFields")) {
+            spec.remove("preserveUnknownFields");
+        }
+        spec.move("validation", spec, "schema");
+        List<String> shared = List.of("schema", "subresources", "additionalPrinterColumns", "selectableFields");
+        for (Fields version : spec.list("versions")) {
+            // Each of these is stored at the top only if all versions agree.
+            shared.stream()
+                    .filter(spec::has)
+                    .forEach(name -> version.map().put(name, spec.map().get(name)));
+            version.list("additionalPrinterColumns").forEach(column -> column.move("JSONPath", column, "jsonPath"));
+        }
+        shared.forEach(spec::remove);
+        spec.remove("version");
+        Fields conversion = spec.at("conversion");
+        Fields webhook = new Fields(null);
+        conversion.move("webhookClientConfig", webhook, "clientConfig");
+        conversion.move("conversionReviewVersions", webhook, "conversionReviewVersions");
+        if (!webhook.map().isEmpty()) {
+            conversion.map().put("webhook", webhook.map());
+        }
+        changed.accept(Note.CONVERTED);
+    }
+
+    /** Removes the fields that are known only by number, which the server would reject. Returns whether there were any. */
+    private static boolean removeUnknownFields(Object node) {
+        boolean found = node instanceof Map<?, ?> fields && fields.keySet().removeIf(Integer.class::isInstance);
+        Collection<?> children = switch (node) {
+            case Map<?, ?> map -> map.values();
+            case List<?> list -> list;
+            default -> List.of();
+        };
+        for (Object child : children) {
+            found |= removeUnknownFields(child);
+        }
+        return found;
+    }
+
+    /** Reports the classes that the object names, which must exist in the cluster. */
+    static void neededClasses(ApiObject object, Consumer<String> classes) {
+        if (object.isCustom()) {
+            return;
+        }
+        Fields spec = object.spec();
+        List<Fields> specs = new ArrayList<>(
+                List.of(spec, spec.at("template", "spec"), spec.at("jobTemplate", "spec", "template", "spec")));
+        spec.list("volumeClaimTemplates").forEach(claim -> specs.add(claim.at("spec")));
+        for (Fields each : specs) {
+            Map.of(
+                            "storageClassName",
+                            "StorageClass ",
+                            "priorityClassName",
+                            "PriorityClass ",
+                            "runtimeClassName",
+                            "RuntimeClass ")
+                    .forEach((field, kind) -> {
+                        if (!each.text(field).isEmpty()) {
+                            classes.accept(kind + each.text(field));
+                        }
+                    });
+        }
+    }
+}

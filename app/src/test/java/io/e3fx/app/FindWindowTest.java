@@ -62,6 +62,11 @@ class FindWindowTest extends KitWindow {
         driver.press(KeyCode.SHIFT, KeyCode.DOWN);
         driver.press(KeyCode.SHORTCUT, KeyCode.C);
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .isEqualTo("/app/one\n/app/two");
+        driver.robot()
+                .interact(() ->
+                        driver.robot().lookup("#search-copy").queryButton().fire());
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .isEqualTo("/app/one\tport=1\n/app/two\tport=2");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.DELETE);
@@ -69,6 +74,37 @@ class FindWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(1));
         assertThat(get("/app/one") + get("/app/two") + get("/web/port")).isEqualTo("3");
         assertThat(status()).startsWith("No matches");
+    }
+
+    @Test
+    void showsLiveValuesKeepsTheSelectionOnItsKeysAndOpensAPathAfterASearchInValues() {
+        long lease = cluster.grantLease(Duration.ofHours(1));
+        cluster.put("/app/port1", "first", lease);
+        cluster.put("/app/port2", "other", lease);
+        driver.choose(SearchTool.OPEN);
+        type("port");
+        driver.expect("the value", () -> driver.shows("first"));
+        cluster.put("/app/port1", "second", lease);
+        driver.expect("the new value", () -> driver.shows("second"));
+
+        driver.press(KeyCode.DOWN);
+        driver.press(KeyCode.SHIFT, KeyCode.DOWN);
+        put("/app/port0", "moves the rows");
+        driver.advance(Duration.ofSeconds(1));
+        assertThat(FxExtension.onFx(() -> driver.workspace().keys().selectedKeys()))
+                .extracting(TreePath::text)
+                .containsExactly("/app/port1", "/app/port2");
+        cluster.expireLease(lease);
+        driver.advance(Duration.ofSeconds(1));
+        assertThat(FxExtension.onFx(() -> driver.workspace().keys().selectedKeys()))
+                .isEmpty();
+
+        driver.click("#search-values");
+        driver.expect("the highlight", () -> driver.shows("=1"));
+        driver.choose(AppCommand.GO_TO);
+        type("/app/two");
+        driver.press(KeyCode.ENTER);
+        driver.expect("the key", () -> driver.value().equals("port=2"));
     }
 
     @Test

@@ -12,11 +12,23 @@ import java.util.Optional;
  * A key or directory that matched a search. Immutable.
  *
  * @param excerpt the matching part of the value on one line; empty if the value was not read
+ * @param match the part of the excerpt that matched
  * @param expiration the expiration time, if the search read it
  * @param lease the ID of the v3 lease, or 0 for none
  */
 public record Hit(
-        TreePath key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modRevision) {
+        TreePath key,
+        boolean isDirectory,
+        String excerpt,
+        Match match,
+        Optional<Instant> expiration,
+        long lease,
+        long modRevision) {
+
+    /** A range of characters, which is empty if the value did not match. */
+    record Match(int start, int end) {
+        static final Match NONE = new Match(0, 0);
+    }
 
     /** The sort orders of the result list. Hits arrive in {@code KEY} order. */
     enum Order {
@@ -36,7 +48,7 @@ public record Hit(
     }
 
     Hit asOwnKey() {
-        return new Hit(key.asOwnKey(), isDirectory, excerpt, expiration, lease, modRevision);
+        return new Hit(key.asOwnKey(), isDirectory, excerpt, match, expiration, lease, modRevision);
     }
 
     /**
@@ -58,12 +70,12 @@ public record Hit(
     Optional<Hit> after(KeyNode now) {
         Optional<Instant> newExpiration = now.expiration().or(() -> expiration.filter(_ -> now.lease() == lease));
         return now.expires()
-                ? Optional.of(new Hit(key, isDirectory, excerpt, newExpiration, now.lease(), now.modRevision()))
+                ? Optional.of(new Hit(key, isDirectory, excerpt, match, newExpiration, now.lease(), now.modRevision()))
                 : Optional.empty();
     }
 
     Hit withExpiration(Optional<Instant> newExpiration) {
-        return new Hit(key, isDirectory, excerpt, newExpiration, lease, modRevision);
+        return new Hit(key, isDirectory, excerpt, match, newExpiration, lease, modRevision);
     }
 
     /** Whether the key has a lease whose TTL has not been read. */
@@ -71,11 +83,25 @@ public record Hit(
         return lease != 0 && expiration.isEmpty();
     }
 
+    Hit withModRevision(long revision) {
+        return new Hit(key, isDirectory, excerpt, match, expiration, lease, revision);
+    }
+
+    /** Creates a hit of which only the name is known. */
+    static Hit named(TreePath key, boolean isDirectory, long modRevision) {
+        return new Hit(key, isDirectory, "", Match.NONE, Optional.empty(), 0, modRevision);
+    }
+
     static Hit of(KeyNode node, String excerpt) {
+        return of(node, excerpt, Match.NONE);
+    }
+
+    static Hit of(KeyNode node, String excerpt, Match match) {
         return new Hit(
                 node.path(),
                 node instanceof DirectoryNode,
                 excerpt,
+                match,
                 node.expiration(),
                 node.lease(),
                 node.modRevision());

@@ -6,6 +6,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -19,14 +20,21 @@ final class HitCell extends ListCell<Hit> {
     private final Label name = Nodes.label("", "key-name");
     private final Label badge = Nodes.label("", "badge");
     private final Label directory = Nodes.label("", "key-preview");
-    private final Label excerpt = Nodes.label("", "search-excerpt");
+    private final ExcerptLine excerpt = new ExcerptLine();
     private final ChangeMark mark;
     private final Node content;
     private final KeyTreeViewModel keys;
     private final Function<Hit, String> badgeText;
     private final Function<Hit, Icon> icon;
+    private final Function<Hit, Optional<String>> value;
 
-    HitCell(Page page, Function<Hit, Icon> icon, Function<Hit, String> badgeText) {
+    /** Creates a cell. {@code value} returns the text of a hit's value line, or empty if it has no such line. */
+    HitCell(
+            Page page,
+            Function<Hit, Icon> icon,
+            Function<Hit, String> badgeText,
+            Function<Hit, Optional<String>> value) {
+        this.value = value;
         keys = page.cluster().keys();
         mark = new ChangeMark(page.context().texts());
         content = Nodes.column(
@@ -54,15 +62,16 @@ final class HitCell extends ListCell<Hit> {
             glyph.show(icon.apply(hit));
             name.setText(hit.key().label());
             directory.setText(hit.key().parent().prefix().toString());
-            excerpt.setText(hit.excerpt());
+            Optional<String> line = value.apply(hit);
+            excerpt.show(line.orElse(""), hit.match());
             badge.setText(badgeText.apply(hit));
             Nodes.show(directory, !hit.key().parent().isRoot());
-            Nodes.show(excerpt, !hit.excerpt().isEmpty());
+            Nodes.show(excerpt, line.isPresent());
             Nodes.show(badge, !badge.getText().isEmpty());
             String change = mark.show(keys.marks().of(hit.key(), hit.isDirectory()), hit.isDirectory());
             String path = (hit.isDirectory() ? hit.key().prefix() : hit.key().bytes()).toString();
             setAccessibleText(
-                    String.join(" ", path, hit.excerpt(), badge.getText()).strip() + change);
+                    String.join(" ", path, line.orElse(""), badge.getText()).strip() + change);
         }
     }
 }

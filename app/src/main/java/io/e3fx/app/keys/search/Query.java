@@ -3,6 +3,7 @@ package io.e3fx.app.keys.search;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.text.TimedPattern;
+import io.e3fx.app.ui.text.ValueMatcher;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
@@ -57,7 +58,7 @@ record Query(Optional<TimedPattern> pattern, Optional<Glob> glob, Place place, c
     }
 
     /** The maximum context before the match in an excerpt. */
-    private static final int CHARACTERS_BEFORE = 30;
+    private static final int CHARACTERS_BEFORE = 45;
 
     /**
      * Whether the search must read values. A search with a TTL filter must, because it needs the leases, and keys-only
@@ -121,10 +122,7 @@ record Query(Optional<TimedPattern> pattern, Optional<Glob> glob, Place place, c
         return pattern.get()
                 .withValueMatcher(
                         readable(node),
-                        matcher -> matcher.find()
-                                ? Optional.of(
-                                        Hit.of(node, excerpt(matcher.matchedText(), matcher.startInMatchedText())))
-                                : Optional.<Hit>empty())
+                        matcher -> matcher.find() ? Optional.of(hitInValue(node, matcher)) : Optional.<Hit>empty())
                 .orElseThrow(() -> new TooSlowException(node.path()));
     }
 
@@ -178,9 +176,19 @@ record Query(Optional<TimedPattern> pattern, Optional<Glob> glob, Place place, c
         };
     }
 
-    private static String excerpt(String value, int start) {
-        int line = value.lastIndexOf('\n', start - 1) + 1;
-        int from = start - line > CHARACTERS_BEFORE ? start - CHARACTERS_BEFORE : line;
-        return (from > 0 ? "\u2026 " : "") + TreeEntry.valuePreview(value.substring(from));
+    private static Hit hitInValue(KeyNode node, ValueMatcher matcher) {
+        String value = matcher.matchedText();
+        int start = matcher.startInMatchedText();
+        int from = Math.max(value.lastIndexOf('\n', start - 1) + 1, start - CHARACTERS_BEFORE);
+        if (from < start && Character.isLowSurrogate(value.charAt(from))) {
+            from++;
+        }
+        String lead = from > 0 ? "\u2026 " : "";
+        // A preview collapses whitespace, so offsets are measured in previews. The dot keeps a space before the match.
+        int first = TreeEntry.valuePreview(value.substring(from, start) + ".").length() - 1;
+        int end = TreeEntry.valuePreview(value.substring(from, matcher.endInMatchedText()))
+                .length();
+        Hit.Match match = first < end ? new Hit.Match(lead.length() + first, lead.length() + end) : Hit.Match.NONE;
+        return Hit.of(node, lead + TreeEntry.valuePreview(value.substring(from)), match);
     }
 }

@@ -223,7 +223,7 @@ final class Search implements TreeSink {
         known.directory(parent)
                 .ifPresent(loaded -> loaded.children().forEach(child -> {
                     if (isWanted.test(child) && child.key().bytes().startsWith(prefix.orElseThrow())) {
-                        add(new Hit(child.key(), child.isDirectory(), "", Optional.empty(), 0, child.modRevision()));
+                        add(Hit.named(child.key(), child.isDirectory(), child.modRevision()));
                     }
                 }));
     }
@@ -369,6 +369,10 @@ final class Search implements TreeSink {
         }
         if (query.wantsTtl()) {
             found.computeIfPresent(listed, (_, hit) -> hit.after(event.node()).orElse(null));
+        } else if (!query.wantsValues()) {
+            // The new revision makes the list read the value again.
+            found.computeIfPresent(
+                    listed, (_, hit) -> hit.withModRevision(event.node().modRevision()));
         }
         return !query.wantsValues() && query.filter().changedAfter() == 0 && event.isUpdate();
     }

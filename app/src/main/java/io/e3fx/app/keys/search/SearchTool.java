@@ -148,7 +148,7 @@ public final class SearchTool {
 
     private void showBookmarks() {
         model.showBookmarks(bookmarks.pathsProperty().get().stream()
-                .map(key -> new Hit(key, keys.isDirectory(key), "", Optional.empty(), 0, 0))
+                .map(key -> Hit.named(key, keys.isDirectory(key), 0))
                 .toList());
     }
 
@@ -189,13 +189,41 @@ public final class SearchTool {
                     .ifPresentOrElse(view::select, () -> commands.run(AppCommand.FOCUS_TREE));
         } else if (press.getCode() != KeyCode.ENTER) {
             return;
-        } else if (model.state() instanceof State.Waiting || model.state() instanceof State.Stopped) {
+        } else {
+            enter();
+        }
+        press.consume();
+    }
+
+    /** Opens the typed path if it names a key. A search in values would find only the keys that mention it. */
+    private void enter() {
+        SearchInput input = form.input();
+        boolean mayBePath = input.text().indexOf(separator) >= 0 || input.isAbsolute(separator);
+        if (!mayBePath || input.place() == Query.Place.NAMES) {
+            searchOrOpen();
+            return;
+        }
+        TreePath path = page.cluster().session().access().path(input.text());
+        if (path.isRoot()) {
+            searchOrOpen();
+            return;
+        }
+        model.lookUp(path.key(), exists -> {
+            if (exists) {
+                reveal(page.cluster().source().keys().locate(path.key()));
+            } else {
+                searchOrOpen();
+            }
+        });
+    }
+
+    private void searchOrOpen() {
+        if (model.state() instanceof State.Waiting || model.state() instanceof State.Stopped) {
             search(Trigger.REQUEST);
         } else {
             isOpenPending = true;
             openIfPending();
         }
-        press.consume();
     }
 
     /**

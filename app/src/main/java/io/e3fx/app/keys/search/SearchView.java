@@ -9,6 +9,7 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
+import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.tree.TreePath;
@@ -31,8 +32,6 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.MultipleSelectionModel;
 import javafx.scene.control.SelectionMode;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyCodeCombination;
-import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.BorderPane;
@@ -41,7 +40,6 @@ import javafx.scene.layout.FlowPane;
 /** The list of results. Selecting results sets the page's selection, so that all key commands apply to them. */
 final class SearchView extends BorderPane {
     private static final Duration TTL_EXTENSION = Duration.ofHours(1);
-    private static final KeyCombination COPY = new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
 
     private final Page page;
     private final KeyTreeViewModel keys;
@@ -52,6 +50,8 @@ final class SearchView extends BorderPane {
     private final ListView<Hit> list = new ListView<>();
     private final MultipleSelectionModel<Hit> selection = list.getSelectionModel();
 
+    private final HitValues values;
+    private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private boolean isUpdating;
 
     SearchView(
@@ -67,6 +67,14 @@ final class SearchView extends BorderPane {
         this.form = form;
         this.commands = commands;
         this.open = open;
+        values = new HitValues(
+                () -> page.cluster().source().keys(),
+                this::hitsOnScreen,
+                this::refreshCells,
+                page.context().background());
+        page.scope().add(values::close);
+        model.onReset(values::clear);
+        page.scope().add(isOnScreen.subscribe((_, _) -> refreshCells()));
         getStyleClass().add("search");
         list.setId("search-results");
         list.setAccessibleText(page.text("search.accessible"));
@@ -78,6 +86,7 @@ final class SearchView extends BorderPane {
         selection.selectedItemProperty().subscribe((_, _) -> update(this::publishSelection));
         page.scope().add(keys.selectionProperty().subscribe((_, _) -> update(selection::clearSelection)));
         page.scope().onChange(() -> update(this::showHits), model.resultsProperty(), form.order());
+        model.resultsProperty().map(SearchViewModel.Results::state).subscribe((_, _) -> refreshCells());
         form.order().subscribe((_, _) -> refreshCells());
         page.scope().add(keys.subscribe((_, _) -> refreshCells()));
         ObservableValue<Boolean> hasTtls = model.resultsProperty().map(_ -> hasTtlFilter());
@@ -186,7 +195,8 @@ final class SearchView extends BorderPane {
                 hit -> model.state() instanceof State.Bookmarks
                         ? Icon.STAR
                         : hit.isDirectory() ? Icon.DIRECTORY : Icon.KEY,
-                this::badge);
+                this::badge,
+                this::value);
         cell.setOnMouseClicked(click -> {
             if (!cell.isEmpty() && click.getButton() == MouseButton.PRIMARY && click.getClickCount() == 2) {
                 open.accept(cell.getItem());
@@ -229,8 +239,7 @@ final class SearchView extends BorderPane {
             commands.run(AppCommand.EDIT);
         } else if (Shortcuts.isDelete(press)) {
             commands.run(AppCommand.DELETE);
-        } else if (COPY.match(press)) {
-            copy();
+
         } else {
             return;
         }
@@ -239,6 +248,21 @@ final class SearchView extends BorderPane {
 
     private boolean hasTtlFilter() {
         return form.input().choices().lifetime() != SearchInput.Lifetime.ANY;
+    }
+
+    /** A key's line is there before its value is read, so that the rows do not move under the pointer. */
+    private Optional<String> value(Hit hit) {
+        if (!hit.excerpt().isEmpty()) {
+            return Optional.of(hit.excerpt());
+        }
+        if (hit.isDirectory() || !model.omitsValues()) {
+            return Optional.empty();
+        }
+        return Optional.of(values.of(hit));
+    }
+
+    private List<Hit> hitsOnScreen() {
+        return isOnScreen.getValue() ? Table.visibleRows(list, list.getItems()) : List.of();
     }
 
     private String badge(Hit hit) {
@@ -263,7 +287,7 @@ final class SearchView extends BorderPane {
     }
 
     private void tick() {
-        if (!Nodes.onScreen(this).getValue()) {
+        if (!isOnScreen.getValue()) {
             return;
         }
         model.tick(list.lookupAll(".list-cell").stream()

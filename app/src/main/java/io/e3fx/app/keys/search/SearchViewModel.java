@@ -12,6 +12,7 @@ import io.e3fx.app.ui.TimeLeft;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
@@ -79,6 +81,7 @@ final class SearchViewModel implements AutoCloseable {
 
     private final Latest reads;
     private final Latest release;
+    private final Latest lookup;
     private final LeaseCountdowns leases;
     private final FxBatch<Boolean> progress;
     private final ReadOnlyObjectWrapper<Results> results =
@@ -102,6 +105,8 @@ final class SearchViewModel implements AutoCloseable {
     private List<Long> shownLeases = List.of();
     private boolean hasTtlFilter;
     private boolean isCheapToMatch;
+    private boolean omitsValues;
+    private Runnable onReset = () -> {};
 
     SearchViewModel(Supplier<KeySource> source, Supplier<KeyTree> tree, char separator, Background background) {
         this.source = source;
@@ -110,6 +115,7 @@ final class SearchViewModel implements AutoCloseable {
 
         reads = new Latest(background);
         release = new Latest(background);
+        lookup = new Latest(background);
         leases = new LeaseCountdowns(ids -> source.get().keys().leaseTimes(ids), background, this::loadTtls);
         progress = FxBatch.throttled(background.mailbox(), _ -> update());
     }
@@ -132,6 +138,22 @@ final class SearchViewModel implements AutoCloseable {
         return search.filter(Search::isAnchored).isPresent();
     }
 
+    /** Whether the current search finds keys without reading their values. */
+    boolean omitsValues() {
+        return omitsValues;
+    }
+
+    /** Sets what runs when the hits are discarded, as at the start of each search. */
+    void onReset(Runnable action) {
+        onReset = action;
+    }
+
+    /** Reports whether the key exists, unless another search starts first. A key that cannot be read does not exist. */
+    void lookUp(Key key, Consumer<Boolean> exists) {
+        KeyAccess keys = source.get().keys();
+        lookup.request(() -> keys.get(key).isPresent(), exists, _ -> exists.accept(false));
+    }
+
     /** Starts a search, cancelling the previous one. */
     void search(SearchInput input, Trigger trigger) {
         reset();
@@ -152,6 +174,7 @@ final class SearchViewModel implements AutoCloseable {
         }
         repeat = () -> search(input, trigger);
         hasTtlFilter = query.wantsTtl();
+        omitsValues = !query.wantsValues();
         isCheapToMatch = !query.wantsValues() && input.kind() == TimedPattern.Kind.WORDS;
         if (trigger == Trigger.ALL_NAMES) {
             start(input, query.unanchored(), Optional.empty(), trigger);
@@ -322,6 +345,9 @@ final class SearchViewModel implements AutoCloseable {
         repeat = () -> {};
         isOutdated = false;
         hasTtlFilter = false;
+        omitsValues = false;
+        lookup.cancel();
+        onReset.run();
     }
 
     @Override

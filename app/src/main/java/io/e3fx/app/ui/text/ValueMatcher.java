@@ -58,6 +58,11 @@ public final class ValueMatcher {
         return current.matcher.start();
     }
 
+    /** The offset after the match in {@link #matchedText}. */
+    public int endInMatchedText() {
+        return current.matcher.end();
+    }
+
     /**
      * Returns the text to write in place of the match. It is escaped if the match was decoded. Call this method at most
      * once per match.

@@ -18,6 +18,7 @@ import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -115,7 +116,7 @@ class QueryTest {
         Query port = words("port", Place.NAMES_AND_VALUES);
         assertThat(excerpt(port, key("/db", "host=a\nport=5432\nuser=b"))).contains("\u2026 port=5432 user=b");
         assertThat(excerpt(port, key("/db", "x".repeat(500) + "port=1")))
-                .contains("\u2026 " + "x".repeat(30) + "port=1");
+                .contains("\u2026 " + "x".repeat(45) + "port=1");
         assertThat(excerpt(port, key("/port", "5432\n"))).contains("5432");
         assertThat(port.hit(key("/db", "5432"))).isEmpty();
         assertThat(words("port", Place.VALUES).hit(key("/port", "5432"))).isEmpty();
@@ -174,5 +175,14 @@ class QueryTest {
 
         assertThat(words("type: Opaque", Place.VALUES).hit(secret)).isPresent();
         assertThat(words("hunter2", Place.VALUES).hit(secret)).isEmpty();
+    }
+
+    @Test
+    void marksTheMatchInTheExcerptDespiteCollapsedWhitespace() {
+        for (String value : List.of("PORT", "a:\n   b:   PORT  c", "x".repeat(500) + "PORT" + "y".repeat(500))) {
+            Hit hit = words("port", Place.VALUES).hit(key("/db", value)).orElseThrow();
+            assertThat(hit.excerpt().substring(hit.match().start(), hit.match().end()))
+                    .isEqualTo("PORT");
+        }
     }
 }

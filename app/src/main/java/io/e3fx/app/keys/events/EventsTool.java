@@ -19,6 +19,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.v2.HiddenKeys;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -43,6 +44,7 @@ public final class EventsTool implements Tool {
     private final MarkedKeys marked;
     private final WatchedKeysViewModel watched;
 
+    private final MissedChanges missed;
     private Runnable openPane = () -> {};
 
     /** The watched paths that change too fast for notifications. */
@@ -72,6 +74,9 @@ public final class EventsTool implements Tool {
         watched = new WatchedKeysViewModel(
                 marked, this::isFromThisApp, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
         cluster.onWatchUpdates(watched::accept);
+        missed =
+                new MissedChanges(marked, cluster.keys().top(), cluster.access().revisions(), context.background());
+        cluster.onWatchUpdates(missed::accept);
         cluster.onWatchUpdates(updates -> updates.forEach(this::notePaused));
         // When the journal changes, recheck which events this app caused: a write's response may arrive after its watch
         // event.
@@ -79,9 +84,10 @@ public final class EventsTool implements Tool {
             view.table().redraw();
             watched.publish();
         });
-        page.scope().watch(watched.unseenProperty(), this::notifyUser);
+        page.scope().onChange(this::notifyUser, watched.unseenProperty(), missed.missedProperty());
         page.scope().add(() -> {
             watched.close();
+            missed.close();
             model.close();
             page.host().notice(cluster, Optional.empty());
         });
@@ -132,20 +138,53 @@ public final class EventsTool implements Tool {
             paused.stream()
                     .filter(path -> !before.contains(path))
                     .forEach(path -> page.host().warn(page.text("watched.paused", path)));
-            notifyUser(watched.unseenProperty().get());
+            notifyUser();
         }
     }
 
-    private void notifyUser(List<ObservedEvent> unseen) {
-        page.host()
-                .notice(
-                        cluster,
-                        unseen.stream()
-                                .findFirst()
-                                .map(newest -> new Notice(
-                                        message(newest, unseen.size()),
-                                        () -> open(newest.event()),
-                                        watched::markAllSeen)));
+    private void notifyUser() {
+        List<ObservedEvent> unseen = watched.unseenProperty().get();
+        List<MissedChanges.Missed> gaps = missed.missedProperty().get();
+        if (unseen.isEmpty() && gaps.isEmpty()) {
+            page.host().notice(cluster, Optional.empty());
+            return;
+        }
+        List<String> sentences = new ArrayList<>();
+        describe(gaps, /* isCertain= */ true).ifPresent(sentences::add);
+        describe(gaps, /* isCertain= */ false).ifPresent(sentences::add);
+        if (!unseen.isEmpty()) {
+            sentences.add(message(unseen.getFirst(), unseen.size()));
+        }
+        String all = page.context().texts().join(sentences.stream());
+        Runnable open = gaps.isEmpty()
+                ? () -> open(unseen.getFirst().event())
+                : () -> reveal(gaps.getFirst().path());
+        Notice notice = new Notice(
+                page.host().clusters().size() > 1
+                        ? page.text("watched.of", page.host().title(cluster), all)
+                        : all,
+                open,
+                () -> {
+                    watched.markAllSeen();
+                    missed.markAllSeen();
+                });
+        page.host().notice(cluster, Optional.of(notice));
+    }
+
+    private Optional<String> describe(List<MissedChanges.Missed> gaps, boolean isCertain) {
+        List<String> paths = gaps.stream()
+                .filter(gap -> gap.isCertain() == isCertain)
+                .map(gap -> gap.path().toString())
+                .toList();
+        return paths.isEmpty()
+                ? Optional.empty()
+                : Optional.of(page.text(isCertain ? "watched.missed" : "watched.unknown", String.join(", ", paths)));
+    }
+
+    private void reveal(TreePath path) {
+        follow(path);
+        openPane.run();
+        cluster.keys().reveal(path);
     }
 
     private String message(ObservedEvent newest, int count) {
@@ -155,10 +194,7 @@ public final class EventsTool implements Tool {
                 ? page.text("watched.value", key, value)
                 : page.text("watched." + newest.kind(), key);
         String changes = count == 1 ? one : page.text("watched.more", one, count - 1);
-        String all = paused.isEmpty() ? changes : page.text("watched.incomplete", paused.getFirst(), changes);
-        return page.host().clusters().size() > 1
-                ? page.text("watched.of", page.host().title(cluster), all)
-                : all;
+        return paused.isEmpty() ? changes : page.text("watched.incomplete", paused.getFirst(), changes);
     }
 
     /**

@@ -67,9 +67,13 @@ class LocalFaultsTest extends KitWindow {
         edit("mine");
         driver.open("overview");
         driver.click("#stop-all");
+        driver.advance(Duration.ofSeconds(5));
+        driver.expect(
+                "no failure",
+                () -> driver.count(".unhealthy") + driver.count(".outage") + driver.count(".member-chip.down") == 0);
+        driver.expect("no Remove in place of Stop", () -> !driver.shows("Remove\u2026"));
         driver.open("keys");
-        driver.advance(Duration.ofSeconds(2));
-        driver.expect("stopped", () -> driver.showsPartly("local cluster is stopped"));
+        driver.expect("stopped", () -> driver.showsPartly("local cluster is stopped") && !driver.shows("No leader"));
         TestCluster other = kit.cluster();
         other.member("m1").listenAt(cluster.member("m1").endpoint());
         for (int i = 0; i < 20; i++) {

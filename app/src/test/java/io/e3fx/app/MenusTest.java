@@ -73,7 +73,9 @@ class MenusTest extends KitWindow {
         driver.robot().interact(copyAs.getItems().get(1)::fire);
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .contains("txn", "second");
-        assertThat(copyAs.getItems().get(2).isDisable()).isTrue();
+        driver.robot().interact(copyAs.getItems().get(2)::fire);
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .endsWith("watch /app/alpha");
 
         CheckMenuItem bookmark = (CheckMenuItem) driver.menuItem(SearchTool.BOOKMARK);
         driver.press(KeyCode.SHORTCUT, KeyCode.B);

@@ -246,7 +246,12 @@ class Pictures {
         show("/config/checkout");
         dialog("delete", AppCommand.DELETE);
 
-        dialog("new-in-order", AppCommand.NEW_IN_ORDER);
+        if (FxExtension.onFx(() -> driver.workspace()
+                .commands()
+                .offeredProperty(AppCommand.NEW_IN_ORDER)
+                .get())) {
+            dialog("new-in-order", AppCommand.NEW_IN_ORDER);
+        }
         show("/config/checkout/currency");
         dialog("write", AppCommand.WRITE);
         dialog("copy-to", AppCommand.COPY_TO);
@@ -531,7 +536,7 @@ class Pictures {
         driver.click("#stop-all");
         driver.open("keys");
         driver.await("the message is shown", START, () -> showsText("stale.stopped"));
-        driver.await("all are down", START, () -> driver.count(".member-chip.down") == 3);
+        driver.await("all are stopped", START, () -> driver.count(".member-chip.neutral") == 3);
         picture("stopped");
     }
 

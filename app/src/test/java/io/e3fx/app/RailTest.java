@@ -32,19 +32,19 @@ class RailTest extends KitWindow {
     }
 
     @Test
-    void treeStillShowsFourteenRowsWhenDrawerIsOpen() {
+    void treeStillShowsTenRowsWhenDrawerIsOpen() {
         driver.expect("the keys", () -> driver.isInTree("/k29"));
         driver.click("#tool-changes");
         driver.expect(
                 "the drawer",
                 () -> driver.count(".tool-content") == 1
                         && bounds(".tool-content").getHeight() > 180);
-        driver.expect("14 whole rows", () -> {
+        driver.expect("10 whole rows", () -> {
             double bottom = bounds("#key-tree").getMaxY();
             return driver.robot().lookup("#key-tree .key-cell").queryAll().stream()
                             .filter(row -> Driver.isShown(row) && bounds(row).getMaxY() <= bottom)
                             .count()
-                    >= 14;
+                    >= 10;
         });
     }
 

@@ -5,6 +5,7 @@ import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.cluster.clients.ClientsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.Settings;
@@ -102,6 +103,12 @@ class RealEtcdWindowIT {
         driver.await("the cluster is shown", ProcessDriver.START, driver::hasWorkspace);
         driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
         driver.await("a leader", () -> driver.count(".member-chip.leader") == 1);
+        driver.await(
+                "no Clients",
+                () -> !driver.workspace()
+                        .commands()
+                        .offeredProperty(ClientsTool.OPEN)
+                        .get());
         driver.await("the directory", () -> driver.shows("/app"));
         driver.reveal("/app/greeting");
         driver.await("the value", () -> driver.value().equals("hello"));

@@ -15,12 +15,12 @@ import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.GoFormat;
-import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -61,7 +61,7 @@ final class ConnectFields extends VBox {
     private final TextField start = new TextField();
     private final ComboBox<Character> separator;
     private final TextArea mapping = new FormArea();
-    private final Map<WriteCaution, CheckBox> cautions = new EnumMap<>(WriteCaution.class);
+    private final CheckBox readOnly;
     private final ToggleButton more = new ToggleButton();
     private final Label hint;
     private final Label pastedNotes;
@@ -71,6 +71,7 @@ final class ConnectFields extends VBox {
     ConnectFields(Texts texts, Consumer<String> onCommand) {
         ui = new Controls(texts, "connect");
         address = new AddressField(onCommand);
+        readOnly = ui.id(WriteCaution.READ_ONLY.name(), ui.checkBox("caution.READ_ONLY", false));
         location = ui.choice("location", List.of(ConnectForm.Location.values()));
         MenuButton presets = ui.named("fill", new MenuButton(), Styles.SMALL);
         presets.getItems()
@@ -129,7 +130,11 @@ final class ConnectFields extends VBox {
                         hint,
                         pastedNotes,
                         row(saved.field("name", name), saved.field("group", group), narrow(kind), narrow(colour)),
-                        cautions(),
+                        Nodes.row(
+                                "connect-cautions",
+                                readOnly,
+                                Nodes.spacer(),
+                                Nodes.shownWhen(location, ssh.textProperty().isNotEmpty())),
                         Nodes.row(
                                 "connect-row", ui.named("more", more, "flat", "connect-more"), Nodes.spacer(), presets),
                         Nodes.shownWhen(details, more.selectedProperty()));
@@ -282,7 +287,7 @@ final class ConnectFields extends VBox {
         mapping.setText(form.mapping());
         start.setText(form.start());
         separator.setValue(form.separator());
-        cautions.forEach((caution, choice) -> choice.setSelected(form.cautions().contains(caution)));
+        readOnly.setSelected(form.cautions().contains(WriteCaution.READ_ONLY));
     }
 
     /** Builds a connection from the current input. */
@@ -309,38 +314,22 @@ final class ConnectFields extends VBox {
                                 serverName.getText()),
                         mapping.getText(),
                         start.getText(),
-                        cautions.entrySet().stream()
-                                .filter(choice -> choice.getValue().isSelected())
-                                .map(Map.Entry::getKey)
-                                .collect(Collectors.toSet()),
+                        cautions(),
                         separator.getValue(),
                         ssh.getText(),
                         command.getText(),
                         metrics.getText()));
     }
 
-    private HBox cautions() {
-        CheckBox production = caution(WriteCaution.PRODUCTION);
-        kind.valueProperty().subscribe(now -> production.setSelected(now == Connection.Kind.PRODUCTION));
-        production.selectedProperty().subscribe(isSelected -> {
-            if (isSelected) {
-                kind.setValue(Connection.Kind.PRODUCTION);
-            } else if (kind.getValue() == Connection.Kind.PRODUCTION) {
-                kind.setValue(Connection.Kind.OTHER);
-            }
-        });
-        return Nodes.row(
-                "connect-cautions",
-                caution(WriteCaution.READ_ONLY),
-                production,
-                Nodes.spacer(),
-                Nodes.shownWhen(location, ssh.textProperty().isNotEmpty()));
-    }
-
-    private CheckBox caution(WriteCaution caution) {
-        CheckBox choice = ui.id(caution.name(), ui.checkBox("caution." + caution, false));
-        cautions.put(caution, choice);
-        return choice;
+    private Set<WriteCaution> cautions() {
+        Set<WriteCaution> cautions = EnumSet.noneOf(WriteCaution.class);
+        if (readOnly.isSelected()) {
+            cautions.add(WriteCaution.READ_ONLY);
+        }
+        if (kind.getValue() == Connection.Kind.PRODUCTION) {
+            cautions.add(WriteCaution.PRODUCTION);
+        }
+        return Set.copyOf(cautions);
     }
 
     private Label note(String text) {

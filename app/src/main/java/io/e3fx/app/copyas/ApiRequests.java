@@ -35,8 +35,16 @@ public record ApiRequests(ApiVersion api) {
         };
     }
 
-    /** Returns the request that watches for changes below a directory. */
-    public RawRequest watch(TreePath directory) {
+    /** Returns the request that watches one key. */
+    public RawRequest watch(TreePath key) {
+        return switch (api) {
+            case V2 -> KeyRequests.watch(key);
+            case V3 -> KeyCalls.watch(key.key());
+        };
+    }
+
+    /** Returns the request that watches everything below a directory. */
+    public RawRequest watchBelow(TreePath directory) {
         return switch (api) {
             case V2 -> KeyRequests.watch(directory);
             case V3 -> KeyCalls.watch(directory.range());

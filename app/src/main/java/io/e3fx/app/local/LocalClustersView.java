@@ -87,11 +87,12 @@ public final class LocalClustersView extends VBox {
     private List<Node> buttons(LocalClusters.Known cluster) {
         Button delete = button(cluster, "delete", actions::delete);
         return switch (cluster.state()) {
+            // Delete comes first, so that it does not appear under the pointer where Stop was.
             case STOPPED ->
                 List.of(
-                        button(cluster, "start", actions::open),
+                        delete,
                         button(cluster, "settings", actions::configure),
-                        delete);
+                        button(cluster, "start", actions::open));
             case RUNNING -> List.of(button(cluster, "show", actions::open), button(cluster, "stop", actions::stop));
             case CORRUPT -> List.of(delete);
         };

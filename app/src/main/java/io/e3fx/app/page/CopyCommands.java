@@ -50,22 +50,24 @@ public record CopyCommands(Page page) {
             Program program = lines.program();
             table.on(lines.read(), () -> copyRequest(program))
                     .on(lines.write(), () -> shown.getValue().ifPresent(node -> copyWrite(node, program)))
-                    .on(
-                            lines.watch(),
-                            () -> shown.getValue()
-                                    .ifPresent(node -> copyAs(requests().watch(node.path()), program)))
+                    .on(lines.watch(), () -> shown.getValue().ifPresent(node -> copyWatch(node, program)))
                     .enableWhen(
                             lines.write(),
                             shown.map(node -> node.flatMap(KeyNode::value).isPresent()))
-                    .enableWhen(
-                            lines.watch(),
-                            shown.map(node ->
-                                    node.filter(DirectoryNode.class::isInstance).isPresent()));
+                    .enableWhen(lines.watch(), shown.map(Optional::isPresent));
         }
     }
 
     private void copyWrite(KeyNode node, Program program) {
         copyAs(node.value().flatMap(value -> requests().save(node, value)), program);
+    }
+
+    private void copyWatch(KeyNode node, Program program) {
+        copyAs(
+                node instanceof DirectoryNode
+                        ? requests().watchBelow(node.path())
+                        : requests().watch(node.path()),
+                program);
     }
 
     private void copyPath() {

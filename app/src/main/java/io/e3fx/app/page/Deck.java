@@ -1,7 +1,9 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.ui.Nodes;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
@@ -46,6 +48,14 @@ public final class Deck {
         }
     }
 
+    /** Shows or hides a button. If its node is shown when it is hidden, the first node takes its place. */
+    void setOffered(String id, boolean isOffered) {
+        Nodes.show(Objects.requireNonNull(buttons.get(id)), isOffered);
+        if (!isOffered && shown.equals(id)) {
+            show(buttons.keySet().iterator().next());
+        }
+    }
+
     boolean has(String id) {
         return buttons.containsKey(id);
     }
@@ -53,7 +63,7 @@ public final class Deck {
     /** Shows the node with this ID. Does nothing if there is none. */
     public void show(String id) {
         ToggleButton button = buttons.get(id);
-        if (button != null) {
+        if (button != null && button.isVisible()) {
             button.setSelected(true);
         }
     }

@@ -103,6 +103,11 @@ public final class Drawer extends BorderPane {
         return button.textProperty();
     }
 
+    /** Adds a control to the right end of the bar. */
+    public void addControl(Node control) {
+        bar.getChildren().add(control);
+    }
+
     /** Opens and focuses the pane with the given ID. */
     void open(String id) {
         Pane pane = panes.get(id);

@@ -4,13 +4,15 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.ContentDisplay;
@@ -37,7 +39,7 @@ public final class ToolPanes extends BorderPane {
 
     private final BorderPane head = new BorderPane();
     private final Banners banners;
-    private final List<PaletteAction> paletteActions = new ArrayList<>();
+    private final Map<String, PaletteAction> paletteActions = new LinkedHashMap<>();
     private final Map<Class<?>, Consumer<Link>> links = new HashMap<>();
     private final String paletteGroup;
     private final Drawer drawer;
@@ -112,6 +114,19 @@ public final class ToolPanes extends BorderPane {
         sections.add(id, button, content);
     }
 
+    /** Offers a section of the Cluster page, in the tabs and the palette, only while the condition holds. */
+    public void offerSectionWhen(String id, ObservableValue<Boolean> condition) {
+        PaletteAction action = Objects.requireNonNull(paletteActions.get(id));
+        condition.subscribe(isOffered -> {
+            sections.setOffered(id, isOffered);
+            if (isOffered) {
+                paletteActions.put(id, action);
+            } else {
+                paletteActions.remove(id);
+            }
+        });
+    }
+
     /** Puts a node at the top of every page, above the tabs of the Cluster page. */
     public void setStrip(Node strip) {
         head.setTop(strip);
@@ -170,7 +185,7 @@ public final class ToolPanes extends BorderPane {
 
     /** Returns one action to open each page, section and pane. */
     public List<PaletteAction> paletteActions() {
-        return List.copyOf(paletteActions);
+        return List.copyOf(paletteActions.values());
     }
 
     /** Opens the link. Does nothing if this cluster has no feature that handles the link. */
@@ -183,7 +198,7 @@ public final class ToolPanes extends BorderPane {
     }
 
     private void offer(String id, String title) {
-        paletteActions.add(new PaletteAction(paletteGroup, title, () -> open(id)));
+        paletteActions.put(id, new PaletteAction(paletteGroup, title, () -> open(id)));
     }
 
     /** Stacks two nodes vertically. The top node is added first, so that the Tab key reaches it first. */

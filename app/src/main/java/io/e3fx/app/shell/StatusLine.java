@@ -107,6 +107,8 @@ final class StatusLine {
             showState(Icon.BOOK, "status.snapshot");
         } else if (cluster.isStarting()) {
             showState(Icon.STARTING, "status.starting");
+        } else if (cluster.isStopped()) {
+            showState(Icon.STOP, "badge.stopped");
         } else {
             switch (status.state()) {
                 case CONNECTING -> showState(Icon.STARTING, "status.connecting");

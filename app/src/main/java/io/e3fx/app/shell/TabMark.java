@@ -35,13 +35,16 @@ final class TabMark extends HBox {
     }
 
     void show(ClusterViewModel cluster) {
-        Banner.Tone tone = cluster.statusProperty().get().tone();
+        Banner.Tone tone = cluster.isStopped()
+                ? Banner.Tone.INFO
+                : cluster.statusProperty().get().tone();
         Optional<Badge> problem = outage(cluster)
                 .map(name -> new Badge(texts.get(name), tone))
                 .or(cluster.health()::badge)
                 .filter(_ -> !cluster.isStarting());
         badge.setText(problem.map(Badge::text).orElse(""));
         problem.ifPresent(shown -> Nodes.toggleStyleClass(badge, "degraded", shown.tone() == Banner.Tone.WARNING));
+        problem.ifPresent(shown -> Nodes.toggleStyleClass(badge, "calm", shown.tone() == Banner.Tone.INFO));
     }
 
     private static Optional<String> outage(ClusterViewModel cluster) {

@@ -32,6 +32,9 @@ public final class Table<T> extends TableView<T> {
     /** Keeps the headers readable in a small window. */
     private static final double MIN_COLUMN_WIDTH = 100;
 
+    /** Fits a ten-digit number with its group separators. */
+    private static final double REVISION_WIDTH = 135;
+
     private final Controls ui;
     private final EmptyState empty = new EmptyState();
     private final ObjectProperty<Optional<T>> selected = new SimpleObjectProperty<>(Optional.empty());
@@ -84,6 +87,13 @@ public final class Table<T> extends TableView<T> {
         column.setSortable(false);
         column.setReorderable(false);
         getColumns().add(column);
+        return this;
+    }
+
+    /** Adds a column for a revision or an index, which does not shrink below ten digits. */
+    public Table<T> revisionColumn(String name, Function<T, String> text) {
+        column(name, REVISION_WIDTH, text);
+        getColumns().getLast().setMinWidth(REVISION_WIDTH);
         return this;
     }
 

@@ -28,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
-import javafx.scene.control.CheckBox;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
@@ -249,7 +248,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
             type(robot, "#connection-group", "shop");
             type(robot, "#connect-user", "root");
             type(robot, "#connect-ca", "/pki/ca.crt");
-            robot.lookup("#connect-PRODUCTION").queryAs(CheckBox.class).setSelected(true);
+            robot.lookup("#connection-kind").<Connection.Kind>queryComboBox().setValue(Connection.Kind.PRODUCTION);
             robot.lookup("#connection-save").queryButton().fire();
         });
         assertThat(saved)

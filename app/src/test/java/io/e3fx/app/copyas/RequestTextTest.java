@@ -205,7 +205,7 @@ class RequestTextTest {
                                 read,
                                 V3.readBelow(TreePath.of("/a")),
                                 V3.readBelow(TreePath.ROOT),
-                                V3.watch(TreePath.of("/a")),
+                                V3.watchBelow(TreePath.of("/a")),
                                 v3(Write.put(Key.of("a"), Bytes.of("it's"), Ttl.NONE)),
                                 v3(Write.put(Key.of("/-a"), Bytes.of("-x"), Ttl.NONE)),
                                 v3(Write.delete(Key.of("/a"))),

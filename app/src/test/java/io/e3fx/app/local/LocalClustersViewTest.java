@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
@@ -35,6 +36,22 @@ class LocalClustersViewTest implements LocalClustersView.Actions {
         view.show(List.of(known("a", Condition.RUNNING, "1g"), known("b", Condition.STOPPED, "1g")), "default");
         stage.setScene(new Scene(view, 420, 360));
         stage.show();
+    }
+
+    @Test
+    void deleteDoesNotAppearWhereStopWas(FxRobot robot) {
+        Bounds stop = bounds("#stop-cluster-a");
+        robot.interact(() -> {
+            view.show(List.of(known("a", Condition.STOPPED, "1g")), "default");
+            view.applyCss();
+            view.layout();
+        });
+        assertThat(bounds("#delete-cluster-a").intersects(stop)).isFalse();
+    }
+
+    private Bounds bounds(String id) {
+        Node button = view.lookup(id);
+        return button.localToScene(button.getLayoutBounds());
     }
 
     @Test

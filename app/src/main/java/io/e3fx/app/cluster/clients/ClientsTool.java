@@ -22,6 +22,7 @@ import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import javafx.beans.value.ObservableValue;
 
 /** The Clients section of the Cluster page. It polls only while it is on screen. */
 public record ClientsTool(Page page, MembersViewModel members) implements Tool {
@@ -44,6 +45,18 @@ public record ClientsTool(Page page, MembersViewModel members) implements Tool {
         panes.addClusterSection(
                 ID, page.text("clients.title"), new ClientsView(page, poll, id -> panes.follow(new Link.Lease(id))));
         commands.on(OPEN, () -> panes.open(ID));
+        ObservableValue<Boolean> isOffered = members.clusterProperty()
+                .map(cluster -> cluster.members().stream().noneMatch(this::isEtcd));
+        commands.offerWhen(OPEN, isOffered);
+        panes.offerSectionWhen(ID, isOffered);
+    }
+
+    /** Whether the member's metrics show that it is etcd, which does not report its clients. */
+    private boolean isEtcd(ObservedMember member) {
+        return page.session()
+                .facts(member)
+                .filter(facts -> facts.process().last().isPresent() && !facts.isE3fxMember())
+                .isPresent();
     }
 
     /** Reads each member's clients, with the admin token if the member is local, or else as the connection's user. */

@@ -11,6 +11,7 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.members.MemberReads;
 import io.e3fx.icons.Icon;
 import java.util.function.Function;
+import javafx.beans.value.ObservableValue;
 
 /** The UI section that compares the members' copies of one key. Confined to the FX thread. */
 public final class MemberComparisonTool implements Tool {
@@ -21,6 +22,7 @@ public final class MemberComparisonTool implements Tool {
     public static final AppCommand OPEN = new AppCommand("compareMembers", Icon.CLUSTER, AppCommand.Place.MARK);
 
     private final Page page;
+    private final ObservableValue<Boolean> isOffered;
     private final MemberComparisonViewModel model;
 
     public static <M> Feature<M> feature(Function<M, MembersViewModel> members) {
@@ -33,6 +35,7 @@ public final class MemberComparisonTool implements Tool {
 
     private MemberComparisonTool(Page page, MembersViewModel members, MemberReads reads) {
         this.page = page;
+        isOffered = members.clusterProperty().map(cluster -> cluster.members().size() != 1);
         this.model = new MemberComparisonViewModel(
                 reads, members.clusterProperty()::get, page.context().background());
     }
@@ -44,6 +47,8 @@ public final class MemberComparisonTool implements Tool {
                 ID,
                 page.text("replicas.title"),
                 new MemberComparisonView(model, page.session().access()::path, page.context()));
+        panes.offerSectionWhen(ID, isOffered);
+        commands.offerWhen(OPEN, isOffered);
         commands.denyWhen(OPEN, page.availability().denial(Availability.Need.READ_MEMBERS));
         commands.on(OPEN, () -> {
             page.cluster()

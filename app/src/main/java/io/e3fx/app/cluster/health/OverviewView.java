@@ -50,7 +50,10 @@ final class OverviewView extends BorderPane {
                     body.setLeft(isNarrow ? null : scroll);
                     body.setCenter(panels);
                 });
-        health.verdictProperty().subscribe(verdict::show);
+        Runnable showVerdict = () -> verdict.show(
+                health.verdictProperty().get(), health.stoppedProperty().get());
+        health.verdictProperty().subscribe(_ -> showVerdict.run());
+        health.stoppedProperty().subscribe(_ -> showVerdict.run());
         health.findingsProperty().subscribe(findings::show);
         health.findingsProperty().subscribe(verdict::showReason);
     }

@@ -40,15 +40,17 @@ final class VerdictView {
         return checks;
     }
 
-    void show(Verdict verdict) {
-        String title = texts.get("health.level." + verdict.level());
+    void show(Verdict verdict, boolean isStopped) {
+        String title = texts.get(isStopped ? "badge.stopped" : "health.level." + verdict.level());
         if (!title.equals(level.getText())) {
+            Icon icon = isStopped ? Icon.STOP : icon(verdict.level());
             level.setText(title);
-            level.setGraphic(new IconView(icon(verdict.level())));
-            Nodes.toggleStyleClass(summary, "healthy", verdict.level() == Verdict.Level.HEALTHY);
-            Nodes.toggleStyleClass(summary, "degraded", verdict.level() == Verdict.Level.DEGRADED);
-            Nodes.toggleStyleClass(summary, "unhealthy", icon(verdict.level()) == Icon.ERROR);
+            level.setGraphic(new IconView(icon));
+            Nodes.toggleStyleClass(summary, "healthy", icon == Icon.CHECK);
+            Nodes.toggleStyleClass(summary, "degraded", icon == Icon.WARNING);
+            Nodes.toggleStyleClass(summary, "unhealthy", icon == Icon.ERROR);
         }
+        Nodes.show(checks, !isStopped);
         List<Verdict.Result> results =
                 Stream.of(HealthCheck.values()).map(verdict::result).toList();
         if (!results.equals(shown)) {

@@ -17,7 +17,10 @@ public record MemberAppearance(Icon icon, String label, String styleClass) {
 
     private static final List<String> STYLE_CLASSES = List.of("leader", "follower", "neutral", "degraded", "down");
 
-    static MemberAppearance of(MembersViewModel.Card card, Texts texts, Instant now) {
+    static MemberAppearance of(MembersViewModel.Card card, boolean isClusterStopped, Texts texts, Instant now) {
+        if (isClusterStopped && card.failure().isEmpty()) {
+            return new MemberAppearance(Icon.STOP, texts.get("badge.stopped"), "neutral");
+        }
         if (card.isProcess(ProcessState.Stopping.class)) {
             return new MemberAppearance(Icon.STARTING, texts.get("role.stopping"), "degraded");
         }

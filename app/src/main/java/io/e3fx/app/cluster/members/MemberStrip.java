@@ -103,17 +103,18 @@ public final class MemberStrip extends HBox implements AutoCloseable {
                             .toList());
         }
         boolean namesLeader = false;
+        boolean isStopped = model.actions().isStopped();
         for (int i = 0; i < cards.size(); i++) {
-            MemberAppearance appearance = MemberAppearance.of(cards.get(i), texts, clock.instant());
+            MemberAppearance appearance = MemberAppearance.of(cards.get(i), isStopped, texts, clock.instant());
             boolean isLeader = appearance.icon() == Icon.LEADER;
             namesLeader |= isLeader;
             ((MemberChip) chips.getChildren().get(i)).show(appearance, isCompact && !isLeader, texts);
         }
-        Nodes.show(leader, !namesLeader);
+        Nodes.show(leader, !namesLeader && !isStopped);
     }
 
     private void showFacts(ObservedCluster cluster, double chipWidth) {
-        boolean isKnown = !cluster.members().isEmpty();
+        boolean isKnown = !cluster.members().isEmpty() && !model.actions().isStopped();
         leader.setText(leader(cluster));
         quorum.setText(texts.get(
                 cluster.hasUnreachable() ? "members.reachable" : "members.quorum",

@@ -71,8 +71,8 @@ public final class MembersView extends VBox {
                 .column("name", 75, row -> row.member().name())
                 .column("role", 120, MemberRow::role, MembersView::decorateRole)
                 .column("term", 70, row -> row.current(row.member().raftTerm()))
-                .column("raftIndex", 110, row -> row.current(row.member().raftIndex()))
-                .column("etcdIndex", 110, row -> row.current(row.member().etcdIndex()))
+                .revisionColumn("raftIndex", row -> row.current(row.member().raftIndex()))
+                .revisionColumn("etcdIndex", row -> row.current(row.member().etcdIndex()))
                 .column("lag", 58, row -> row.current(row.lag()))
                 .column("bytes", 240, MemberRow::database, MembersView::decorateUsage)
                 .column("version", 85, MemberRow::version)
@@ -81,7 +81,9 @@ public final class MembersView extends VBox {
         table.column("clientUrls", 185, MemberRow::clientUrls)
                 .identifiedBy(row -> row.member().id());
         // Only the wide columns shrink in a narrow window, so that the numbers and their headers stay whole.
-        table.getColumns().forEach(column -> column.setMinWidth(Math.min(column.getPrefWidth(), MIN_COLUMN_WIDTH)));
+        table.getColumns()
+                .forEach(column ->
+                        column.setMinWidth(Math.clamp(MIN_COLUMN_WIDTH, column.getMinWidth(), column.getPrefWidth())));
         table.setPlaceholder(Nodes.label(page.text("health.unchecked.MEMBERS.remedy"), "remark"));
         table.setFixedCellSize(28);
         table.setMinSize(0, USE_PREF_SIZE);
@@ -147,7 +149,7 @@ public final class MembersView extends VBox {
                 .map(card -> new MemberRow(
                         card.member(),
                         card.isHalted(),
-                        MemberAppearance.of(card, ui.texts(), now),
+                        MemberAppearance.of(card, model.actions().isStopped(), ui.texts(), now),
                         model.clusterProperty().get().lag(card.member()),
                         page.session().facts(card.member()),
                         ui.texts()))

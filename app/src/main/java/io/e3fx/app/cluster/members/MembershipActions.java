@@ -65,7 +65,13 @@ public final class MembershipActions {
         ui = page.controls("membership");
         flags = new JoinFlags(page, model.clusterProperty()::getValue);
         BooleanProperty hasRemoteMembers = new SimpleBooleanProperty();
-        page.scope().watch(model.cardsProperty(), cards -> hasRemoteMembers.set(!cards.isEmpty() && !model.isLocal()));
+        // A stopped local cluster has no processes, but is not remote: Remove would take the place of Stop cluster.
+        page.scope()
+                .watch(
+                        model.cardsProperty(),
+                        cards -> hasRemoteMembers.set(!cards.isEmpty()
+                                && !model.isLocal()
+                                && !model.actions().isLocal()));
         isRemote = hasRemoteMembers;
         page.scope()
                 .watch(

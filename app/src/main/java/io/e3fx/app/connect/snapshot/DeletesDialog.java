@@ -55,7 +55,7 @@ final class DeletesDialog extends RequestDialog {
         reach = ui.label("reach");
         range = ui.label("range", "dialog-path");
         table = ui.<Deletion>table("table", "title")
-                .column("revision", 100, row -> String.valueOf(row.revision()))
+                .revisionColumn("revision", row -> String.valueOf(row.revision()))
                 .sortedBy(Comparator.comparingLong(Deletion::revision))
                 .column("keys", 90, row -> Texts.number(row.count()))
                 .sortedBy(Comparator.comparingLong(Deletion::count))

@@ -68,12 +68,14 @@ final class EventsView extends BorderPane {
                 new Updates(), ChangeSummaries.READ_DELAY, page.context().background(), texts);
         table = ui.<ObservedEvent>table("table", "accessible")
                 .column("time", 85, seen -> seen.seenAt().map(TIME::format).orElse(ui.text("earlier")))
-                .column("index", 100, seen -> Texts.number(seen.event().revision()))
+                .revisionColumn("index", seen -> Texts.number(seen.event().revision()))
                 .column("kind", 115, seen -> ui.text(seen.kind().name()), EventsView::drawKind)
                 .column("key", 200, seen -> node(seen).path().toString())
                 .column("own", 100, this::origin)
                 .column("value", 330, this::change)
                 .onOpen(seen -> page.cluster().keys().reveal(node(seen).path()));
+        // Only the key and the change give way in a narrow window.
+        table.getColumns().subList(0, 3).forEach(column -> column.setMinWidth(column.getPrefWidth()));
         table.empty().display(Icon.LIVE, ui.text("none.title"), ui.text("none.sentence"));
         previousValue = new Latest(page.context().background());
         Nodes.shownWhen(hint, comparison.visibleProperty().not());
@@ -83,13 +85,10 @@ final class EventsView extends BorderPane {
             table.requestFocus();
             model.searchFurther();
         });
-        HBox bar = Nodes.row("tool-head", scopeLabel, Nodes.spacer());
+        HBox bar = Nodes.row("tool-head", scopeLabel, Nodes.spacer(), past, ui.id("further", searchFurther));
         bar.getChildren().addAll(buttons);
         setTop(bar);
-        setCenter(Nodes.masterDetail(table, new StackPane(comparison, hint), 0.62));
-        setBottom(Nodes.shownWhen(
-                Nodes.row("tool-head", past, ui.id("further", searchFurther)),
-                past.textProperty().isNotEmpty()));
+        setCenter(Nodes.masterDetail(table, new StackPane(comparison, hint), 0.72));
         setMinHeight(0);
         model.visibleProperty().bind(isOnScreen);
         page.scope().add(comparison::close);

@@ -91,7 +91,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
                         (cell, entry) -> cell.setGraphic(ChangeTexts.icon(entry).view()))
                 .column("key", 200, entry -> entry.label().subject())
                 .column("count", 75, entry -> entry.isBusy() ? "" : Texts.number(entry.stepCount()))
-                .column("index", 105, entry -> entry.revision() == 0 ? "" : Texts.number(entry.revision()))
+                .revisionColumn("index", entry -> entry.revision() == 0 ? "" : Texts.number(entry.revision()))
                 .column("state", 135, texts::state);
         Label note = Nodes.truncating(Nodes.label(ui.text("remark"), "remark", "footer-text"));
         HBox bar = Nodes.row("tool-head", undo, redo, resume, Nodes.spacer(), note);

@@ -14,6 +14,8 @@ public enum Trait {
     TEXT_PATHS,
     /** A TTL can be renewed without notifying watchers. */
     SILENT_REFRESH,
+    /** The cluster can name a new key after its index. */
+    IN_ORDER_KEYS,
     /** Keys expire with a lease, which has an ID. */
     LEASES,
     /** A role can grant any range of keys, not only a key or a prefix. */
@@ -21,7 +23,7 @@ public enum Trait {
 
     static Set<Trait> of(ApiVersion api) {
         return switch (api) {
-            case V2 -> Set.of(DIRECTORIES, TEXT_PATHS, SILENT_REFRESH);
+            case V2 -> Set.of(DIRECTORIES, TEXT_PATHS, SILENT_REFRESH, IN_ORDER_KEYS);
             case V3 -> Set.of(LEASES, RANGE_PERMISSIONS);
         };
     }

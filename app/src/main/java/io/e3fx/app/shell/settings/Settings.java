@@ -78,7 +78,7 @@ public record Settings(
         }
 
         public static Dividers defaults() {
-            return new Dividers(0.25, 0.76, 0.7, ColumnWidths.defaults());
+            return new Dividers(0.25, 0.76, 0.55, ColumnWidths.defaults());
         }
 
         Dividers with(ColumnWidths newColumns) {

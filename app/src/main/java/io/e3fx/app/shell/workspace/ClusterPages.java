@@ -28,7 +28,7 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.control.Label;
+import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 
 /**
@@ -49,7 +49,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Workspace> shown = new ReadOnlyObjectWrapper<>();
     private final ObjectProperty<KeyCounts> counts = new SimpleObjectProperty<>(KeyCounts.NONE);
     private final Optional<SnapshotSession> snapshot;
-    private final Label total = Nodes.label("", "badge");
+    private final TotalBadge total = new TotalBadge();
     private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private KeyCounts detected = KeyCounts.NONE;
     private boolean isClosed;
@@ -83,13 +83,13 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         this.host = host;
         this.timeline = new TimelineViewModel(actions instanceof LocalViewModel, context.clock());
         this.keyspaces = new Keyspaces(now -> context.background().mailbox().post(() -> accept(now)), context.clock());
-        total.setId("key-total");
+
         show(open(access));
         isOnScreen.subscribe(_ -> countIfVisible());
     }
 
     /** Returns the tab's label that shows the number of keys in the displayed keyspace. */
-    public Label total() {
+    public Node total() {
         return total;
     }
 
@@ -201,7 +201,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
             Optional<KeyCount> count = page.keys().counts().totalProperty().get();
             all = all.serves(api) ? all.with(api, count) : all;
             if (page.equals(shown.get())) {
-                total.setText(count.map(known -> describe(known, page)).orElse(""));
+                count.ifPresent(known -> total.show(describe(known, page), describe(known.outdated(), page)));
                 Nodes.show(total, count.isPresent());
             }
         }

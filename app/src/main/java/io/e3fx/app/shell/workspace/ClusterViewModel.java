@@ -265,6 +265,11 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return memberActions.isStarting() && !status.get().isConnected();
     }
 
+    /** Whether the page is disconnected because its local cluster is stopped. */
+    public boolean isStopped() {
+        return status.get().state() == ConnectionStatus.State.STALE && memberActions.isStopped();
+    }
+
     /** The experiments; absent unless the cluster is local. */
     public Optional<ExperimentsViewModel> experiments() {
         return memberActions instanceof LocalViewModel local ? Optional.of(local.experiments()) : Optional.empty();

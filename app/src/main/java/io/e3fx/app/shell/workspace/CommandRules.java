@@ -12,6 +12,7 @@ import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.connection.Trait;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.tree.KeyNode;
 import java.util.List;
@@ -87,6 +88,9 @@ final class CommandRules {
         commands.offerWhen(
                 AppCommand.LOAD_SAMPLES,
                 computed(() -> cluster.memberActions().isLocal() || isEmpty(counts.getValue()), counts));
+        commands.offerWhen(
+                AppCommand.NEW_IN_ORDER,
+                new SimpleBooleanProperty(cluster.session().has(Trait.IN_ORDER_KEYS)));
         commands.offerWhen(AppCommand.OTHER_API, hasOtherApi);
         commands.offerWhen(AppCommand.COPY_TO_OTHER_API, hasOtherApi);
         ObservableValue<Optional<String>> noDestination = computed(

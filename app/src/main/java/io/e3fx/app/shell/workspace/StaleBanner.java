@@ -106,7 +106,11 @@ final class StaleBanner {
                 .or(() -> failure.map(context.failureMessages()))
                 .orElse("");
         if (members.isStopped()) {
-            banner.display(now.tone(), context.texts().get("stale.stopped"), isOther ? message : "", start);
+            banner.display(
+                    isOther ? now.tone() : Banner.Tone.INFO,
+                    context.texts().get("stale.stopped"),
+                    isOther ? message : "",
+                    start);
         } else if (failure.filter(EtcdException::needsLogin).isPresent()) {
             warn(now, "stale.login", loginAdvice.get().orElse(message), signIn);
         } else if (now.needsLogin()) {

@@ -167,6 +167,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         split = new KeysSplit(treePane, center, detailsView, dividers);
         BorderPane keysPage = new BorderPane(split);
         panes = new ToolPanes(keysPage, dividers.tools(), !isSnapshot(), context.texts());
+        panes.drawer().addControl(split.detailsToggle(texts));
         panes.setStrip(cluster.session()
                 .snapshotSummary()
                 .<Node>map(snapshot -> snapshotStrip(snapshot, context, host))

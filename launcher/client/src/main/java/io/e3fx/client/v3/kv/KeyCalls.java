@@ -30,6 +30,14 @@ public final class KeyCalls {
         return request("kv/range", RangeRequest.newBuilder().setKey(range.key()).setRangeEnd(range.rangeEnd()));
     }
 
+    /** Builds the request that watches one key, starting now. */
+    public static RawRequest watch(Key key) {
+        return request(
+                "watch",
+                WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(Pairs.bytes(key.bytes()))));
+    }
+
     /** Builds the request that watches a range, starting now. */
     public static RawRequest watch(KeyRange keys) {
         ByteRange range = ByteRange.of(keys);

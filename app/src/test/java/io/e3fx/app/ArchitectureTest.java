@@ -71,19 +71,21 @@ class ArchitectureTest {
             keys.browser: keys.tree ui
             keys.drafts: session.. ui.diff
             keys.editor: format keys.drafts session.. ui ui.diff ui.text ui.value v2
-            keys.events: keys.tree keys.undo page session.. ui ui.diff
+            keys.events: keys.tree keys.undo page session.. ui ui.diff ui.value
             keys.history: keys.editor keys.operations keys.tree page session.. ui ui.diff ui.value
-            keys.importexport: format keys.editor keys.operations keys.tree keys.undo page session.. ui ui.diff
+            keys.importexport: format keys.editor keys.operations keys.tree keys.undo page session.. ui ui.diff \
+                ui.value
             keys.operations: copyas format keys.browser keys.editor keys.tree keys.undo page session.. ui ui.diff \
                 ui.value v2
-            keys.search: format keys.browser keys.editor keys.operations keys.tree page session.. ui ui.text
+            keys.search: format keys.browser keys.editor keys.operations keys.tree page session.. ui ui.text \
+                ui.value
             keys.tabs: keys.editor keys.tree page ui
             keys.tree: format session.. ui
             keys.undo: copyas format keys.editor keys.tree page session.. ui ui.diff
             local: cluster.members connect.snapshot local.experiments page session.connection ui
             local.experiments: cluster.timeline page ui
             local.logs: cluster.members local page session.. ui ui.text ui.value
-            page: copyas format keys.editor keys.tree session.. ui ui.value
+            page: copyas format keys.editor keys.tree session.. ui ui.diff ui.value
             paste:
             session: session.connection session.history session.maintenance session.members \
                 session.activity session.requests ssh

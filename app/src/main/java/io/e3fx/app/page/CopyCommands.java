@@ -13,6 +13,7 @@ import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 
 /** Copies keys, values and equivalent command lines to the clipboard. */
@@ -46,16 +47,32 @@ public record CopyCommands(Page page) {
         table.on(AppCommand.COPY_PATH, this::copyPath).on(AppCommand.COPY_VALUE, this::copyValue);
         ObservableValue<Optional<KeyNode>> shown =
                 page.cluster().editor().stateProperty().map(EditState::shown);
+        ObservableValue<Boolean> hasValue = Bindings.createBooleanBinding(
+                this::hasSelectedValue, shown, page.cluster().keys().selectedProperty());
         for (Lines lines : LINES) {
             Program program = lines.program();
             table.on(lines.read(), () -> copyRequest(program))
-                    .on(lines.write(), () -> shown.getValue().ifPresent(node -> copyWrite(node, program)))
-                    .on(lines.watch(), () -> shown.getValue().ifPresent(node -> copyWatch(node, program)))
-                    .enableWhen(
-                            lines.write(),
-                            shown.map(node -> node.flatMap(KeyNode::value).isPresent()))
+                    .on(lines.write(), () -> page.withSelectedNode(node -> copyWrite(node, program)))
+                    .on(lines.watch(), () -> page.withSelectedNode(node -> copyWatch(node, program)))
+                    .enableWhen(lines.write(), hasValue)
                     .enableWhen(lines.watch(), shown.map(Optional::isPresent));
         }
+    }
+
+    private boolean hasSelectedValue() {
+        ShownCluster cluster = page.cluster();
+        return cluster.keys().selection().isInTable()
+                ? cluster.keys()
+                        .selectedProperty()
+                        .get()
+                        .filter(path -> !cluster.isDirectory(path))
+                        .isPresent()
+                : cluster.editor()
+                        .stateProperty()
+                        .get()
+                        .shown()
+                        .flatMap(KeyNode::value)
+                        .isPresent();
     }
 
     private void copyWrite(KeyNode node, Program program) {

@@ -4,8 +4,11 @@ import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValueContext;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.keyspace.run.JournalFolder;
@@ -34,6 +37,11 @@ public record PageContext(
         Texts variant = texts.variant(name);
         return new PageContext(
                 background, variant, new FailureMessages(variant), environment, drafts, journals, choices);
+    }
+
+    /** Returns the two values of a key as a diff shows them. Call it on the FX thread. */
+    public ChangeSummaries.Values decrypted(Key key, Bytes before, Bytes after) {
+        return new ChangeSummaries.Values(before, after).decrypted(key, choices.encryption());
     }
 
     public Scheduler clock() {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,7 +46,7 @@ class BackupExportIT {
                     return true;
                 });
             }
-            for (FileFormat format : FileFormat.values()) {
+            for (FileFormat format : EnumSet.complementOf(EnumSet.of(FileFormat.KUBERNETES))) {
                 for (String prefix : List.of("", "/app")) {
                     assertThat(export("--file=" + backup, format, prefix))
                             .isNotEmpty()

@@ -9,9 +9,12 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ChangeSummaries;
+import io.e3fx.app.ui.value.ValueChoices;
+import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +47,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     private final PastRevisions revisions;
     private final Latest reading;
     private final Texts texts;
+    private final ValueChoices choices;
     private final LongConsumer open;
     private final ChangeSummaries<KeyEntry> summaries;
     private final VBox rows = new VBox();
@@ -58,13 +62,15 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
      * @param open opens the history at the version of a revision
      * @param showAll the button that opens the whole history of the selected key
      */
-    public RecentHistoryPane(
-            PastRevisions revisions, Background background, Texts texts, LongConsumer open, Node showAll) {
+    public RecentHistoryPane(PastRevisions revisions, ValueContext context, LongConsumer open, Node showAll) {
+        Background background = context.background();
+        texts = context.texts();
+        choices = context.choices();
         this.open = open;
         summaries = new ChangeSummaries<>(new Versions(), Duration.ZERO, background, texts);
         this.revisions = revisions;
         this.reading = new Latest(background);
-        this.texts = texts;
+
         getStyleClass().add("recent-history");
         rows.setId("recent-versions");
         showAll.setId("full-history");
@@ -74,7 +80,9 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
                         rows,
                         note,
                         showAll);
-        following = isOnScreen.subscribe((_, _) -> read(SELECTION_DEBOUNCE));
+        following = isOnScreen
+                .subscribe((_, _) -> read(SELECTION_DEBOUNCE))
+                .and(choices.encryptionProperty().subscribe((_, _) -> drawRows()));
     }
 
     void show(KeyEntry node) {
@@ -170,13 +178,15 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
 
         @Override
         public Object id(KeyEntry version) {
-            return List.of(version.key(), version.modRevision());
+            return List.of(version.key(), version.modRevision(), choices.encryption());
         }
 
         @Override
         public Retries.Call<Optional<ChangeSummaries.Values>> values(KeyEntry version) {
             KeyEntry previous = versions().get(versions().indexOf(version) + 1);
-            return () -> ChangeSummaries.Values.of(previous.value(), version.value());
+            EncryptionKeys encryption = choices.encryption();
+            return () -> ChangeSummaries.Values.of(previous.value(), version.value())
+                    .map(both -> both.decrypted(version.key(), encryption));
         }
 
         @Override

@@ -23,6 +23,7 @@ import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -130,7 +131,9 @@ final class EventsView extends BorderPane {
         @Override
         public Retries.Call<Optional<ChangeSummaries.Values>> values(ObservedEvent seen) {
             Retries.Call<Optional<Bytes>> previous = previousValue(seen.event());
-            return () -> ChangeSummaries.Values.of(previous.call(), node(seen).value());
+            EncryptionKeys encryption = page.context().choices().encryption();
+            return () -> ChangeSummaries.Values.of(previous.call(), node(seen).value())
+                    .map(both -> both.decrypted(node(seen).path().key(), encryption));
         }
 
         @Override
@@ -240,8 +243,9 @@ final class EventsView extends BorderPane {
             Nodes.show(comparison, true);
             comparison.show(
                     texts.get("events.compare", Texts.number(event.revision())),
-                    before.orElse(Bytes.EMPTY),
-                    after.orElse(Bytes.EMPTY));
+                    page.context()
+                            .decrypted(
+                                    event.node().path().key(), before.orElse(Bytes.EMPTY), after.orElse(Bytes.EMPTY)));
         }
     }
 

@@ -20,6 +20,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import io.e3fx.keyspace.plan.RestoredLease;
 import java.time.Duration;
 import java.util.List;
@@ -148,7 +149,9 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         public Retries.Call<Optional<ChangeSummaries.Values>> values(Event change) {
             var both = ChangeSummaries.Values.of(
                     previousValue(change), change.node().value());
-            return () -> both;
+            EncryptionKeys encryption = page.context().choices().encryption();
+            return () ->
+                    both.map(values -> values.decrypted(change.node().path().key(), encryption));
         }
 
         @Override
@@ -222,14 +225,16 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                     ui.text(
                             latestChange().isDelete() ? "difference.gone" : "difference",
                             Texts.number(latestChange().node().modRevision())),
-                    then,
-                    latestChange().node().value().orElse(Bytes.EMPTY));
+                    page.context()
+                            .decrypted(
+                                    change.node().path().key(),
+                                    then,
+                                    latestChange().node().value().orElse(Bytes.EMPTY)));
         } else {
             boolean isKnown = previous.isPresent() || change.isCreate();
             comparison.show(
                     ui.text(isKnown ? "difference.previous" : "difference.oldest", change.revision()),
-                    previous.orElse(Bytes.EMPTY),
-                    then);
+                    page.context().decrypted(change.node().path().key(), previous.orElse(Bytes.EMPTY), then));
         }
     }
 

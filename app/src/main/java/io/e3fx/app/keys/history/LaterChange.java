@@ -6,6 +6,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ChangeText;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
@@ -13,6 +14,7 @@ import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import java.time.Duration;
 import java.util.Optional;
 import javafx.scene.control.Hyperlink;
@@ -24,7 +26,7 @@ final class LaterChange extends HBox {
     /** Avoids a request for each key that the user passes, and for each write to a busy key. */
     private static final Duration DEBOUNCE = Duration.ofMillis(300);
 
-    private record Found(Bytes then, Bytes now, String summary) {}
+    private record Found(ChangeSummaries.Values values, String summary) {}
 
     private final Page page;
     private final CommandTable commands;
@@ -93,16 +95,24 @@ final class LaterChange extends HBox {
         isReading = true;
         KeyNode past = shown.get();
         KeyAccess live = page.cluster().access();
+        EncryptionKeys encryption = page.context().choices().encryption();
         reading.request(
-                DEBOUNCE, () -> compare(past, live.getAt(past.path())), this::show, _ -> show(Optional.empty()));
+                DEBOUNCE,
+                () -> compare(past, live.getAt(past.path()), encryption),
+                this::show,
+                _ -> show(Optional.empty()));
     }
 
-    private Optional<Found> compare(KeyNode past, Optional<KeyNode> current) {
+    private Optional<Found> compare(KeyNode past, Optional<KeyNode> current, EncryptionKeys encryption) {
         Bytes then = past.value().orElseThrow();
         return current.flatMap(KeyNode::value)
                 .filter(now -> !now.equals(then))
-                .map(now -> new Found(
-                        then, now, ChangeText.between(then, now, page.context().texts())));
+                .map(now -> new ChangeSummaries.Values(then, now)
+                        .decrypted(past.path().key(), encryption))
+                .map(both -> new Found(
+                        both,
+                        ChangeText.between(
+                                both.before(), both.after(), page.context().texts())));
     }
 
     private void show(Optional<Found> change) {
@@ -121,7 +131,7 @@ final class LaterChange extends HBox {
         link.setVisited(false);
         ComparisonView comparison =
                 new ComparisonView(page.context().background(), page.context().texts());
-        comparison.show(shown.orElseThrow().path().toString(), found.then(), found.now());
+        comparison.show(shown.orElseThrow().path().toString(), found.values());
         comparison
                 .addTo(page.form(Icon.HISTORY, "travel.change"))
                 .enabledIf(commands.enabledProperty(AppCommand.RESTORE_KEYS).get())

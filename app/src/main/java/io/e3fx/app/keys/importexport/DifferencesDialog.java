@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
+import io.e3fx.app.keys.operations.HazardsView;
 import io.e3fx.app.keys.operations.PlanWarnings;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
@@ -10,6 +11,7 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
@@ -38,6 +40,7 @@ final class DifferencesDialog extends RequestDialog {
     private final BiConsumer<String, Plan> start;
     private final TextField directory = new TextField();
     private final CheckBox includeTargetOnly;
+    private final HazardsView hazards;
     private final Label warnings = message("");
     private final Label atomicity = message("");
 
@@ -61,7 +64,13 @@ final class DifferencesDialog extends RequestDialog {
         this.texts = context.texts();
         this.start = start;
         isReadOnly = page.cluster().session().isSnapshot();
-        model = new DifferencesViewModel(context.background());
+        model = new DifferencesViewModel(
+                context.background(),
+                isReadOnly
+                        ? RestoreHazards.Check.NONE
+                        : RestoreHazards.Check.at(
+                                page.cluster().access(), context.choices().encryption()));
+        hazards = new HazardsView(texts);
         ComparisonView comparison = Nodes.grow(new ComparisonView(context.background(), texts));
         DifferencesView view =
                 Nodes.grow(new DifferencesView(model, page.session().access().separator(), context, comparison));
@@ -77,7 +86,7 @@ final class DifferencesDialog extends RequestDialog {
         }
         fields.getChildren().forEach(field -> HBox.setHgrow(field, Priority.ALWAYS));
         VBox.setVgrow(content(), Priority.ALWAYS);
-        append(view, warnings, atomicity);
+        append(hazards, view, warnings, atomicity);
         if (isReadOnly) {
             view.hideSelection();
         }
@@ -127,6 +136,7 @@ final class DifferencesDialog extends RequestDialog {
                 plan.map(shown -> isReadOnly ? PlanWarnings.unreadable(shown, texts) : PlanWarnings.of(shown, texts))
                         .orElse(""));
         Nodes.show(warnings, !warnings.getText().isEmpty());
+        hazards.show(state instanceof State.Found found ? found.hazards() : RestoreHazards.none());
         showError(reason(state));
         showAction();
         if (side.isFixed() && plan.isPresent()) {

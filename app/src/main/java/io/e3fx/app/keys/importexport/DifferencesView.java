@@ -16,6 +16,7 @@ import io.e3fx.app.ui.PagedList;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ChangeText;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
@@ -23,6 +24,7 @@ import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.OnExisting;
@@ -54,6 +56,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     private final Latest valueReads;
     private final char separator;
     private final Texts texts;
+    private final EncryptionKeys encryption;
     private final Label summary = Nodes.paragraph("", "dialog-sentence");
     private final CheckBox all;
     private final Table<Integer> table;
@@ -72,6 +75,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         this.model = model;
         this.separator = separator;
         texts = context.texts();
+        encryption = context.choices().encryption();
         background = context.background();
         valueReads = new Latest(background);
         this.comparison = comparison;
@@ -150,7 +154,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
             case SAME, ONLY_IN_TARGET -> preview(difference.current(), true);
             case NEW -> preview(difference.wanted(), showsWantedTtl);
             case CHANGED ->
-                ChangeText.between(value(difference.current()), value(difference.wanted()), texts)
+                ChangeText.between(values(difference), texts)
                         + expiries(difference.current(), difference.wanted().filter(_ -> showsWantedTtl));
         };
     }
@@ -250,11 +254,12 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     private void showValues(KeyDifference row) {
         Nodes.show(comparison, row.kind().isApplicable());
         if (row.kind().isApplicable()) {
-            comparison.show(
-                    texts.get("differences.compare", row.key().toString(separator)),
-                    value(row.current()),
-                    value(row.wanted()));
+            comparison.show(texts.get("differences.compare", row.key().toString(separator)), values(row));
         }
+    }
+
+    private ChangeSummaries.Values values(KeyDifference row) {
+        return new ChangeSummaries.Values(value(row.current()), value(row.wanted())).decrypted(row.key(), encryption);
     }
 
     private static Bytes value(Optional<KeyEntry> node) {

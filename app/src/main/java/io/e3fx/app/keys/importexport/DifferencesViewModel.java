@@ -6,6 +6,7 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
 import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.Plan;
@@ -36,16 +37,19 @@ public final class DifferencesViewModel implements AutoCloseable {
          *
          * @param rows the row numbers of the differences, applicable ones first
          */
-        record Found(Differences differences, List<Integer> rows, Optional<Blocked> firstBlocker) implements State {
+        record Found(
+                Differences differences, List<Integer> rows, Optional<Blocked> firstBlocker, RestoreHazards hazards)
+                implements State {
             /** Blocks. */
-            static Found of(Differences differences) {
+            static Found of(Differences differences, RestoreHazards.Check hazards) throws InterruptedException {
                 int blocked = differences.rows(Kind.BLOCKED).nextSetBit(0);
                 return new Found(
                         differences,
                         LazyList.of(differences.rowsByKind(), row -> row),
                         blocked < 0
                                 ? Optional.empty()
-                                : differences.get(blocked).blocker());
+                                : differences.get(blocked).blocker(),
+                        hazards.of(differences.plan()));
             }
 
             public int count(Kind kind) {
@@ -71,6 +75,7 @@ public final class DifferencesViewModel implements AutoCloseable {
     private final Background background;
     private final ClearedRows cleared = new ClearedRows();
     private final Latest work;
+    private final RestoreHazards.Check hazards;
     private final ReadOnlyObjectWrapper<Optional<ReadProgress>> progress =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private long listenerCount;
@@ -80,7 +85,8 @@ public final class DifferencesViewModel implements AutoCloseable {
     /** The differences whose files this model must release. */
     private Optional<Differences> owned = Optional.empty();
 
-    public DifferencesViewModel(Background background) {
+    public DifferencesViewModel(Background background, RestoreHazards.Check hazards) {
+        this.hazards = hazards;
         work = new Latest(background);
         this.background = background;
         cleared.rowsProperty().addListener((_, _, _) -> count());
@@ -122,7 +128,7 @@ public final class DifferencesViewModel implements AutoCloseable {
         work.<Runnable>request(
                 () -> {
                     try {
-                        State.Found found = State.Found.of(comparison.call());
+                        State.Found found = State.Found.of(comparison.call(), hazards);
                         return () -> show(found);
                     } catch (InvalidFileException failure) {
                         return () -> state.set(new State.InvalidFile(failure));

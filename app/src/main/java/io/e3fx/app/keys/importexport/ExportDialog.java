@@ -5,6 +5,7 @@ import io.e3fx.app.keys.importexport.ExportViewModel.Written;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.LossesView;
 import io.e3fx.app.ui.Nodes;
@@ -20,6 +21,9 @@ import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.UserFiles;
+import io.e3fx.keyspace.kubernetes.ExportReport;
+import io.e3fx.launcher.cli.eject.Shell;
+import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +43,7 @@ final class ExportDialog extends RequestDialog {
     private final String name;
     private final ComboBox<FileFormat> format;
     private final CheckBox lists;
+    private final ObjectOptions objects;
     private final PathField destination;
     private final Label summary = Nodes.label("", "dialog-sentence");
     private final LossesView losses;
@@ -54,11 +59,17 @@ final class ExportDialog extends RequestDialog {
         this.texts = context.texts();
         this.name = name(paths);
         Controls ui = new Controls(texts, "export");
-        format = ui.choice("format", List.of(FileFormat.values()));
+        format = ui.choice("format", model.formats());
         format.valueProperty().bindBidirectional(model.formatProperty());
         lists = ui.checkBox("lists", true);
         lists.selectedProperty().bindBidirectional(model.writesListsProperty());
-        format.valueProperty().subscribe(selected -> Nodes.show(lists, selected.supportsLists()));
+        objects = new ObjectOptions(model, context.values(), scope());
+        format.valueProperty().subscribe(selected -> {
+            Nodes.show(lists, selected.supportsLists());
+            Nodes.show(objects, selected == FileFormat.KUBERNETES);
+            preview.setWrapText(selected == FileFormat.KUBERNETES);
+            preview.setPrefRowCount(selected == FileFormat.KUBERNETES ? 7 : 10);
+        });
         destination = new PathField("export-place", texts);
         prompt = new SavePrompt(() -> destination.getScene().getWindow(), texts, context.background());
         destination.addChooser("connect.choose", () -> prompt.choose(destination));
@@ -66,14 +77,13 @@ final class ExportDialog extends RequestDialog {
         losses = new LossesView(texts);
 
         preview.setEditable(false);
-        preview.setPrefRowCount(10);
-
         append(
                 Nodes.label(
                         paths.size() == 1 ? paths.getFirst().toString() : texts.get("export.several", paths.size()),
                         "dialog-path"),
                 field(texts.get("export.format"), format),
                 lists,
+                objects,
                 ui.id("summary", summary),
                 losses,
                 ui.field("beginning", preview, "code-input"),
@@ -98,6 +108,8 @@ final class ExportDialog extends RequestDialog {
         Optional<Path> path = destination.path();
         if (path.isEmpty()) {
             showError(texts.get("export.place.wrong"));
+        } else if (objects.needsConsent()) {
+            showError(texts.get("export.partial.needed"));
         } else {
             boolean isFolder = format.getValue() == FileFormat.FOLDER;
             prompt.confirm(
@@ -111,7 +123,11 @@ final class ExportDialog extends RequestDialog {
     private void written(SaveTarget target, Written result) {
         switch (result) {
             case Written.Done(Path file) -> {
+                State last = model.stateProperty().get();
                 close();
+                if (last instanceof State.ObjectsReady ready) {
+                    showNextSteps(ready.report(), file);
+                }
                 String renamed = SavePrompt.renamed(target, file, texts);
                 if (renamed.isEmpty()) {
                     host.toast(texts.get("export.done", file));
@@ -121,6 +137,18 @@ final class ExportDialog extends RequestDialog {
             }
             case Written.Failed(String details) -> showError(texts.get("export.failed", details));
         }
+    }
+
+    private void showNextSteps(ExportReport report, Path file) {
+        String name = Shell.detect(System.getenv(), OperatingSystem.current()).line(List.of(file.toString()));
+        String steps = String.join("\n", report.nextSteps(name, texts));
+        FormArea text = FormArea.readOnly(steps);
+        text.setId("export-steps");
+        text.getStyleClass().add("code-input");
+        Form form = new Form(host.window(), Icon.INFO, texts, "export.steps").add(text);
+        text.setAccessibleText(texts.get("export.steps.title"));
+        form.widen();
+        form.confirm(() -> host.copy(steps, texts.get("export.steps.copied")));
     }
 
     /** Changes the destination's file extension to match the format, and keeps the rest of the path. */
@@ -141,9 +169,11 @@ final class ExportDialog extends RequestDialog {
         action().setDisable(true);
         format.setDisable(state instanceof State.Writing);
         lists.setDisable(state instanceof State.Writing);
+        objects.setDisable(state instanceof State.Writing);
         switch (state) {
             case State.Reading(int count, long total) -> {
                 losses.show(Losses.NONE);
+                objects.showLosses(List.of());
                 preview.setText("");
                 summary.setText(
                         total >= count && total > 0
@@ -157,6 +187,19 @@ final class ExportDialog extends RequestDialog {
                 losses.show(ready.losses());
                 preview.setText(ready.preview());
                 if (ready.keyCount() > 0) {
+                    showError("");
+                }
+            }
+            case State.ObjectsReady ready -> {
+                summary.setText(texts.join(
+                        texts.get("export.objects", ready.count()),
+                        texts.get("export.revision", String.valueOf(ready.revision()))));
+                objects.showLosses(ready.report().losses(texts));
+                preview.setText(
+                        ready.count() == 0
+                                ? ""
+                                : String.join("\n", ready.report().changes(texts)) + "\n\n" + ready.preview());
+                if (ready.count() > 0) {
                     showError("");
                 }
             }

@@ -12,16 +12,22 @@ import io.e3fx.keyspace.formats.ExportLists;
 import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.keyspace.formats.SelectedKeys;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
+import io.e3fx.keyspace.kubernetes.ExportReport;
+import io.e3fx.keyspace.kubernetes.ObjectExport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -56,6 +62,9 @@ public final class ExportViewModel implements AutoCloseable {
          */
         record Ready(int keyCount, OptionalLong revision, Losses losses, String preview) implements State {}
 
+        /** Kubernetes objects are ready to be written. The preview lists them. */
+        record ObjectsReady(int count, long revision, ExportReport report, String preview) implements State {}
+
         record Writing(int writtenCount, int keyCount) implements State {}
     }
 
@@ -69,6 +78,9 @@ public final class ExportViewModel implements AutoCloseable {
 
     private static final int KEYS_PER_PROGRESS_UPDATE = 500;
 
+    /** A namespace is looked up once the user has stopped typing, because that lists all selected keys. */
+    private static final Duration NAMESPACE_DEBOUNCE = Duration.ofMillis(700);
+
     private final KeyAccess keys;
     private final char separator;
     private final Latest work;
@@ -80,6 +92,8 @@ public final class ExportViewModel implements AutoCloseable {
     private Optional<Export> export = Optional.empty();
     private OptionalLong revision = OptionalLong.empty();
     private List<TreePath> selected = List.of();
+    private String namespace = "";
+    private EncryptionKeys encryption = EncryptionKeys.NONE;
     private boolean isRead;
     private boolean isFormatSelected;
 
@@ -92,9 +106,16 @@ public final class ExportViewModel implements AutoCloseable {
         format.subscribe((_, now) -> {
             if (!export.map(Export::format).equals(Optional.of(now))) {
                 isFormatSelected = true;
-                prepareExport();
+                changeFormat();
             }
         });
+    }
+
+    /** The formats that this keyspace can be exported in. */
+    List<FileFormat> formats() {
+        return Stream.of(FileFormat.values())
+                .filter(one -> one != FileFormat.KUBERNETES || keys.revisions().isPresent())
+                .toList();
     }
 
     /** The output format. Defaults to a format that can represent every key that was read. */
@@ -114,7 +135,54 @@ public final class ExportViewModel implements AutoCloseable {
     /** Reads the given keys and directories recursively. They must not overlap. */
     public void read(List<TreePath> selection) {
         selected = selection.stream().sorted().toList();
-        read(format.get().supportsTtl());
+        read();
+    }
+
+    private void read() {
+        if (format.get() == FileFormat.KUBERNETES) {
+            readObjects(Duration.ZERO);
+        } else {
+            read(format.get().supportsTtl());
+        }
+    }
+
+    /** Objects are read separately, so a change to or from their format reads again. */
+    private void changeFormat() {
+        if (format.get() != FileFormat.KUBERNETES && source.isPresent()) {
+            prepareExport();
+        } else if (!selected.isEmpty()) {
+            read();
+        }
+    }
+
+    /** Sets the namespace, empty for all, and the keys of an export in the Kubernetes format. */
+    void selectObjects(String newNamespace, EncryptionKeys newEncryption) {
+        namespace = newNamespace;
+        encryption = newEncryption;
+        if (format.get() == FileFormat.KUBERNETES) {
+            readObjects(NAMESPACE_DEBOUNCE);
+        }
+    }
+
+    private void readObjects(Duration delay) {
+        close();
+        state.set(new State.Reading(0, 0));
+        List<TreePath> paths = selected;
+        String wanted = namespace;
+        EncryptionKeys opening = encryption;
+        run(delay, () -> {
+            ObjectExport.Result result = ObjectExport.read(
+                    new SelectedKeys(keys, paths),
+                    wanted,
+                    opening,
+                    (count, total) -> post(new State.Reading(count, total)));
+            String preview = result.export().preview();
+            return () -> {
+                export = Optional.of(result.export());
+                state.set(new State.ObjectsReady(
+                        result.export().keyCount(), result.revision(), result.report(), preview));
+            };
+        });
     }
 
     private void read(boolean withTtls) {
@@ -123,7 +191,7 @@ public final class ExportViewModel implements AutoCloseable {
         ExportSource into =
                 new ExportSource(selected, separator, keys.revisions().isPresent());
         source = Optional.of(into);
-        run(() -> {
+        run(Duration.ZERO, () -> {
             OptionalLong at = into.read(keys, withTtls, (count, total) -> post(new State.Reading(count, total)));
             return () -> {
                 revision = at;
@@ -142,7 +210,7 @@ public final class ExportViewModel implements AutoCloseable {
         dropExport();
         state.set(new State.Preparing());
         boolean withLists = writesLists.get();
-        run(() -> {
+        run(Duration.ZERO, () -> {
             Export adapted = wanted.map(one -> ExportAdapter.adapt(all, one, separator))
                     .orElseGet(() -> ExportAdapter.adaptKeepingAllKeys(all, separator));
             Export prepared = withLists ? ExportLists.apply(adapted) : adapted;
@@ -165,8 +233,9 @@ public final class ExportViewModel implements AutoCloseable {
         Runnable run() throws IOException, EtcdException, InterruptedException;
     }
 
-    private void run(Step step) {
+    private void run(Duration delay, Step step) {
         work.request(
+                delay,
                 () -> {
                     try {
                         return step.run();
@@ -189,12 +258,13 @@ public final class ExportViewModel implements AutoCloseable {
      * @param destination the file, or the folder to create
      */
     public void write(SaveTarget destination, Consumer<? super Written> done) {
-        if (state.get() instanceof State.Ready ready) {
+        State ready = state.get();
+        if (ready instanceof State.Ready || ready instanceof State.ObjectsReady) {
             Export prepared = export.orElseThrow();
-            state.set(new State.Writing(0, ready.keyCount()));
+            state.set(new State.Writing(0, prepared.keyCount()));
             IntConsumer progress = count -> {
                 if (count % KEYS_PER_PROGRESS_UPDATE == 0) {
-                    post(new State.Writing(count, ready.keyCount()));
+                    post(new State.Writing(count, prepared.keyCount()));
                 }
             };
             Consumer<Written> finish = result -> {

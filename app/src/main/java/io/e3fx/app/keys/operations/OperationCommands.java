@@ -24,6 +24,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.files.TemporaryPath;
+import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
@@ -484,12 +485,17 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (!page.safeguard().allows(Need.PUT)) {
             return;
         }
+        boolean isFromElsewhere = request.targetCluster().isPresent() || request.activity() == Activity.FILES;
         new TransferDialog(
                         host.window(),
                         request,
                         connection(),
                         cluster::isDirectory,
                         importPlanner,
+                        isFromElsewhere
+                                ? RestoreHazards.Check.at(
+                                        cluster.access(), context.choices().encryption())
+                                : RestoreHazards.Check.NONE,
                         context,
                         (plan, target) -> start(request, plan, target))
                 .show();

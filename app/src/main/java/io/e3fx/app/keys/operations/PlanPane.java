@@ -18,6 +18,7 @@ import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.tree.PlanRows;
@@ -37,6 +38,7 @@ final class PlanPane extends VBox implements AutoCloseable {
 
     private final Plan plan;
     private final Texts texts;
+    private final EncryptionKeys encryption;
     private final int directoryCount;
     private final ToggleGroup choices = new ToggleGroup();
     private final ClearedRows cleared = new ClearedRows();
@@ -49,6 +51,7 @@ final class PlanPane extends VBox implements AutoCloseable {
     PlanPane(Plan plan, List<PlanRows.Row> rows, boolean isFiles, PageContext context) {
         this.plan = plan;
         texts = context.texts();
+        encryption = context.choices().encryption();
         directoryCount = rows.size() - plan.keyCount();
         getStyleClass().add("plan");
         summary.setId("plan-summary");
@@ -98,12 +101,13 @@ final class PlanPane extends VBox implements AutoCloseable {
         resources.add(comparison::close);
     }
 
-    private static Optional<ChangeSummaries.Values> values(PlanItem<?> item) {
+    private Optional<ChangeSummaries.Values> values(PlanItem<?> item) {
         return ChangeSummaries.Values.of(
-                item.existing()
-                        .filter(_ -> item.targetState() == TargetState.TAKEN)
-                        .flatMap(KeyEntry::value),
-                item.source().value());
+                        item.existing()
+                                .filter(_ -> item.targetState() == TargetState.TAKEN)
+                                .flatMap(KeyEntry::value),
+                        item.source().value())
+                .map(both -> both.decrypted(item.target(), encryption));
     }
 
     @Override

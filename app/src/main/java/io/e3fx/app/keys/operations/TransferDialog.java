@@ -11,6 +11,7 @@ import io.e3fx.client.TooLargeException;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
@@ -89,12 +90,13 @@ final class TransferDialog extends RequestDialog {
         Plan plan(Transfer transfer, Consumer<ReadProgress> progress) throws EtcdException, InterruptedException;
     }
 
-    private record Preview(Plan plan, List<PlanRows.Row> rows, TreePath firstTarget) {}
+    private record Preview(Plan plan, List<PlanRows.Row> rows, TreePath firstTarget, RestoreHazards hazards) {}
 
     private final Request request;
     private final ConnectionSettings targetSettings;
     private final Predicate<TreePath> isDirectory;
     private final PlanSource computePlan;
+    private final RestoreHazards.Check hazards;
     private final BiConsumer<Plan, TreePath> start;
     private final PageContext context;
     private final TextField destination = new TextField();
@@ -118,6 +120,7 @@ final class TransferDialog extends RequestDialog {
             ConnectionSettings targetSettings,
             Predicate<TreePath> isDirectory,
             PlanSource computePlan,
+            RestoreHazards.Check hazards,
             PageContext context,
             BiConsumer<Plan, TreePath> start) {
         super(
@@ -130,6 +133,7 @@ final class TransferDialog extends RequestDialog {
         this.targetSettings = targetSettings;
         this.isDirectory = isDirectory;
         this.computePlan = computePlan;
+        this.hazards = hazards;
         this.context = context;
         this.start = start;
         planning = new Latest(context.background());
@@ -257,7 +261,8 @@ final class TransferDialog extends RequestDialog {
                 rows,
                 hasTree
                         ? rows.getFirst().target()
-                        : transfer.routes().getFirst().target());
+                        : transfer.routes().getFirst().target(),
+                hazards.of(plan));
     }
 
     private void endReading() {
@@ -273,6 +278,9 @@ final class TransferDialog extends RequestDialog {
             accept(preview.plan().with(OnExisting.STOP));
         } else {
             show(preview.plan(), preview.rows());
+            if (!preview.hazards().isEmpty()) {
+                showHazards(preview.hazards());
+            }
         }
     }
 
@@ -298,6 +306,13 @@ final class TransferDialog extends RequestDialog {
             setDestructive(tally.isDestructive());
         });
         focus(action());
+    }
+
+    private void showHazards(RestoreHazards found) {
+        HazardsView view = new HazardsView(context.texts());
+        view.show(found);
+        widen();
+        shown.getChildren().addFirst(view);
     }
 
     private String actionText(KeyTally tally) {

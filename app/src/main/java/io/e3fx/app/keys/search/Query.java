@@ -8,6 +8,8 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.kubernetes.Decryption;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,8 +21,15 @@ import java.util.Optional;
  * @param place whether names, values or both are searched
  * @param separator the path separator in keys
  * @param filter additional criteria
+ * @param encryption opens the values that Kubernetes has encrypted
  */
-record Query(Optional<TimedPattern> pattern, Optional<Glob> glob, Place place, char separator, Filter filter) {
+record Query(
+        Optional<TimedPattern> pattern,
+        Optional<Glob> glob,
+        Place place,
+        char separator,
+        Filter filter,
+        EncryptionKeys encryption) {
 
     /** The parts of a key that the pattern is matched against. */
     enum Place {
@@ -75,7 +84,12 @@ record Query(Optional<TimedPattern> pattern, Optional<Glob> glob, Place place, c
                 glob.map(old -> new Glob(old.text(), separator, old.caseRule(), /* isAnchored= */ false)),
                 place,
                 separator,
-                filter);
+                filter,
+                encryption);
+    }
+
+    Query decryptingWith(EncryptionKeys keys) {
+        return new Query(pattern, glob, place, separator, filter, keys);
     }
 
     /** Returns the prefix of every key that can match; empty if any key can. */
@@ -157,7 +171,7 @@ record Query(Optional<TimedPattern> pattern, Optional<Glob> glob, Place place, c
                 .orElseThrow(() -> new TooSlowException(node.path()));
     }
 
-    private static String preview(KeyNode node) {
+    private String preview(KeyNode node) {
         Bytes value = node.value().orElse(Bytes.EMPTY);
         return ByteKind.of(value) == ByteKind.GZIP
                 ? TreeEntry.valuePreview(readable(node))
@@ -165,11 +179,15 @@ record Query(Optional<TimedPattern> pattern, Optional<Glob> glob, Place place, c
     }
 
     /** Returns the text to search: the value, decoded as it is for display. */
-    private static String readable(KeyNode node) {
+    private String readable(KeyNode node) {
         Bytes value = node.value().orElse(Bytes.EMPTY);
         return switch (ByteKind.of(value)) {
             case TEXT, OTHER -> value.text();
-            case ENCRYPTED -> ByteKind.summary(value).orElseThrow();
+            case ENCRYPTED ->
+                ByteKind.summary(value).orElseThrow()
+                        + (encryption.open(node.path().key(), value) instanceof Decryption.Plain(Bytes plain)
+                                ? "\n" + ByteKind.readable(plain, node.modRevision())
+                                : "");
             // Search the raw text too, because decoding without a schema is a guess and may hide text.
             case PROTOBUF -> ByteKind.readable(value) + value.text();
             case GZIP, KUBERNETES, KUBERNETES_JSON -> ByteKind.readable(value, node.modRevision());

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.search;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -108,6 +109,7 @@ record SearchInput(
                 new Query.Filter(
                         choices.lifetime().maxTtl,
                         choices.size().minBytes,
-                        choices.change() == Change.ANY ? 0 : openedRevision));
+                        choices.change() == Change.ANY ? 0 : openedRevision),
+                EncryptionKeys.NONE);
     }
 }

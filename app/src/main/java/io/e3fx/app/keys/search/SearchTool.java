@@ -69,6 +69,7 @@ public final class SearchTool {
         model = new SearchViewModel(
                 cluster::source,
                 keys.treeProperty()::get,
+                page.context().choices()::encryption,
                 separator,
                 page.context().background());
         form = new SearchForm(page.context().texts(), keys.top(), this::search);

@@ -16,6 +16,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +78,7 @@ final class SearchViewModel implements AutoCloseable {
 
     private final Supplier<KeySource> source;
     private final Supplier<KeyTree> tree;
+    private final Supplier<EncryptionKeys> encryption;
     private final char separator;
 
     private final Latest reads;
@@ -108,7 +110,13 @@ final class SearchViewModel implements AutoCloseable {
     private boolean omitsValues;
     private Runnable onReset = () -> {};
 
-    SearchViewModel(Supplier<KeySource> source, Supplier<KeyTree> tree, char separator, Background background) {
+    SearchViewModel(
+            Supplier<KeySource> source,
+            Supplier<KeyTree> tree,
+            Supplier<EncryptionKeys> encryption,
+            char separator,
+            Background background) {
+        this.encryption = encryption;
         this.source = source;
         this.tree = tree;
         this.separator = separator;
@@ -163,7 +171,7 @@ final class SearchViewModel implements AutoCloseable {
         }
         Query query;
         try {
-            query = input.query(separator, openedRevision);
+            query = input.query(separator, openedRevision).decryptingWith(encryption.get());
         } catch (PatternSyntaxException invalid) {
             show(new State.InvalidPattern(invalid.getDescription()));
             return;

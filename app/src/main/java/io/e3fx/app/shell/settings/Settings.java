@@ -64,7 +64,7 @@ public record Settings(
      * @param tools where the drawer begins, as a share of the height
      * @param columns the column widths of the directory table
      */
-    public record Dividers(double tree, double details, double tools, ColumnWidths columns) {
+    public record Dividers(double tree, double details, double tools, ColumnWidths columns, boolean showsDetails) {
 
         /** Clamps the divider positions so that no pane is collapsed. NaN becomes the minimum position. */
         public Dividers {
@@ -78,11 +78,11 @@ public record Settings(
         }
 
         public static Dividers defaults() {
-            return new Dividers(0.25, 0.76, 0.55, ColumnWidths.defaults());
+            return new Dividers(0.25, 0.76, 0.55, ColumnWidths.defaults(), true);
         }
 
         Dividers with(ColumnWidths newColumns) {
-            return new Dividers(tree, details, tools, newColumns);
+            return new Dividers(tree, details, tools, newColumns, showsDetails);
         }
     }
 

@@ -59,6 +59,7 @@ final class SettingsJson {
                 .with("jsonAsStored", !settings.formatsJson())
                 .with("treeDivider", dividers.tree())
                 .with("detailsDivider", dividers.details())
+                .with("detailsHidden", !dividers.showsDetails())
                 .with("toolsDivider", dividers.tools())
                 .with("columns", columns)
                 .with("recent", clusters.recent())
@@ -249,7 +250,8 @@ final class SettingsJson {
                 number(json, "treeDivider").orElse(defaults.tree()),
                 number(json, "detailsDivider").orElse(defaults.details()),
                 number(json, "toolsDivider").orElse(defaults.tools()),
-                json.fields().containsKey("columns") ? columns(json.object("columns")) : defaults.columns());
+                json.fields().containsKey("columns") ? columns(json.object("columns")) : defaults.columns(),
+                !json.isTrue("detailsHidden"));
     }
 
     private static ColumnWidths columns(JsonObject json) {

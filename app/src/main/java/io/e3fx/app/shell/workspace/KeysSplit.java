@@ -34,6 +34,7 @@ final class KeysSplit extends SplitPane {
         setResizableWithParent(tree, false);
         setResizableWithParent(details, false);
         setDividerPositions(dividers.tree(), dividers.details());
+        detailsShown.set(dividers.showsDetails());
         hasDetails.subscribe(_ -> showDetails());
         detailsShown.subscribe(_ -> showDetails());
     }

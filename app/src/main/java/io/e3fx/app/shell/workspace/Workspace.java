@@ -145,8 +145,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                         .pastRevisions()
                         .map(revisions -> new RecentHistoryPane(
                                 revisions,
-                                context.background(),
-                                texts,
+                                context.values(),
                                 keyCommands::showVersion,
                                 commands.bind(
                                         AppCommand.HISTORY,
@@ -263,7 +262,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 split.getDividerPositions()[0],
                 split.detailsDivider(),
                 panes.drawer().divider(),
-                settingsStore.columnsProperty().get());
+                settingsStore.columnsProperty().get(),
+                split.detailsShownProperty().get());
     }
 
     /** Runs the command. Returns false if this page has no action for it. */

@@ -4,7 +4,9 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +35,12 @@ public final class ChangeSummaries<R> implements AutoCloseable {
         /** Empty unless both values are present. */
         public static Optional<Values> of(Optional<Bytes> before, Optional<Bytes> after) {
             return before.flatMap(old -> after.map(now -> new Values(old, now)));
+        }
+
+        /** Opens what Kubernetes has encrypted. Values that differ only in their ciphertext stay as they are stored. */
+        public Values decrypted(Key key, EncryptionKeys encryption) {
+            Values opened = new Values(encryption.reveal(key, before), encryption.reveal(key, after));
+            return opened.before.equals(opened.after) ? this : opened;
         }
     }
 

@@ -53,4 +53,8 @@ public final class ChangeText {
                 .map(after -> before + " \u2192 " + after)
                 .orElseGet(() -> texts.get("summary.removed", before));
     }
+
+    public static String between(ChangeSummaries.Values values, Texts texts) {
+        return between(values.before(), values.after(), texts);
+    }
 }

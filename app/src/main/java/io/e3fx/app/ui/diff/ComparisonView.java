@@ -74,7 +74,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         setBottom(boxes);
         setCenter(new StackPane(list, empty));
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
-        subscriptions.add(model.stateProperty().subscribe(this::show));
+        subscriptions.add(model.stateProperty().subscribe(state -> show(state)));
         subscriptions.add(lines.stateProperty().subscribe(this::follow));
         subscriptions.add(
                 list.getSelectionModel().selectedIndexProperty().subscribe(now -> searchFrom(now.intValue())));
@@ -95,6 +95,10 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
             boxes.select(new Disclosure(boxes.selected().managedFields(), false));
         }
         model.compare(before, after, boxes.selected());
+    }
+
+    public void show(String heading, ChangeSummaries.Values values) {
+        show(heading, values.before(), values.after());
     }
 
     /** The displayed lines as one text. Selecting a range in it selects the corresponding row and scrolls to it. */

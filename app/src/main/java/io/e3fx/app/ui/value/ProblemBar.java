@@ -11,6 +11,7 @@ import io.e3fx.app.ui.text.DisclosureBoxes;
 import io.e3fx.client.Bytes;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.kubernetes.Decryption;
 import io.e3fx.keyspace.kubernetes.EncryptedValue;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import java.util.List;
@@ -34,6 +35,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
     private final Button jump;
     private final Button back;
     private final Button expand;
+    private final Button loadKeys;
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<FormatCheck.Invalid> syntaxError = Optional.empty();
 
@@ -42,9 +44,11 @@ final class ProblemBar extends HBox implements AutoCloseable {
         void to(int line, int column);
     }
 
-    ProblemBar(ValueViewModel model, Texts texts, Jump jumping) {
+    ProblemBar(ValueViewModel model, ValueContext context, Jump jumping) {
         this.model = model;
-        this.texts = texts;
+        texts = context.texts();
+        loadKeys = EncryptionPrompt.button(context);
+        loadKeys.getStyleClass().addAll(Styles.FLAT, Styles.ACCENT);
         boxes = new DisclosureBoxes(texts, model::disclose);
         getStyleClass().add("problem-bar");
         setAlignment(Pos.CENTER_LEFT);
@@ -58,7 +62,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
         jump = ui.id("problem", ui.button("jump", showError, Styles.FLAT, Styles.ACCENT));
         back = ui.id("as-is", ui.button("back", showAsIs, Styles.FLAT, Styles.ACCENT));
         expand = ui.button("expand", () -> model.showAs(Display.EXPANDED), Styles.FLAT, Styles.ACCENT);
-        getChildren().addAll(picture, Nodes.truncating(message), jump, back, expand, Nodes.spacer(), boxes);
+        getChildren().addAll(picture, Nodes.truncating(message), jump, back, expand, loadKeys, Nodes.spacer(), boxes);
         subscriptions.add(model.stateProperty().subscribe(this::show));
         subscriptions.add(model.contentProperty()
                 .subscribe((_, _) -> show(model.stateProperty().get())));
@@ -73,20 +77,22 @@ final class ProblemBar extends HBox implements AutoCloseable {
     private void show(ValueState now) {
         syntaxError = Optional.empty();
         EncodedText content = model.contentProperty().get();
-        Bytes value = content.bytes();
-        Optional<EncryptedValue> encrypted = EncryptedValue.of(value);
+        Bytes value = model.decrypted().orElse(content.bytes());
+        Optional<Decryption.Failed> encrypted = model.decryptionFailure();
+        Nodes.show(loadKeys, encrypted.filter(Decryption.Failed::needsKey).isPresent());
         boxes.offerFor(now.display() == Display.OBJECT ? List.of(value) : List.of());
         if (content.missingAt().isPresent()) {
             showMissing(content, now);
         } else if (now.failure().isPresent()) {
             showFailure(now, now.failure().get());
         } else if (encrypted.isPresent()) {
+            showMessage(Icon.INFO, encrypted.get().describe(texts));
+        } else if (model.decrypted().isPresent() && now.display() == Display.OBJECT) {
             showMessage(
                     Icon.INFO,
                     texts.get(
-                            "kubernetes.encrypted",
-                            encrypted.get().provider(),
-                            encrypted.get().keyName()));
+                            "kubernetes.decrypted",
+                            EncryptedValue.of(content.bytes()).orElseThrow().keyName()));
         } else if (now.display().isText() && now.check().orElse(null) instanceof FormatCheck.Invalid error) {
             invalid(now, error);
         } else if (now.display() == Display.AS_IS && now.isExpandable()) {

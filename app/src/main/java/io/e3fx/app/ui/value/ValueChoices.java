@@ -1,11 +1,14 @@
 package io.e3fx.app.ui.value;
 
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import io.e3fx.keyspace.syntax.Format;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 
 /** The user's display preferences for values, shared by all panes. Confined to the FX thread. */
@@ -16,6 +19,7 @@ public final class ValueChoices {
 
     private final BooleanProperty wraps = new SimpleBooleanProperty(true);
     private final BooleanProperty formatsJson = new SimpleBooleanProperty(true);
+    private final ReadOnlyObjectWrapper<EncryptionKeys> encryption = new ReadOnlyObjectWrapper<>(EncryptionKeys.NONE);
     private final Map<TreePath, Format> formats = new LinkedHashMap<>();
 
     /** Whether lines wrap at the edge of the pane. */
@@ -26,6 +30,19 @@ public final class ValueChoices {
     /** Whether JSON that is stored on one line is shown formatted. */
     public BooleanProperty formatsJsonProperty() {
         return formatsJson;
+    }
+
+    /** The keys that open values which Kubernetes has encrypted. They are never stored. */
+    public ReadOnlyObjectProperty<EncryptionKeys> encryptionProperty() {
+        return encryption.getReadOnlyProperty();
+    }
+
+    public EncryptionKeys encryption() {
+        return encryption.get();
+    }
+
+    void addEncryption(EncryptionKeys keys) {
+        encryption.set(encryption.get().and(keys));
     }
 
     /** The format that the user selected for the key, if any. */

@@ -42,7 +42,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         finder = new Finder(context, model.buffer(), view::highlightMatches, view::requestFocus);
         goToBar = new GoToLineBar(view, texts);
         formatBar = new FormatBar(model, context.choices().wrapsProperty(), texts, finder::find);
-        ProblemBar problems = new ProblemBar(model, texts, this::jump);
+        ProblemBar problems = new ProblemBar(model, context, this::jump);
         getStyleClass().add("value-pane");
         VBox bars = new VBox();
         Nodes.addLazily(bars, formatBar, finder.bar(), goToBar);

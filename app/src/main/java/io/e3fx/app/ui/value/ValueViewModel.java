@@ -11,7 +11,9 @@ import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.value.ValueState.Facts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.kubernetes.Decryption;
 import io.e3fx.keyspace.kubernetes.Disclosure;
+import io.e3fx.keyspace.kubernetes.EncryptedValue;
 import io.e3fx.keyspace.syntax.Format;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +49,7 @@ final class ValueViewModel implements AutoCloseable {
     private final Latest analysing;
     private final Latest converting;
     private final Subscription typing;
+    private final Subscription decrypting;
     private final TextPlaces places = new TextPlaces();
     private TreePath key = TreePath.ROOT;
 
@@ -66,6 +69,9 @@ final class ValueViewModel implements AutoCloseable {
 
     private long modRevision;
 
+    /** The result of decrypting the value, if it is encrypted. Only the read-only object view uses the plaintext. */
+    private Optional<Decryption> decryption = Optional.empty();
+
     /** The value format that {@code analyse} detected most recently. */
     private Format lastDetected = Format.PLAIN;
 
@@ -77,6 +83,21 @@ final class ValueViewModel implements AutoCloseable {
         analysing = new Latest(context.background());
         converting = new Latest(context.background());
         typing = buffer.stateProperty().subscribe((before, now) -> edited(before, now));
+        decrypting = choices.encryptionProperty().subscribe((_, _) -> {
+            if (decryption.isPresent()) {
+                load(content.get(), false);
+            }
+        });
+    }
+
+    /** Why the value cannot be decrypted, if it is encrypted and that has failed. */
+    Optional<Decryption.Failed> decryptionFailure() {
+        return decryption.filter(Decryption.Failed.class::isInstance).map(Decryption.Failed.class::cast);
+    }
+
+    /** The value's plaintext, if it is encrypted and the keys open it. */
+    Optional<Bytes> decrypted() {
+        return decryption.orElse(null) instanceof Decryption.Plain(Bytes plain) ? Optional.of(plain) : Optional.empty();
     }
 
     TreePath key() {
@@ -160,7 +181,7 @@ final class ValueViewModel implements AutoCloseable {
             lastDetected = Format.PLAIN;
             disclosure.set(new Disclosure(disclosure.get().managedFields(), false));
         }
-        ByteKind kind = next.kind();
+        ByteKind kind = withDecryption(next.kind());
         Display natural = Display.of(kind, mayType);
         ValueState now = state.get().withFailure(Optional.empty()).withCheck(Optional.empty());
         boolean isChanged = !isSameKey || kind != now.facts().bytes();
@@ -180,6 +201,11 @@ final class ValueViewModel implements AutoCloseable {
         }
         analyse(Duration.ZERO);
         updateEditable();
+    }
+
+    /** An opened value is read as an object, and edited as the bytes that are stored. */
+    private ByteKind withDecryption(ByteKind stored) {
+        return decrypted().isPresent() ? ByteKind.KUBERNETES : stored;
     }
 
     /** Enables or disables editing. Enabling it switches to an editable display mode. */
@@ -342,6 +368,7 @@ final class ValueViewModel implements AutoCloseable {
     @Override
     public void close() {
         typing.unsubscribe();
+        decrypting.unsubscribe();
         analysing.cancel();
         converting.cancel();
     }
@@ -375,7 +402,10 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void convert(Display wanted, Charset charset) {
-        EncodedText text = content.get();
+        EncodedText text = decrypted()
+                .filter(_ -> wanted == Display.OBJECT)
+                .map(EncodedText::of)
+                .orElse(content.get());
         Format format = state.get().format();
         if (wanted.encoding().isPresent()) {
             // Convert synchronously, so that the user cannot type before the encoded text appears.
@@ -398,7 +428,7 @@ final class ValueViewModel implements AutoCloseable {
                         showEditableText();
                     } else {
                         state.set(state.get().withDisplay(Display.BYTES, charset));
-                        showText(HexDump.of(text.bytes().toArray()), Spans.none());
+                        showText(HexDump.of(value.get().toArray()), Spans.none());
                     }
                     fail(rejected.failure());
                 }
@@ -476,6 +506,8 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void setContent(EncodedText next) {
+        decryption =
+                EncryptedValue.of(next.bytes()).map(_ -> choices.encryption().open(key.key(), next.bytes()));
         content.set(next);
         invalidInput.set(next.missingAt().isPresent());
         value.set(next.bytes());
@@ -509,7 +541,10 @@ final class ValueViewModel implements AutoCloseable {
 
     private void analysed(Analysis analyse) {
         lastDetected = analyse.facts().detected();
-        state.set(state.get().withFacts(analyse.facts()).withCheck(Optional.of(analyse.check())));
+        Facts found = analyse.facts();
+        Facts facts =
+                new Facts(found.detected(), found.isBase64(), withDecryption(found.bytes()), found.isOneLineJson());
+        state.set(state.get().withFacts(facts).withCheck(Optional.of(analyse.check())));
         if (state.get().display().isText()) {
             colours.set(analyse.colours());
         }

@@ -7,6 +7,8 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.value.ValueChoices;
+import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.transport.Scheduler;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -34,8 +36,10 @@ class RecentHistoryPaneTest {
     void start(Stage stage) {
         pane = new RecentHistoryPane(
                 past,
-                new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Platform::runLater)),
-                Texts.load(),
+                new ValueContext(
+                        Texts.load(),
+                        new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Platform::runLater)),
+                        new ValueChoices()),
                 _ -> {},
                 new Button());
         tab.getChildren().add(pane);

@@ -8,6 +8,7 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
@@ -25,8 +26,8 @@ class DifferencesViewModelTest {
 
     private final KitKeys here = new KitKeys(kit, ApiVersion.V3);
     private final KitKeys there = new KitKeys(kit, ApiVersion.V3);
-    private final DifferencesViewModel model =
-            new DifferencesViewModel(new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)));
+    private final DifferencesViewModel model = new DifferencesViewModel(
+            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), RestoreHazards.Check.NONE);
 
     private void runComparison() {
         TreePlanner planner = new TreePlanner(here, OperationLimits.defaults(), kit.clock());

@@ -18,6 +18,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.run.JournalFolder;
@@ -241,6 +242,7 @@ class DialogsTest {
                         access(),
                         _ -> true,
                         (transfer, progress) -> planner.plan(transfer, files.read(transfer, _ -> {})),
+                        RestoreHazards.Check.NONE,
                         context,
                         (plan, _) -> started.add(plan))
                 .show());

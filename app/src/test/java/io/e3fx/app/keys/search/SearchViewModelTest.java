@@ -20,6 +20,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Names;
+import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
@@ -49,8 +50,12 @@ class SearchViewModelTest {
             new FxMailbox(kit.clock(), kit.clock().track(pulses::add, this::runPulses)::execute));
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private KeySource source = new KeySource.Live(keys);
-    private final SearchViewModel model =
-            new SearchViewModel(() -> source, () -> KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX)), '/', background);
+    private final SearchViewModel model = new SearchViewModel(
+            () -> source,
+            () -> KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX)),
+            () -> EncryptionKeys.NONE,
+            '/',
+            background);
 
     private void use(ApiVersion api) {
         keys.use(api);

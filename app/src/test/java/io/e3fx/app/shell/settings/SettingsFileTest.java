@@ -139,7 +139,7 @@ class SettingsFileTest {
         Settings settings = new Settings(
                 new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE, ':', true),
                 Optional.of(new Settings.Bounds(10, 20, 900, 700, true)),
-                new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS),
+                new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS, false),
                 Settings.Wrapping.OFF,
                 false,
                 new KnownClusters(
@@ -296,7 +296,11 @@ class SettingsFileTest {
                                         Settings.Appearance.DARK, 100, Settings.Language.SYSTEM, '/', false),
                                 Optional.of(new Settings.Bounds(10, -20, 900, 700, true)),
                                 new Settings.Dividers(
-                                        0.25, 0.75, 0.5, new ColumnWidths(Map.of(ColumnWidths.Column.NAME, 210.5))),
+                                        0.25,
+                                        0.75,
+                                        0.5,
+                                        new ColumnWidths(Map.of(ColumnWidths.Column.NAME, 210.5)),
+                                        true),
                                 Settings.Wrapping.OFF,
                                 true,
                                 new KnownClusters(

@@ -17,7 +17,7 @@ record ApiObject(Key key, String group, String kind, boolean isProtobuf, Fields 
     /**
      * Decodes a value that is not encrypted; empty if it is not an object.
      *
-     * @throws UndecodableException if it is a corrupt one
+     * @throws io.e3fx.kubernetes.UndecodableException if it is a corrupt one
      */
     static Optional<ApiObject> of(Key key, Bytes value) {
         return KubernetesObject.of(value).map(KubernetesObject::stored).map(stored -> {

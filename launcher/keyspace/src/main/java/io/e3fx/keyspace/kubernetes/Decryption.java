@@ -15,6 +15,11 @@ public sealed interface Decryption {
     }
 
     record Failed(Cause cause, EncryptedValue header) implements Decryption {
+        /** Whether another configuration could open the value. */
+        public boolean needsKey() {
+            return cause != Cause.KMS && cause != Cause.UNKNOWN_PROVIDER;
+        }
+
         public String describe(Messages texts) {
             return texts.get("encryption." + cause, header.provider(), header.keyName());
         }

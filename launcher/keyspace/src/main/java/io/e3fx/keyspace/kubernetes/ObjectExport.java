@@ -6,24 +6,22 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Scan;
-import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.tree.Walk;
 import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.Export;
 import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileEntry;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.keyspace.formats.SelectedKeys;
 import io.e3fx.keyspace.kubernetes.ExportReport.Note;
 import io.e3fx.kubernetes.UndecodableException;
 import io.e3fx.kubernetes.YamlWriter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -46,7 +44,7 @@ public final class ObjectExport {
     private final Skipping skipping = new Skipping();
 
     /** The volumes and definitions that the namespace's objects need. */
-    private final SortedSet<Key> needed = new TreeSet<>();
+    private final NavigableSet<Key> needed = new TreeSet<>();
 
     /** The values that are not objects. They are corrupt if Kubernetes has its objects beside them. */
     private final List<Key> unrecognized = new ArrayList<>();
@@ -59,32 +57,32 @@ public final class ObjectExport {
     }
 
     /**
-     * Exports the objects at and below the paths of a v3 keyspace. Blocks.
+     * Exports the objects among the selected keys of a v3 keyspace. Blocks.
      *
      * @param namespace if not empty, limits the export to this namespace, its volumes and its definitions
      */
     public static Result read(
-            KeyAccess keys,
-            List<TreePath> paths,
-            String namespace,
-            EncryptionKeys encryption,
-            ExportSource.Progress progress)
+            SelectedKeys selected, String namespace, EncryptionKeys encryption, ExportSource.Progress progress)
             throws EtcdException, InterruptedException {
-        return new ObjectExport(namespace, encryption).read(keys, paths, progress);
+        return new ObjectExport(namespace, encryption).read(selected, progress);
     }
 
-    private Result read(KeyAccess keys, List<TreePath> paths, ExportSource.Progress progress)
+    private Result read(SelectedKeys selected, ExportSource.Progress progress)
             throws EtcdException, InterruptedException {
-        SortedSet<Key> candidates = new TreeSet<>();
-        Scan.Coverage coverage = keys.walk(new Walk(paths, Walk.Mode.ONE_REVISION, false), row -> {
-            if (mayBeSelected(row.path().key())) {
-                candidates.add(row.path().key());
+        NavigableSet<Key> candidates = new TreeSet<>();
+        Scan.Coverage coverage = selected.list(key -> {
+            if (mayBeSelected(key)) {
+                candidates.add(key);
             }
         });
         coverage.unreadable().forEach(range -> report.note(Note.DENIED, range.toString()));
         long revision = coverage.revision().orElseThrow();
-        Revisions values =
-                keys.revisions().orElseThrow().at(revision).revisions().orElseThrow();
+        Revisions values = selected.keys()
+                .revisions()
+                .orElseThrow()
+                .at(revision)
+                .revisions()
+                .orElseThrow();
         try (Spool<FileEntry> objects = Export.newEntries()) {
             AtomicInteger readCount = new AtomicInteger();
             values.readEach(List.copyOf(candidates), (key, entry) -> {
@@ -224,7 +222,7 @@ public final class ObjectExport {
                 }
                 previous = item.sortKey();
             }
-            return new Export(FileFormat.KUBERNETES, TreePath.SLASH, documents, count, Losses.NONE);
+            return new Export(FileFormat.KUBERNETES, '/', documents, count, Losses.NONE);
         } catch (RuntimeException e) {
             documents.close();
             throw e;

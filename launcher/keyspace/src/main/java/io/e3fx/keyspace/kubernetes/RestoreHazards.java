@@ -7,6 +7,7 @@ import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.Messages;
 import io.e3fx.kubernetes.UndecodableException;
 import java.util.ArrayList;
@@ -18,6 +19,17 @@ import java.util.stream.IntStream;
 
 /** What Kubernetes does to objects whose keys are written back as they were stored. Not thread-safe. */
 public final class RestoreHazards {
+
+    /** Finds the hazards of a plan at one destination. Blocks. */
+    public interface Check {
+        Check NONE = _ -> none();
+
+        RestoreHazards of(Plan plan) throws InterruptedException;
+
+        static Check at(KeyValues live, EncryptionKeys encryption) {
+            return plan -> RestoreHazards.of(plan.puts(), live, encryption);
+        }
+    }
 
     /** The most objects that are named. The others are counted. */
     private static final int MAX_NAMED = 1_000;
@@ -173,6 +185,10 @@ public final class RestoreHazards {
         if (++count > MAX_NAMED) {
             hazards.removeLast();
         }
+    }
+
+    public boolean isEmpty() {
+        return count == 0;
     }
 
     /** One sentence for each hazard, and last the advice. Empty if there is no hazard. */

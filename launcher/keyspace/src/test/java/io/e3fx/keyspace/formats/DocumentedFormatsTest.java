@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.MatchResult;
@@ -25,7 +26,7 @@ class DocumentedFormatsTest {
         List<MatchResult> samples = SAMPLE.matcher(Files.readString(Path.of("../../docs/files.md")))
                 .results()
                 .toList();
-        assertThat(samples).hasSameSizeAs(FileFormat.values());
+        assertThat(samples).hasSameSizeAs(EnumSet.complementOf(EnumSet.of(FileFormat.KUBERNETES)));
         for (MatchResult sample : samples) {
             Path file = write(sample.group(1), sample.group(2));
             assertThat(Imports.of(file, Objects.requireNonNullElse(sample.group(3), ""), '/')

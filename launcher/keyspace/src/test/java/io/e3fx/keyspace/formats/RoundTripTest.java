@@ -189,7 +189,10 @@ class RoundTripTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = FileFormat.class, names = "FOLDER", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            value = FileFormat.class,
+            names = {"FOLDER", "KUBERNETES"},
+            mode = EnumSource.Mode.EXCLUDE)
     void roundTripsThroughFile(FileFormat format) throws Exception {
         for (int seed = 0; seed < RUNS; seed++) {
             List<FileEntry> entries = entries(seed);

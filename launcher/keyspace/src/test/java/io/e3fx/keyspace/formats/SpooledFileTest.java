@@ -26,7 +26,10 @@ class SpooledFileTest {
     private Path folder;
 
     @ParameterizedTest
-    @EnumSource(value = FileFormat.class, names = "FOLDER", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            value = FileFormat.class,
+            names = {"FOLDER", "KUBERNETES"},
+            mode = EnumSource.Mode.EXCLUDE)
     void readsFileWithMoreKeysThanOnePlanAllows(FileFormat format) throws Exception {
         List<FileEntry> entries = IntStream.rangeClosed(0, FileLimits.MAX_KEYS)
                 .mapToObj(i -> new FileEntry("k" + (100_000 + i), "Zürich\n" + i))

@@ -16,6 +16,7 @@ import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.formats.SelectedKeys;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import io.e3fx.keyspace.kubernetes.ExportReport;
 import io.e3fx.keyspace.kubernetes.ObjectExport;
@@ -182,8 +183,7 @@ public final class ExportCommand implements Callable<Integer> {
         TreePath path = TreePath.parse(prefix, options.separator());
         try (ProgressLine progress = new ProgressLine(context.console())) {
             ObjectExport.Result result = ObjectExport.read(
-                    client.keys(),
-                    List.of(path),
+                    new SelectedKeys(client.keys(), List.of(path)),
                     namespace.orElse(""),
                     encryption,
                     (keys, total) -> progress.show("Read", keys, total));

@@ -262,7 +262,8 @@ public final class ImportCommand implements Callable<Integer> {
         print("Plan for " + target.name() + ": "
                 + planned.plannedText(ENGLISH).toLowerCase(Locale.ROOT)
                 + String.format(Locale.ROOT, "; %,d unchanged", unchangedCount));
-        hazards.describe(ENGLISH).forEach(context::warn);
+        hazards.describe(ENGLISH)
+                .forEach(isDryRun ? line -> context.console().out().println(TerminalText.cell(line)) : context::warn);
         checkSize();
         if (ignoredTtlCount > 0) {
             print("The file gives a TTL for " + ignoredTtlCount

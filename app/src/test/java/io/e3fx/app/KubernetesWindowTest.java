@@ -82,6 +82,9 @@ class KubernetesWindowTest extends EditorWindow {
         putObjects("/registry/configmaps/shop/main-state");
         putObjects(SECRET);
         connect();
+        driver.expect("the guard", () -> driver.showsPartly("keys protected"));
+        driver.choose(AppCommand.ALLOW_CHANGES);
+        driver.click("#dialog-action");
         driver.reveal("/registry");
         driver.choose(AppCommand.BROWSE_REVISION);
         driver.advance(Duration.ofSeconds(1));

@@ -487,7 +487,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Saves screenshots of every page to app/target/pictures instead of running tests. Needs a 2880 x 1800 display; see docs/testing.md. -->
+      <!-- Saves screenshots of every page to app/target/pictures instead of running tests. Needs a 2880 x 1800 display; see docs/contributing/testing.md. -->
       <id>pictures</id>
       <properties><test.forks>1</test.forks></properties>
       <build>

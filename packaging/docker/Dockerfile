@@ -11,7 +11,7 @@ RUN jlink --add-modules java.base,java.logging,java.management,java.naming,java.
     && cp -a node/target/lib /opt/e3fx/lib/node \
     && cp -a launcher/target/lib /opt/e3fx/lib/launcher \
     && cp -a packaging/docker/bin /opt/e3fx/bin
-# Creates the AOT cache with the final jar paths and the runtime that will use it (docs/decisions.md).
+# Creates the AOT cache with the final jar paths and the runtime that will use it (docs/contributing/decisions.md).
 RUN /opt/e3fx/java/bin/java -De3fx.node.lib=/opt/e3fx/lib/node -cp '/opt/e3fx/lib/launcher/*' io.e3fx.launcher.cli.MakeNodeCache --long \
     || echo "The image has no AOT cache, so its member starts more slowly." >&2
 

@@ -21,8 +21,8 @@ class ManualIT {
     @Test
     void everyLinkLeadsToItsPageAndHeading() throws IOException {
         List<Path> pages = new ArrayList<>(List.of(MANUAL.resolve("README.html")));
-        try (Stream<Path> docs = Files.list(Path.of("../docs"))) {
-            docs.map(source -> source.getFileName().toString())
+        try (Stream<Path> docs = Files.walk(Path.of("../docs"))) {
+            docs.map(source -> Path.of("../docs").relativize(source).toString())
                     .filter(name -> name.endsWith(".md"))
                     .forEach(name -> pages.add(MANUAL.resolve("docs").resolve(name.replace(".md", ".html"))));
         }

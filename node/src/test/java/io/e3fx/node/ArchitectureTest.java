@@ -24,7 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks the package dependency rules in docs/architecture.md. */
+/** Checks the package dependency rules in docs/contributing/architecture.md. */
 @AnalyzeClasses(
         packages = "io.e3fx.node",
         importOptions = ImportOption.DoNotIncludeTests.class,

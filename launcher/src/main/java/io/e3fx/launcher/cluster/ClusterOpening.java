@@ -220,7 +220,9 @@ record ClusterOpening(
         if (spec.members().isPresent() && spec.members().getAsInt() != members) {
             throw new ClusterException("this cluster already exists with " + members
                     + (members == 1 ? " member" : " members")
-                    + ": start it without a member count, or recreate it with --fresh, which deletes its data");
+                    + ": start it without a member count, and then use 'e3fx "
+                    + (spec.members().getAsInt() > members ? "add" : "remove")
+                    + "', or recreate it with --fresh, which deletes its data");
         }
         Optional<String> option = stored.settings().security().missingOption(spec.security());
         if (option.isPresent()) {

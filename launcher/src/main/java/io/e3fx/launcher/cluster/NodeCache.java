@@ -41,7 +41,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The AOT cache for member JVMs. It holds linked classes and the list of methods to compile early (docs/decisions.md).
+ * The AOT cache for member JVMs. It holds linked classes and the list of methods to compile early (docs/contributing/decisions.md).
  *
  * <p>The file name includes a fingerprint of the jars, so that a stale cache is never used. Java 25 itself detects a
  * different runtime, but not a changed jar.

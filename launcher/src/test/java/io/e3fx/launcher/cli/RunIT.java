@@ -231,4 +231,17 @@ class RunIT {
                         .noneMatch(child ->
                                 child.isAlive() && child.info().command().isPresent()));
     }
+
+    @Test
+    void missingTmpdirIsOnlyAWarning() throws Exception {
+        for (String command : List.of("run -m 1 true", "du src/test/resources/kubernetes/snapshot.db.gz")) {
+            ProcessBuilder builder = CommandProcess.builder(folder.resolve("home"), command.split(" "))
+                    .redirectErrorStream(true);
+            builder.environment().put("TMPDIR", folder.resolve("missing").toString());
+            Process process = builder.start();
+            started.add(process);
+            assertThat(process.inputReader().readAllAsString()).containsOnlyOnce("TMPDIR is missing");
+            assertThat(process.waitFor()).as(command).isZero();
+        }
+    }
 }

@@ -17,6 +17,7 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,8 @@ public final class TemporaryPath implements Closeable {
 
     /** Marks the paths of this process. It must not test their locks, because closing a file releases its POSIX locks. */
     private static final String PROCESS = randomWord();
+
+    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
     private final Path path;
     private @Nullable FileChannel lock;
@@ -67,11 +70,21 @@ public final class TemporaryPath implements Closeable {
         return file;
     }
 
-    /** {@return the folder for temporary data} */
+    /** Returns the folder for temporary data. If TMPDIR is unusable, that is the system's, after one warning. */
     public static Path root() {
-        return Path.of(root(
-                        System.getProperty("java.io.tmpdir"), System.getenv().getOrDefault("TMPDIR", "")))
-                .toAbsolutePath();
+        String system = System.getProperty("java.io.tmpdir");
+        String wanted = root(system, System.getenv().getOrDefault("TMPDIR", ""));
+        if (wanted.equals(system) || isWritableFolder(Path.of(wanted))) {
+            return Path.of(wanted).toAbsolutePath();
+        }
+        if (!HAS_WARNED.getAndSet(true)) {
+            System.err.println("e3fx: warning: TMPDIR is missing or not writable, so " + system + " is used");
+        }
+        return Path.of(system).toAbsolutePath();
+    }
+
+    private static boolean isWritableFolder(Path path) {
+        return Files.isDirectory(path) && Files.isWritable(path);
     }
 
     /** Java's defaults on Linux and macOS ignore TMPDIR. Any other value comes from the user, or from Windows' TMP. */
@@ -82,7 +95,7 @@ public final class TemporaryPath implements Closeable {
 
     private static Path writableRoot() throws IOException {
         Path root = root();
-        if (!Files.isDirectory(root) || !Files.isWritable(root)) {
+        if (!isWritableFolder(root)) {
             throw new IOException("the temporary folder " + root + " is missing or not writable: set "
                     + (OperatingSystem.current().isWindows() ? "TMP" : "TMPDIR") + " to another");
         }

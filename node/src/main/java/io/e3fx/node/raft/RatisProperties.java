@@ -48,7 +48,7 @@ final class RatisProperties {
         // throughput. Followers get the commit index from LogSender instead.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         // Do not let Ratis combine appends. If it did, a follower could acknowledge entries that it never received
-        // (docs/ratis.md).
+        // (docs/contributing/ratis.md).
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         // Size the appender buffer and the write buffer for the largest log entry, because an entry must fit in each.
         SizeInBytes entry = SizeInBytes.valueOf(limits.entryBytes());

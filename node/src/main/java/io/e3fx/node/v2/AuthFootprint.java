@@ -7,7 +7,7 @@ import java.util.List;
  * size of the text plus a fixed overhead per object.
  *
  * <p>The constants were measured on a 64-bit JVM with compressed references and rounded up. They determine which writes
- * exceed the size limit, so changing them changes the replicated state (docs/decisions.md).
+ * exceed the size limit, so changing them changes the replicated state (docs/contributing/decisions.md).
  */
 final class AuthFootprint {
     /** Bytes per user, including the map entry and hash but not the name and roles. */

@@ -5,7 +5,7 @@ package io.e3fx.node.v2;
  * of the content plus a fixed overhead per object.
  *
  * <p>The constants were measured on a 64-bit JVM with compressed references and rounded up. They determine which writes
- * exceed the size limit, so changing them changes the replicated state (docs/decisions.md).
+ * exceed the size limit, so changing them changes the replicated state (docs/contributing/decisions.md).
  */
 final class KeyFootprint {
     /** Bytes per node, including its map entry but not its name and value. */

@@ -108,7 +108,7 @@ final class CsvFile {
                 } else if (columns != null) {
                     read(columns, row, entries);
                 } else if (areColumns(row.cells().stream().map(CsvFile::column).toList())) {
-                    columns = new Columns(row, isDbx);
+                    columns = new Columns(row, header.separator(), isDbx);
                 } else if (!row.isBlank() && !row.cell(0).startsWith("sep=")) {
                     entries.addLoss(Loss.ABOVE_HEADER, String.valueOf(row.line()));
                 }
@@ -168,7 +168,11 @@ final class CsvFile {
         /** The columns that have a name, or a cell that is not blank. */
         final BitSet filled = new BitSet();
 
-        Columns(Row header, boolean isDbx) {
+        /** Locales that group thousands with a point have a decimal comma, and so separate cells otherwise. */
+        final boolean mayGroupWithPoints;
+
+        Columns(Row header, String separator, boolean isDbx) {
+            mayGroupWithPoints = !separator.startsWith(",");
             this.header = header;
             this.isDbx = isDbx;
             names = header.cells().stream().map(CsvFile::column).toList();
@@ -214,6 +218,10 @@ final class CsvFile {
                 || row.cells().size() <= columns.value) {
             throw new InvalidFileException(Fault.CELLS, row.line());
         }
+        String ttl = row.cell(columns.ttl).strip();
+        if (columns.mayGroupWithPoints && AMBIGUOUS_NUMBER.matcher(ttl).matches()) {
+            throw new InvalidFileException(Fault.TTL, row.line(), ttl);
+        }
         String key = row.cell(columns.key);
         String value = row.cell(columns.value);
         Bytes name = columns.isDbx ? dbxKey(key, row.line()) : Bytes.of(text(key));
@@ -221,7 +229,7 @@ final class CsvFile {
                 new FileEntry(
                         name,
                         decode(columns.isDbx ? value : text(value), row.cell(columns.encoding), row.line()),
-                        parseTtl(row.cell(columns.ttl).strip(), row.line())),
+                        parseTtl(ttl, row.line())),
                 row.line());
         if (!List.of("", "0").contains(row.cell(columns.lease))) {
             entries.addLoss(Loss.TTL, name.toString());
@@ -253,7 +261,7 @@ final class CsvFile {
             // Parse the TTL as a decimal, because spreadsheets may write 60 as 60.0 or 6E+01.
             long seconds = new BigDecimal(cell).longValueExact();
             boolean isInRange = seconds > 0 && seconds <= MAX_TTL_SECONDS;
-            if (isInRange && !AMBIGUOUS_NUMBER.matcher(cell).matches()) {
+            if (isInRange) {
                 return Optional.of(Duration.ofSeconds(seconds));
             }
         } catch (ArithmeticException | NumberFormatException _) {

@@ -11,7 +11,8 @@ import java.util.OptionalLong;
 /**
  * Watches the databases grow during one task, and rejects the round of transactions that could raise NOSPACE. It
  * measures more often as the space runs out. Deletes count, but always pass, because they are how space is freed.
- * Confined to one thread.
+ * Free pages count as space while the file is at least one transaction below the quota. A member whose status is denied
+ * is measured by its metrics. Confined to one thread.
  */
 public final class QuotaGuard {
     /** The default of etcd's {@code --quota-backend-bytes}. */

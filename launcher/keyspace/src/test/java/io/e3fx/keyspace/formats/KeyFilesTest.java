@@ -439,4 +439,11 @@ class KeyFilesTest {
         assertThat(read(".env", text.toString()).entries()).hasSize(FileLimits.MAX_KEYS);
         assertRejected(".env", text + "more=1\n", Fault.TOO_MANY, FileLimits.MAX_KEYS);
     }
+
+    @Test
+    void pointInATtlIsDecimalIfCommasSeparateTheCells(@TempDir Path folder) throws Exception {
+        assertThat(CsvFile.parseTtl("300.000", 1)).contains(Duration.ofSeconds(300));
+        assertThat(Imports.of(Files.writeString(folder.resolve("ttl.csv"), "key,value,ttl\na,b,300.000\n"), "", '/'))
+                .hasSize(1);
+    }
 }

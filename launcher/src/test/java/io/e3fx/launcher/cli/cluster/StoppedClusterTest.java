@@ -267,7 +267,8 @@ class StoppedClusterTest {
                 .isEqualTo(new CommandRun(
                         2, "", "e3fx up: a cluster must have 1, 3, 5 or 7 members, not 4\nTry: e3fx up --help\n"));
         assertThat(run("up", "-p", "80").err()).contains("the base port for 3 members must be between 1024 and ");
-        assertThat(run("up", "demo", "-m", "5").err()).contains("already exists with 3 members");
+        assertThat(run("up", "demo", "-m", "5").err())
+                .containsSubsequence("already exists with 3 members", "e3fx add", "--fresh");
         assertThat(run("up", "demo", "--base-port", "4001").err()).contains("already exists with different ports");
         assertThat(run("up", "demo", "--fresh").err()).contains("pass --yes");
         assertThat(folder.resolve("etcd1.etcd")).exists();

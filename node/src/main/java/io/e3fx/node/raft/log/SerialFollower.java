@@ -33,7 +33,7 @@ import org.apache.ratis.util.ProtoUtils;
  * responds to an append only after all earlier appends have completed and its entries are on disk. Thread-safe.
  *
  * <p>Without this wrapper, Ratis 3.3.0 would acknowledge entries that it may lose or must reject, and commit entries
- * that no leader has sent. docs/ratis.md lists these bugs; {@link ConfigurationEntries} works around those that involve
+ * that no leader has sent. docs/contributing/ratis.md lists these bugs; {@link ConfigurationEntries} works around those that involve
  * configurations.
  */
 public final class SerialFollower extends ForwardingServer {

@@ -18,6 +18,8 @@ import java.util.TreeSet;
  * uses only its index. So the survey counts its way to slices of at most {@link #SLICE_KEYS} keys, and reads the first
  * values of each. A longer run of large values is thus always sampled, whatever its names.
  *
+ * <p>It misses large values in many short runs, and it is skipped if the database's size seems to rule them out.
+ *
  * <p>The survey only lowers a page's limit, so an outdated count cannot make a scan miss a key. Confined to one thread.
  */
 final class SizeSurvey {

@@ -44,6 +44,20 @@ public final class CtlV3 {
 
     private static final String API_LEVEL = "3.4";
 
+    private static final Set<String> V2_COMMANDS = Set.of(
+            "backup",
+            "cluster-health",
+            "exec-watch",
+            "ls",
+            "mk",
+            "mkdir",
+            "rm",
+            "rmdir",
+            "set",
+            "setdir",
+            "update",
+            "updatedir");
+
     /** The etcdctl options that e3fx does not support. */
     private static final Set<String> UNSUPPORTED = Set.of(
             "--data-dir",
@@ -454,6 +468,9 @@ public final class CtlV3 {
             message = "unknown " + (isFlag ? "flag: " + word : "command \"" + word + "\" for \"" + name + "\"");
             if (UNSUPPORTED.contains(word)) {
                 message = unsupported(word);
+            } else if (V2_COMMANDS.contains(word)) {
+                message += ": " + word + " is a v2 command; to select v2, run ETCDCTL_API=2 e3fx ctl " + word
+                        + ", or use 'e3fx env --api 2'";
             }
         }
         fail(V3CommandException.FAILED, message);

@@ -20,7 +20,6 @@ import io.e3fx.messages.ResponseHeader;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /** {@code lease}: grants, renews, shows and revokes leases. */
 final class V3LeaseCommands {
@@ -68,7 +67,8 @@ final class V3LeaseCommands {
         show(
                 session,
                 new Lease(response.getHeader(), response.getID(), response.getTTL()),
-                "lease " + hex(response.getID()) + " granted with TTL(" + response.getTTL() + "s)",
+                ByteString.copyFromUtf8(
+                        "lease " + hex(response.getID()) + " granted with TTL(" + response.getTTL() + "s)"),
                 header -> header.with("ID", response.getID())
                         .with("TTL", response.getTTL())
                         .with("Error", ""));
@@ -96,22 +96,13 @@ final class V3LeaseCommands {
         long ttl = response.getTTL();
         long granted = response.getGrantedTTL();
         List<ByteString> keys = response.getKeysList();
-        String message = "lease "
-                + hex(id)
-                + " granted with TTL("
-                + granted
-                + "s), remaining("
-                + ttl
-                + "s)"
-                + (hasKeys
-                        ? keys.stream()
-                                .map(ByteString::toStringUtf8)
-                                .collect(Collectors.joining(" ", ", attached keys([", "])"))
-                        : "");
+        ByteString message = ByteString.copyFromUtf8(
+                        "lease " + hex(id) + " granted with TTL(" + granted + "s), remaining(" + ttl + "s)")
+                .concat(hasKeys ? attached(keys) : ByteString.EMPTY);
         show(
                 session,
                 new Lease(response.getHeader(), response.getID(), ttl),
-                ttl < 0 && granted == 0 ? "lease " + hex(id) + " already expired" : message,
+                ttl < 0 && granted == 0 ? ByteString.copyFromUtf8("lease " + hex(id) + " already expired") : message,
                 header -> header.with("id", id)
                         .with("ttl", ttl)
                         .with("granted-ttl", granted)
@@ -120,6 +111,14 @@ final class V3LeaseCommands {
             session.output().field("GrantedTTL", granted);
             keys.forEach(key -> session.output().bytesField("Key", key));
         }
+    }
+
+    private static ByteString attached(List<ByteString> keys) {
+        ByteString list = keys.stream()
+                .reduce((left, right) ->
+                        left.concat(ByteString.copyFromUtf8(" ")).concat(right))
+                .orElse(ByteString.EMPTY);
+        return ByteString.copyFromUtf8(", attached keys([").concat(list).concat(ByteString.copyFromUtf8("])"));
     }
 
     static void list(V3Session session) throws V3CommandException, InterruptedException {
@@ -179,7 +178,7 @@ final class V3LeaseCommands {
             show(
                     session,
                     new Lease(response.getHeader(), id, ttl),
-                    "lease " + hex(id) + " keepalived with TTL(" + ttl + ")",
+                    ByteString.copyFromUtf8("lease " + hex(id) + " keepalived with TTL(" + ttl + ")"),
                     header -> header.with("ID", id).with("TTL", ttl));
             if (isOnce || session.console().isOutputClosed()) {
                 return;
@@ -193,7 +192,7 @@ final class V3LeaseCommands {
      * @param json adds the response's fields to a JSON object that already has the header's fields, because etcdctl
      *     prints both in one flat object
      */
-    private static void show(V3Session session, Lease lease, String message, UnaryOperator<JsonObject> json)
+    private static void show(V3Session session, Lease lease, ByteString message, UnaryOperator<JsonObject> json)
             throws V3CommandException {
         V3Output output = session.output();
         switch (output.format()) {

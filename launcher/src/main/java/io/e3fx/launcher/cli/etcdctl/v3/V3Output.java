@@ -66,8 +66,17 @@ final class V3Output {
         return format == Format.SIMPLE;
     }
 
+    /** Prints text, with control characters escaped only for a terminal. A pipe gets the bytes that etcdctl gives it. */
     void line(String line) {
-        console.out().println(line);
+        line(ByteString.copyFromUtf8(line));
+    }
+
+    void line(ByteString line) {
+        if (console.isTerminal()) {
+            console.out().println(line.toStringUtf8());
+        } else {
+            line(line.toByteArray());
+        }
     }
 
     /** Prints raw bytes without decoding them. */
@@ -140,9 +149,11 @@ final class V3Output {
 
     /** Prints rows in the {@code simple} or {@code table} format. */
     void rows(List<String> headings, List<List<String>> cells) {
-        List<List<String>> rows = cells.stream()
-                .map(row -> row.stream().map(TerminalText::cell).toList())
-                .toList();
+        List<List<String>> rows = isSimple() && !console.isTerminal()
+                ? cells
+                : cells.stream()
+                        .map(row -> row.stream().map(TerminalText::cell).toList())
+                        .toList();
         if (isSimple()) {
             rows.forEach(row -> line(String.join(", ", row)));
             return;

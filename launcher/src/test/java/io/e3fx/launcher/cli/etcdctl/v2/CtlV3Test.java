@@ -19,6 +19,7 @@ import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.KvProto;
 import io.e3fx.messages.LeaseKeepAliveResponse;
 import io.e3fx.messages.LeaseProto;
+import io.e3fx.messages.LeaseTimeToLiveResponse;
 import io.e3fx.messages.MessageJson;
 import io.e3fx.messages.PutResponse;
 import io.e3fx.messages.RangeResponse;
@@ -133,6 +134,24 @@ class CtlV3Test {
         assertThat(runResult.status()).isEqualTo(1);
         assertThat(runResult.err())
                 .startsWith("Error: " + flag.split("=")[0] + " is not supported by e3fx; use etcd's own etcdctl");
+    }
+
+    @Test
+    void attachedKeysKeepTheirBytesInAPipe() {
+        member.respond(
+                Status.OK,
+                LeaseTimeToLiveResponse.newBuilder()
+                        .setTTL(5)
+                        .setGrantedTTL(9)
+                        .addKeys(ByteString.copyFromUtf8("a\033\r"))
+                        .addKeys(ByteString.copyFromUtf8("b"))
+                        .build());
+        assertThat(ctl("lease", "timetolive", "1", "--keys").out()).endsWith("attached keys([a\033\r b])\n");
+    }
+
+    @Test
+    void saysHowToRunAV2Command() {
+        assertThat(ctl("set", "a", "b").err()).contains("set is a v2 command", "ETCDCTL_API=2 e3fx ctl set");
     }
 
     @Test

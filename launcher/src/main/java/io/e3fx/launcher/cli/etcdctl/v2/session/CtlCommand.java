@@ -150,7 +150,7 @@ public final class CtlCommand implements Callable<Integer> {
 
     /** Prints the result of a user or role command, and returns the success status. */
     public int succeed(String line) {
-        console.out().println(line);
+        (console.isTerminal() ? console.out() : console.rawOut()).println(line);
         return CtlExitCode.OK;
     }
 

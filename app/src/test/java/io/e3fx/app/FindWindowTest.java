@@ -285,12 +285,21 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
-    void directoryDeleteButtonIgnoresOtherSelectedResults() {
-        put("/app/web", "kept");
+    void deleteButtonOfADirectoryNamesAndDeletesAllSelectedResults() {
+        put("/app/web", "selected");
         selectResults("web", 2);
         driver.click(".pane-header > .danger");
+        driver.expect(
+                "the other result",
+                () -> Screenshots.windows()
+                        .getLast()
+                        .getScene()
+                        .getRoot()
+                        .lookupAll(".dialog-path")
+                        .toString()
+                        .contains("/app/web"));
         confirm();
-        assertThat(get("/app/web") + get("/web/port")).isEqualTo("kept");
+        assertThat(get("/app/web") + get("/web/port")).isEmpty();
     }
 
     @Test

@@ -49,6 +49,16 @@ class KubernetesWindowTest extends EditorWindow {
     }
 
     @Test
+    void searchCountsTheValuesThatItCannotDecrypt() throws Exception {
+        putObjects("/registry/secrets/shop/");
+        connect();
+        driver.choose(SearchTool.OPEN);
+        driver.type("absent");
+        driver.click("#search-values");
+        driver.expect("the count", () -> driver.showsPartly("5 encrypted values were not searched"));
+    }
+
+    @Test
     void exportsANamespace() throws Exception {
         putObjects("/registry/secrets/");
         connect();
@@ -99,7 +109,8 @@ class KubernetesWindowTest extends EditorWindow {
                 .contains(
                         "PersistentVolume shop-files has the reclaim policy Delete",
                         "ConfigMap shop/main-state is owned by Widget main",
-                        "the key aescbckey, which no live value");
+                        "the key aescbckey, which no live value",
+                        "1 encrypted object could not be checked");
     }
 
     private void loadConfiguration() {

@@ -2,6 +2,7 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import java.time.Duration;
 import java.util.Comparator;
@@ -72,6 +73,24 @@ class TableWindowTest extends EditorWindow {
         driver.expect("the expanded directories", () -> driver.isInTree("/eu/all/tenants/t1"));
         driver.robot().clickOn(inTree("tenants"));
         driver.expect("the column", () -> driver.shows("limits.seats") && driver.shows("100"));
+    }
+
+    @Test
+    void typingASearchKeepsTheSelectedRows() {
+        List.of("/d/a", "/d/b", "/d/c").forEach(key -> put(key, "1"));
+        connect();
+        driver.reveal("/d");
+        driver.expect("the table", () -> names().size() == 3);
+        driver.robot().drag(row("a")).moveTo(row("b")).drop();
+        driver.choose(SearchTool.OPEN);
+        driver.type("c");
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the hit", () -> driver.showsPartly("1 match"));
+        driver.press(KeyCode.ESCAPE);
+        driver.expect(
+                "the selection",
+                () -> names().size() == 3
+                        && driver.workspace().keys().selectedKeys().size() == 2);
     }
 
     @Test

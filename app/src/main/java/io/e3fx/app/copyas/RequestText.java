@@ -88,6 +88,9 @@ public record RequestText(
                         "https://" + (name.matches("[^\\[]*:.*") ? "[" + name + "]" : name) + ":" + endpoint.port())
                 .orElse(endpoint.toString());
         words.add(origin + request.target());
+        if (request.path().equals("/v3/watch")) {
+            words.add("-N");
+        }
         switch (request.method()) {
             case "GET" -> {}
             case "HEAD" -> words.add("-I");

@@ -144,6 +144,7 @@ final class ExportDialog extends RequestDialog {
         String steps = String.join("\n", report.nextSteps(name, texts));
         FormArea text = FormArea.readOnly(steps);
         text.setId("export-steps");
+        text.setPrefRowCount(16);
         text.getStyleClass().add("code-input");
         Form form = new Form(host.window(), Icon.INFO, texts, "export.steps").add(text);
         text.setAccessibleText(texts.get("export.steps.title"));

@@ -11,7 +11,7 @@ import javafx.scene.layout.VBox;
 
 /** Lists what Kubernetes would do to the objects that a plan writes. Hidden if there is no hazard. */
 public final class HazardsView extends VBox {
-    private static final int MAX_ROWS = 4;
+    private static final int MAX_ROWS = 5;
 
     private final Label advice = Nodes.paragraph("", "dialog-sentence");
     private final FormArea list = FormArea.readOnly("");
@@ -34,7 +34,7 @@ public final class HazardsView extends VBox {
         if (!lines.isEmpty()) {
             advice.setText(texts.join(texts.get("kubernetes.hazards"), lines.getLast()));
             list.setText(String.join("\n", lines.subList(0, lines.size() - 1)));
-            list.setPrefRowCount(Math.min(lines.size(), MAX_ROWS));
+            list.setPrefRowCount(Math.min(2 * (lines.size() - 1), MAX_ROWS));
         }
     }
 }

@@ -97,6 +97,15 @@ record Query(
         return Bytes.of(glob.filter(_ -> place == Place.NAMES).map(Glob::prefix).orElse(""));
     }
 
+    /** Whether the pattern should be matched against the node's value, but that is encrypted and cannot be opened. */
+    boolean cannotRead(KeyNode node) {
+        return pattern.isPresent()
+                && place != Place.NAMES
+                && node.value()
+                        .filter(value -> encryption.open(node.path().key(), value) instanceof Decryption.Failed)
+                        .isPresent();
+    }
+
     /** Whether TTLs have to be read. */
     boolean wantsTtl() {
         return filter.maxTtl().isPresent();

@@ -80,6 +80,7 @@ final class Search implements TreeSink {
     private final NavigableMap<TreePath, Hit> found = new ConcurrentSkipListMap<>();
     private final Set<TreePath> directories = ConcurrentHashMap.newKeySet();
     private final AtomicLong scanned = new AtomicLong();
+    private final AtomicLong encrypted = new AtomicLong();
     private long maxKeys = Long.MAX_VALUE;
     private Bytes last = Bytes.EMPTY;
     /** Whether the hits include every possible completion of the last segment of the typed path. */
@@ -150,6 +151,10 @@ final class Search implements TreeSink {
 
     long scannedKeys() {
         return scanned.get();
+    }
+
+    long encryptedValues() {
+        return encrypted.get();
     }
 
     boolean isByPrefix() {
@@ -258,6 +263,9 @@ final class Search implements TreeSink {
         match(entry);
         last = entry.path().bytes();
         scanned.incrementAndGet();
+        if (query.cannotRead(entry)) {
+            encrypted.incrementAndGet();
+        }
     }
 
     @Override

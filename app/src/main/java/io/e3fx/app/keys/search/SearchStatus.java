@@ -33,7 +33,10 @@ final class SearchStatus extends VBox {
         status.setId("search-status");
 
         model.resultsProperty().subscribe(now -> {
-            status.setText(text(now) + (now.isOutdated() ? " " + page.text("search.outdated") : ""));
+            long encrypted = model.encryptedValues();
+            status.setText(text(now)
+                    + (encrypted > 0 ? " " + page.text("search.encrypted", encrypted) : "")
+                    + (now.isOutdated() ? " " + page.text("search.outdated") : ""));
 
             Nodes.toggleStyleClass(
                     status,
@@ -49,6 +52,7 @@ final class SearchStatus extends VBox {
                 link(
                         "again",
                         now -> now.isOutdated()
+                                || model.encryptedValues() > 0
                                 || now.state() instanceof State.Stopped
                                 || now.state() instanceof State.Failed,
                         model::repeat),

@@ -83,8 +83,10 @@ public final class SearchTool {
         form.addEventFilter(KeyEvent.KEY_PRESSED, this::escape);
         view.addEventFilter(KeyEvent.KEY_PRESSED, this::escape);
         view.visibleProperty()
-                .subscribe((_, isShown) ->
-                        keys.selectedProperty().get().filter(_ -> !isShown).ifPresent(keys::reveal));
+                .subscribe((_, isShown) -> keys.selectedProperty()
+                        .get()
+                        .filter(_ -> !isShown && !keys.selection().isInTable())
+                        .ifPresent(keys::reveal));
         model.resultsProperty().subscribe((_, _) -> openIfPending());
         cluster.onWatchUpdates(model::accept);
         page.scope().add(cluster.sourceProperty().subscribe((_, _) -> {

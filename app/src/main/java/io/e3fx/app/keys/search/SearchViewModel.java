@@ -146,6 +146,11 @@ final class SearchViewModel implements AutoCloseable {
         return search.filter(Search::isAnchored).isPresent();
     }
 
+    /** The number of values that the current search could not decrypt. */
+    long encryptedValues() {
+        return search.map(Search::encryptedValues).orElse(0L);
+    }
+
     /** Whether the current search finds keys without reading their values. */
     boolean omitsValues() {
         return omitsValues;

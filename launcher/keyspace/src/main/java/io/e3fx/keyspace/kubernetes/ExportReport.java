@@ -35,6 +35,9 @@ public final class ExportReport {
         JOB_RESTARTS,
         NODE_REMOVED,
         CONVERTED,
+        VERSION_CHANGED,
+        VERSION_NOT_SERVED,
+        STATUS_IGNORED,
         NOT_FOUND;
 
         /** Whether the file lacks data because of this. */
@@ -90,7 +93,7 @@ public final class ExportReport {
         String kind = object.builtInKind();
         kinds.add(kind);
         Manifest.neededClasses(object, neededClasses::add);
-        if (kind.endsWith("Class")) {
+        if (kind.endsWith("Class") || kind.equals("ClusterRole")) {
             exportedClasses.add(object.label());
         }
         // The name goes into a command that the user pastes into a shell. Kubernetes allows no other characters.
@@ -155,6 +158,12 @@ public final class ExportReport {
                 .toList();
         if (!classes.isEmpty()) {
             lines.add(texts.get("objects.next.classes", String.join(", ", classes)));
+        }
+        if (kinds.contains("ServiceAccount") && !kinds.contains("ClusterRoleBinding")) {
+            lines.add(texts.get("objects.next.bindings"));
+        }
+        if (kinds.contains("CustomResourceDefinition")) {
+            lines.add(texts.get("objects.next.definitions"));
         }
         lines.add(texts.get(
                 kinds.contains("CustomResourceDefinition") ? "objects.next.applyTwice" : "objects.next.apply"));

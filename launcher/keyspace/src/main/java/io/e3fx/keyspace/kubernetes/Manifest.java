@@ -163,10 +163,15 @@ final class Manifest {
         return found;
     }
 
-    /** Reports the classes that the object names, which must exist in the cluster. */
+    /** Reports the classes and roles that the object names, which must exist in the cluster. */
     static void neededClasses(ApiObject object, Consumer<String> classes) {
         if (object.isCustom()) {
             return;
+        }
+        Fields role = object.fields().at("roleRef");
+        boolean isDefaultRole = role.text("name").matches("admin|edit|view|cluster-admin|system:.*");
+        if (role.text("kind").equals("ClusterRole") && !isDefaultRole) {
+            classes.accept("ClusterRole " + role.text("name"));
         }
         Fields spec = object.spec();
         List<Fields> specs = new ArrayList<>(

@@ -42,6 +42,7 @@ public final class ObjectExport {
     private final EncryptionKeys encryption;
     private final ExportReport report = new ExportReport();
     private final Skipping skipping = new Skipping();
+    private final Definitions definitions = new Definitions();
 
     /** The volumes and definitions that the namespace's objects need. */
     private final NavigableSet<Key> needed = new TreeSet<>();
@@ -231,6 +232,7 @@ public final class ObjectExport {
 
     private boolean write(ApiObject object, Spool<FileEntry> documents, int rank) {
         Manifest.prepare(object, report::note);
+        definitions.accept(object, report::note);
         try {
             documents.add(
                     Bytes.EMPTY,

@@ -52,6 +52,8 @@ public final class RestoreHazards {
     private final List<Hazard> hazards = new ArrayList<>();
     private final Map<Use, Optional<String>> unusedKeys = new HashMap<>();
     private int count;
+    private int uncheckedCount;
+    private String firstUnchecked = "";
 
     private RestoreHazards() {}
 
@@ -105,9 +107,12 @@ public final class RestoreHazards {
                             use.header().keyName(),
                             use.directory().toString()));
         }
+        if (!(encryption.open(put.source().key(), value) instanceof Decryption.Plain(Bytes plain))) {
+            firstUnchecked = uncheckedCount++ == 0 ? put.target().bytes().toString() : firstUnchecked;
+            return;
+        }
         try {
-            ApiObject.of(put.target(), encryption.reveal(put.source().key(), value))
-                    .ifPresent(this::examine);
+            ApiObject.of(put.target(), plain).ifPresent(this::examine);
         } catch (UndecodableException _) {
             add("corrupt", put.target().bytes().toString());
         }
@@ -188,7 +193,7 @@ public final class RestoreHazards {
     }
 
     public boolean isEmpty() {
-        return count == 0;
+        return count == 0 && uncheckedCount == 0;
     }
 
     /** One sentence for each hazard, and last the advice. Empty if there is no hazard. */
@@ -199,7 +204,10 @@ public final class RestoreHazards {
         if (count > hazards.size()) {
             lines.add(texts.get("hazard.more", count - hazards.size()));
         }
-        if (count > 0) {
+        if (uncheckedCount > 0) {
+            lines.add(texts.get("hazard.unchecked", uncheckedCount, firstUnchecked));
+        }
+        if (!isEmpty()) {
             lines.add(texts.get("hazard.advice"));
         }
         return lines;

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import java.util.List;
+import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ManifestTest {
     @Test
@@ -29,5 +33,31 @@ class ManifestTest {
         });
         assertThat(definition.spec().at("conversion", "webhook").map())
                 .containsOnlyKeys("clientConfig", "conversionReviewVersions");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"None, example.com/v1, VERSION_CHANGED STATUS_IGNORED", "Webhook, example.com/v0, VERSION_NOT_SERVED"})
+    void fitsAResourceToTheServedVersions(String strategy, String version, String expectedNotes) {
+        ApiObject definition = ApiObject.of(
+                        Key.of("/registry/apiextensions.k8s.io/customresourcedefinitions/as.example.com"),
+                        Bytes.of("""
+{"kind":"CustomResourceDefinition","apiVersion":"apiextensions.k8s.io/v1","metadata":{"uid":"1"},
+ "spec":{"group":"example.com","names":{"kind":"A"},"conversion":{"strategy":"%s"},
+  "versions":[{"name":"v0"},{"name":"v1","served":true,"storage":true,"subresources":{"status":{}}}]}}
+""".formatted(strategy)))
+                .orElseThrow();
+        ApiObject resource = ApiObject.of(
+                        Key.of("/registry/example.com/as/a"),
+                        Bytes.of(
+                                "{\"kind\":\"A\",\"apiVersion\":\"example.com/v0\",\"metadata\":{\"uid\":\"2\"},\"status\":{}}"))
+                .orElseThrow();
+        StringJoiner notes = new StringJoiner(" ");
+        Definitions definitions = new Definitions();
+
+        List.of(definition, resource)
+                .forEach(object -> definitions.accept(object, (note, _) -> notes.add(note.name())));
+
+        assertThat(resource.fields().text("apiVersion")).isEqualTo(version);
+        assertThat(notes).hasToString(expectedNotes);
     }
 }

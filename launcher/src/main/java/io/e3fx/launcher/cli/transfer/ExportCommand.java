@@ -13,7 +13,6 @@ import io.e3fx.keyspace.formats.ExportAdapter;
 import io.e3fx.keyspace.formats.ExportLists;
 import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileFormat;
-import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.SelectedKeys;
@@ -43,7 +42,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -129,11 +127,8 @@ public final class ExportCommand implements Callable<Integer> {
             description = "With --format kubernetes: the namespace to export, with its volumes and definitions.")
     private Optional<String> namespace = Optional.empty();
 
-    @Option(
-            names = "--encryption-config",
-            paramLabel = "CONFIG",
-            description = "With --format kubernetes: the API server's encryption configuration; can be repeated.")
-    private List<Path> encryptionConfigs = new ArrayList<>();
+    @Mixin
+    private final EncryptionOption configs = new EncryptionOption();
 
     private EncryptionKeys encryption = EncryptionKeys.NONE;
 
@@ -159,20 +154,15 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     private void readKubernetesOptions(FileFormat wanted) throws CommandFailure, IOException {
-        if (wanted != FileFormat.KUBERNETES && (namespace.isPresent() || !encryptionConfigs.isEmpty())) {
+        if (wanted != FileFormat.KUBERNETES
+                && (namespace.isPresent() || !configs.files().isEmpty())) {
             throw options.invalid("--namespace and --encryption-config need --format kubernetes");
         }
         if (namespace.filter(String::isBlank).isPresent()) {
             throw options.invalid("--namespace is empty; omit it to export all objects");
         }
-        for (Path config : encryptionConfigs) {
-            try {
-                encryption = encryption.and(EncryptionKeys.read(config));
-            } catch (InvalidFileException e) {
-                throw failed(e.describe(ENGLISH));
-            } catch (EncryptionKeys.InvalidException e) {
-                throw failed(config + ": " + e.describe(ENGLISH));
-            }
+        encryption = configs.read();
+        for (Path config : configs.files()) {
             if (Files.exists(file) && Files.isSameFile(file, config)) {
                 throw failed(file + " is the encryption configuration: specify another output file");
             }
@@ -205,7 +195,7 @@ public final class ExportCommand implements Callable<Integer> {
         report.losses(ENGLISH).forEach(context::warn);
         if (report.isPartial() && !mayOmit) {
             throw failed("the file would be incomplete: "
-                    + (encryptionConfigs.isEmpty() ? "pass --encryption-config for encrypted values, or " : "")
+                    + (configs.files().isEmpty() ? "pass --encryption-config for encrypted values, or " : "")
                     + "accept this with --partial");
         }
         if (export.keyCount() == 0) {
@@ -233,8 +223,8 @@ public final class ExportCommand implements Callable<Integer> {
         result.report().changes(ENGLISH).forEach(line -> messages.println(TerminalText.cell(line)));
         messages.println();
         messages.println("Next steps:");
-        String name =
-                Shell.detect(context.environment(), OperatingSystem.current()).line(List.of(file.toString()));
+        String name = Shell.detect(context.environment(), OperatingSystem.current())
+                .line(List.of(isPiped() ? "FILE" : file.toString()));
         result.report().nextSteps(name, ENGLISH).forEach(line -> messages.println(TerminalText.cell(line)));
     }
 

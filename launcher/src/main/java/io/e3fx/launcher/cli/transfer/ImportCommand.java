@@ -143,6 +143,11 @@ public final class ImportCommand implements Callable<Integer> {
     private KeyTally applied = KeyTally.NONE;
     private PlanSize size = PlanSize.NONE;
     private List<QuotaGuard.Database> members = List.of();
+
+    @Mixin
+    private final EncryptionOption configs = new EncryptionOption();
+
+    private EncryptionKeys encryption = EncryptionKeys.NONE;
     private RestoreHazards hazards = RestoreHazards.none();
     private int unchangedCount;
     private int ignoredTtlCount;
@@ -157,6 +162,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
+        encryption = configs.read();
         Optional<FileFormat> inputFormat = format.map(this::inputFormat);
         if (isPiped()) {
             options.forbidPrompt();
@@ -237,7 +243,7 @@ public final class ImportCommand implements Callable<Integer> {
                 preview(item, writable);
             }
             try {
-                hazards = RestoreHazards.of(plan.puts(), client.keys(), EncryptionKeys.NONE);
+                hazards = RestoreHazards.of(plan.puts(), client.keys(), encryption);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }

@@ -159,6 +159,9 @@ class ArchitectureTest {
     static final ArchRule onlyApisKnowJsonAndBcrypt = noClasses()
             .that()
             .resideOutsideOfPackage(ROOT + ".api..")
+            // It checks the syntax of stored values.
+            .and()
+            .doNotHaveFullyQualifiedName(ROOT + ".recovery.CorruptObjects")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("tools.jackson..", "org.springframework..");

@@ -5,6 +5,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.task.Messages;
 import io.e3fx.snapshot.Damage;
 import io.e3fx.snapshot.recovery.Doubts;
+import io.e3fx.snapshot.recovery.KubernetesFindings;
 import io.e3fx.snapshot.recovery.RecoveryListing;
 import io.e3fx.snapshot.recovery.RecoveryReport;
 import io.e3fx.snapshot.recovery.RecoveryReport.Caveat;
@@ -69,10 +70,51 @@ public record RecoveryText(Messages texts) {
     }
 
     public List<String> caveats(RecoveryReport report) {
-        return Stream.concat(
-                        report.caveats().stream().map(caveat -> caveat(caveat, report)),
-                        doubts(report.doubts()).stream())
-                .toList();
+        List<String> lines = kubernetes(report.kubernetes());
+        report.caveats().forEach(caveat -> lines.add(caveat(caveat, report)));
+        lines.addAll(doubts(report.doubts()));
+        return List.copyOf(lines);
+    }
+
+    /** These come first, because the app's banner shows only a few warnings, and they prevent further loss. */
+    private List<String> kubernetes(KubernetesFindings findings) {
+        List<String> lines = new ArrayList<>();
+        addList(
+                "recovery.kubernetes.lostClaims",
+                findings.volumesWithoutClaim().stream()
+                        .map(volume -> texts.get(
+                                "recovery.kubernetes.volume",
+                                name(volume.name()),
+                                name(volume.claim()),
+                                name(volume.reclaimPolicy())))
+                        .toList(),
+                lines);
+        addList(
+                "recovery.kubernetes.uncheckedVolumes",
+                findings.uncheckedVolumes().stream().map(RecoveryText::name).toList(),
+                lines);
+        List<ByteString> corrupt = findings.corruptObjects();
+        corrupt.stream()
+                .limit(MAX_NAMED)
+                .forEach(key -> lines.add(texts.get("recovery.kubernetes.corrupt", key(key), shellWord(key))));
+        if (corrupt.size() > MAX_NAMED) {
+            lines.add(texts.get("recovery.kubernetes.moreCorrupt", corrupt.size() - MAX_NAMED));
+        }
+        return lines;
+    }
+
+    /** The names of roles may have any character. Bash and zsh read the quoted form, which has no control characters. */
+    private static String shellWord(ByteString key) {
+        StringBuilder word = new StringBuilder();
+        for (byte next : key) {
+            String character = Character.toString(next & 0xff);
+            word.append(character.matches("[\\w/.:@-]") ? character : "\\x%02x".formatted(next));
+        }
+        return word.length() == key.size() ? word.toString() : "$'" + word + "'";
+    }
+
+    private static String name(String name) {
+        return Bytes.of(name).toString();
     }
 
     private List<String> doubts(Doubts doubts) {

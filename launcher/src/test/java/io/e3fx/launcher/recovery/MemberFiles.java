@@ -267,4 +267,42 @@ record MemberFiles(byte[] database, NavigableMap<String, byte[]> segments) {
     private static ByteBuffer numbers(byte[] bytes) {
         return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
+
+    /** Returns the branch pages and the pages that list the buckets, live or free. */
+    int[] branchesAndRoots() {
+        return IntStream.range(2, database.length / pageBytes())
+                .filter(this::isBranchOrRoot)
+                .toArray();
+    }
+
+    private boolean isBranchOrRoot(int page) {
+        ByteBuffer file = numbers(database);
+        int start = page * pageBytes();
+        if (file.getLong(start) != page) {
+            return false;
+        }
+        short kind = file.getShort(start + 8);
+        boolean startsWithBucket = kind == 2 && file.getInt(start + 16) == 1;
+        return kind == 1 || startsWithBucket;
+    }
+
+    /** Returns the pages from the top branch of the keys down to their first leaf. */
+    List<Integer> pathToFirstLeaf() {
+        ByteBuffer file = numbers(database);
+        int root = (int) file.getLong(newerMeta() * pageBytes() + 32) * pageBytes();
+        int bucket = new String(database, StandardCharsets.ISO_8859_1).indexOf("key", root) + "key".length();
+        List<Integer> pages = new ArrayList<>(List.of((int) file.getLong(bucket)));
+        while (file.getShort(pages.getLast() * pageBytes() + 8) == 1) {
+            pages.add((int) file.getLong(pages.getLast() * pageBytes() + 24));
+        }
+        return pages;
+    }
+
+    /** Gives a page the content of another, as if an earlier commit had put that there and the last write was lost. */
+    MemberFiles withPageReplaced(int page, int source) {
+        int size = pageBytes();
+        byte[] changed = database.clone();
+        System.arraycopy(database, source * size + Long.BYTES, changed, page * size + Long.BYTES, size - Long.BYTES);
+        return new MemberFiles(changed, segments);
+    }
 }

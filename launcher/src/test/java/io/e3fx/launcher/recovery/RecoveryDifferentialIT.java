@@ -186,7 +186,7 @@ class RecoveryDifferentialIT {
         judge.check("two segments", files.withoutDatabase(), EXACT);
         judge.check("last segment lost", files.withoutDatabase().withoutLastSegment(), PARTIAL);
         MemberFiles purged = files.withoutFirstSegment();
-        judge.check("base before the log", purged.withoutDatabase(), early, 0, REFUSED);
+        judge.check("base before the log", purged.withoutDatabase(), early, 0, PARTIAL);
         return purged;
     }
 

@@ -118,7 +118,8 @@ final class RecoveryJudge {
     RecoveryReport recover(MemberFiles files, Object base, long revision) throws Exception {
         files.write(directory);
         RecoveryReport report = (RecoveryReport) run(base, new RecoveryRequest.Snapshot(output.toString(), revision));
-        assertThat(Arrays.equals(Files.readAllBytes(directory.resolve("member/snap/db")), files.database()))
+        Path database = directory.resolve("member/snap/db");
+        assertThat(Arrays.equals(Files.exists(database) ? Files.readAllBytes(database) : null, files.database()))
                 .as("the source is unchanged")
                 .isTrue();
         return report;

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * What is left of a member's database: the best tree that any root page leads to, and the leaves outside of it. It needs
- * no meta page, and the file may be truncated. Confined to one thread.
+ * no meta page, and the file may be truncated or missing. Confined to one thread.
  */
 public final class DamagedDatabase implements Closeable {
     private static final int MAX_TRIED_ROOTS = 6;
@@ -47,7 +48,7 @@ public final class DamagedDatabase implements Closeable {
     public record Row(Change change, long leaf, boolean isTorn) {}
 
     /** A page that lists the buckets, and the last entry that its commit had applied. */
-    private record Root(Map<String, Entry> buckets, long index) {}
+    record Root(long page, Map<String, Entry> buckets, long index) {}
 
     private final DatabaseFile file;
     private final BoltReader reader;
@@ -63,15 +64,56 @@ public final class DamagedDatabase implements Closeable {
 
     /** Opens a file, and prefers the commits whose index the WAL continues. */
     public static DamagedDatabase open(Path path, LongPredicate isInWal) throws IOException, InterruptedException {
-        List<BoltMeta> metas =
-                BoltMeta.valid(ByteBuffer.wrap(DatabaseFile.head(path)).order(ByteOrder.LITTLE_ENDIAN));
+        return open(path, isInWal, MAX_TRIED_ROOTS);
+    }
+
+    /**
+     * Visits the rows of all leaves, used or not, in any order.
+     *
+     * @param wantsLongRow whether to visit a revision's row that continues beyond the first page of its leaf. The other
+     *     pages of an unused leaf may have been overwritten unnoticed.
+     */
+    public static void forEachCopy(Path path, LongPredicate wantsLongRow, Consumer<Change> visitor)
+            throws IOException, InterruptedException {
+        try (DamagedDatabase database = open(path, _ -> true, 0)) {
+            for (int number : database.keyLeaves.stream().toArray()) {
+                for (Entry entry : database.reader.entries(database.reader.page(number))) {
+                    database.visitCopy(entry, wantsLongRow, visitor);
+                }
+            }
+        }
+    }
+
+    /** Returns all roots of a file, the newest first. */
+    static List<Root> roots(DatabaseFile file, LongPredicate isInWal) throws IOException, InterruptedException {
+        return new DamagedDatabase(file).scan(List.of(), isInWal);
+    }
+
+    private void visitCopy(Entry entry, LongPredicate wantsLongRow, Consumer<Change> visitor) throws IOException {
+        boolean isInFirstPage = entry.valueOffset() + entry.valueBytes()
+                <= entry.page().start() + file.meta().pageBytes();
+        try {
+            boolean isWanted = isInFirstPage || wantsLongRow.test(Buckets.revision(entry.key()));
+            if (isWanted && !BucketPages.hasLostPage(file, entry)) {
+                Buckets.change(entry.key(), entry.value()).ifPresent(visitor);
+            }
+        } catch (SnapshotException _) {
+            // An unused page may hold anything.
+        }
+    }
+
+    private static DamagedDatabase open(Path path, LongPredicate isInWal, int maxRoots)
+            throws IOException, InterruptedException {
+        byte[] head = Files.notExists(path) ? new byte[0] : DatabaseFile.head(path);
+        List<BoltMeta> metas = BoltMeta.valid(ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN));
         Iterator<Integer> sizes =
                 (metas.isEmpty() ? PAGE_SIZES : List.of(metas.getFirst().pageBytes())).iterator();
         while (true) {
             DamagedDatabase database = new DamagedDatabase(new DatabaseFile(path, sizes.next()));
             try {
-                database.select(
-                        database.scan(metas.stream().map(BoltMeta::rootPage).toList(), isInWal));
+                List<Root> roots =
+                        database.scan(metas.stream().map(BoltMeta::rootPage).toList(), isInWal);
+                database.select(roots.subList(0, Math.min(maxRoots, roots.size())));
             } catch (IOException | InterruptedException | RuntimeException e) {
                 database.close();
                 throw e;
@@ -136,7 +178,7 @@ public final class DamagedDatabase implements Closeable {
             }
             long index = Buckets.info(Map.of(Buckets.META, SnapshotFile.pairs(reader, reader.root(meta))), 0)
                     .raftIndex();
-            return index > 0 ? Optional.of(new Root(buckets, index)) : Optional.empty();
+            return index > 0 ? Optional.of(new Root(number, buckets, index)) : Optional.empty();
         } catch (SnapshotException _) {
             return Optional.empty();
         }
@@ -145,7 +187,7 @@ public final class DamagedDatabase implements Closeable {
     /** Takes the newest root, unless an older one reaches clearly more rows, as when the newest has lost a branch. */
     private void select(List<Root> roots) throws IOException, InterruptedException {
         Map<String, Entry> buckets = Map.of();
-        for (Root root : roots.subList(0, Math.min(MAX_TRIED_ROOTS, roots.size()))) {
+        for (Root root : roots) {
             BucketPages keys =
                     new BucketPages(file, Objects.requireNonNull(root.buckets().get(Buckets.KEY)));
             if (tree.isEmpty() || keys.rowCount() * 9 / 10 > tree.get().rowCount()) {

@@ -43,7 +43,9 @@ final class DatabaseFile implements Closeable {
     private static final Map<String, String> ARCHIVES = Map.of(
             "PK\3\4", "zip", "BZh", "bzip2", "\u00fd7zXZ", "xz", "(\u00b5/\u00fd", "zstd", "\u001f\u008b", "gzip");
 
-    private final RandomAccessFile file;
+    /** Null for a missing database, which has no pages. */
+    private final @Nullable RandomAccessFile file;
+
     private final BoltMeta meta;
     private final long length;
     private final Path path;
@@ -69,13 +71,14 @@ final class DatabaseFile implements Closeable {
         this.file = new RandomAccessFile(path.toFile(), "r");
     }
 
-    /** Opens all whole pages of a damaged file, whatever its meta pages say. */
+    /** Opens all whole pages of a damaged file, whatever its meta pages say. A missing file counts as empty. */
     DatabaseFile(Path path, int pageBytes) throws IOException {
-        this.length = Files.size(path);
+        boolean isMissing = Files.notExists(path);
+        this.length = isMissing ? 0 : Files.size(path);
         this.meta = new BoltMeta(pageBytes, 0, length / pageBytes, 0);
         this.path = path;
         this.unpacking = null;
-        this.file = new RandomAccessFile(path.toFile(), "r");
+        this.file = isMissing ? null : new RandomAccessFile(path.toFile(), "r");
     }
 
     /** Opens a file for reading; {@code progress} receives the fraction that has been decompressed. */
@@ -180,6 +183,9 @@ final class DatabaseFile implements Closeable {
 
     /** Reads a byte range into a new little-endian buffer. */
     synchronized ByteBuffer read(long offset, int count) throws IOException {
+        if (file == null) {
+            throw changed();
+        }
         byte[] bytes = new byte[count];
         try {
             file.seek(offset);
@@ -202,7 +208,9 @@ final class DatabaseFile implements Closeable {
 
     @Override
     public void close() throws IOException {
-        file.close();
+        if (file != null) {
+            file.close();
+        }
         if (unpacking != null) {
             unpacking.delete();
         }

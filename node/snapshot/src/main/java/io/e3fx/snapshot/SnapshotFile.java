@@ -118,8 +118,17 @@ public final class SnapshotFile implements Closeable {
      * @param age 0 for the newer valid meta page, or 1 for the older, whose pages a later commit may have reused
      */
     public static SnapshotFile openAtMetaPage(Path database, int age) throws IOException, InterruptedException {
-        var file = new DatabaseFile(
-                database, DatabaseFile.metas(DatabaseFile.head(database)).get(age), null);
+        return openAt(database, DatabaseFile.metas(DatabaseFile.head(database)).get(age));
+    }
+
+    /** Opens a member's database at one of {@link EarlierCommits#rootPages}, whose tree may have been overwritten. */
+    public static SnapshotFile openAtRootPage(Path database, long rootPage) throws IOException, InterruptedException {
+        BoltMeta last = DatabaseFile.metas(DatabaseFile.head(database)).getFirst();
+        return openAt(database, new BoltMeta(last.pageBytes(), rootPage, last.pageCount(), 0));
+    }
+
+    private static SnapshotFile openAt(Path database, BoltMeta meta) throws IOException, InterruptedException {
+        var file = new DatabaseFile(database, meta, null);
         try {
             return new SnapshotFile(file, false);
         } catch (IOException | InterruptedException | RuntimeException e) {

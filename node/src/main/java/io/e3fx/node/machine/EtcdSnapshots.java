@@ -162,7 +162,7 @@ public final class EtcdSnapshots {
         return store(rows(file, progress), file.info());
     }
 
-    public static List<KeyValue> rows(SnapshotFile file, DoubleConsumer progress)
+    private static List<KeyValue> rows(SnapshotFile file, DoubleConsumer progress)
             throws IOException, InterruptedException {
         List<KeyValue> log = new ArrayList<>();
         file.forEachChange(progress, change -> log.add(version(change)));

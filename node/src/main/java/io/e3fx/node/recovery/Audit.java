@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  * Used once, by one thread.
  */
 final class Audit {
+    /** More deleted ranges than this are not tracked, because each absent key is compared with all of them. */
+    private static final int MAX_DELETED_RANGES = 1000;
+
     private final Stores stores;
     private final Keyspace keyspace;
     private final List<KeyValue> newestRows;
@@ -33,6 +36,9 @@ final class Audit {
     private final Set<ByteString> writtenKeys = new HashSet<>();
 
     private final Set<Long> changedLeases = new HashSet<>();
+    private final Set<ByteString> deletedKeys = new HashSet<>();
+    private final Set<KeyRange> deletedRanges = new HashSet<>();
+    private boolean mayHaveDeletedAnyKey;
     private boolean isAfterNewestRevision = true;
 
     Audit(Stores stores) {
@@ -68,6 +74,7 @@ final class Audit {
                 break;
             }
             if (logged instanceof LoggedRequest.Store write) {
+                addDeletions(write.request());
                 if (index <= appliedIndex && isLost(write)) {
                     return OptionalLong.of(index);
                 }
@@ -79,6 +86,21 @@ final class Audit {
             }
         }
         return OptionalLong.empty();
+    }
+
+    private void addDeletions(V3Request<?> request) {
+        mayHaveDeletedAnyKey |= request instanceof V3Request.LeaseRevoke;
+        mayHaveDeletedAnyKey |= deletedRanges.size() > MAX_DELETED_RANGES;
+        if (mayHaveDeletedAnyKey) {
+            return;
+        }
+        for (KeyRange keys : Requests.deleted(request).toList()) {
+            if (keys.rangeEnd().isEmpty()) {
+                deletedKeys.add(keys.key());
+            } else {
+                deletedRanges.add(keys);
+            }
+        }
     }
 
     private boolean isLost(LoggedRequest.Store write) {
@@ -136,7 +158,23 @@ final class Audit {
                 .anyMatch(put -> put.lease() != V3Lease.NONE
                         && (changedLeases.contains(put.lease())
                                 || (stores.auth().isEnabled() && !isAfterNewestRevision)));
-        return !readsThePast && !dependsOnLease && (isAfterNewestRevision || sawUnchangedKeys(request));
+        if (readsThePast || dependsOnLease) {
+            return false;
+        }
+        return isAfterNewestRevision || sawUnchangedKeys(request) || sawOnlyAbsentKeys(request);
+    }
+
+    /** A key that is absent, and that nothing can have deleted since, was absent then. So a create of it has succeeded. */
+    private boolean sawOnlyAbsentKeys(V3Request<?> request) {
+        return !mayHaveDeletedAnyKey && Requests.keys(request).stream().allMatch(this::hasStayedAbsent);
+    }
+
+    private boolean hasStayedAbsent(KeyRange keys) {
+        ByteString key = keys.key();
+        if (!keys.rangeEnd().isEmpty() || keyspace.get(key).isPresent()) {
+            return false;
+        }
+        return !deletedKeys.contains(key) && deletedRanges.stream().noneMatch(range -> range.contains(key));
     }
 
     /** A deleted range may have gained keys since, so one older key in it is enough. */

@@ -7,6 +7,7 @@ import io.e3fx.snapshot.EtcdMember;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotStream;
 import io.e3fx.snapshot.Wal;
+import io.e3fx.snapshot.recovery.KubernetesFindings;
 import io.e3fx.snapshot.recovery.RecoveryException;
 import io.e3fx.snapshot.recovery.RecoveryException.Reason;
 import io.e3fx.snapshot.recovery.RecoveryListing;
@@ -35,8 +36,8 @@ import java.util.stream.Collectors;
  * Carries out one {@link RecoveryRequest}. It only reads the member's files. Blocks; confined to one thread.
  *
  * <p>{@link StartingPoints} ranks the databases, the empty store and the base. The WAL's entries are then applied to a
- * member's own {@link Stores}. A database is sound only if its pages, the {@link WalIndex} and the {@link Audit} show
- * nothing lost. Otherwise, or before its compaction, {@link Salvage} takes over.
+ * member's own {@link Stores}. A database is sound only if its pages, the {@link WalCheck} and the {@link CommitCheck}
+ * show nothing lost. Otherwise, or before its compaction, {@link Salvage} takes over. The {@link ValueCheck} comes last.
  */
 public final class Recovery {
     private static final int BUFFER_BYTES = 1 << 20;
@@ -62,7 +63,7 @@ public final class Recovery {
     public static Serializable run(RecoveryRequest request, DoubleConsumer progress)
             throws IOException, InterruptedException {
         Wal wal = Wal.read(Path.of(request.wal()), share -> progress.accept(share / 10));
-        try (StartingPoints points = new StartingPoints(wal)) {
+        try (StartingPoints points = new StartingPoints(Path.of(request.database()), wal)) {
             points.find(request);
             Recovery recovery = new Recovery(Path.of(request.database()), wal, points, progress);
             return switch (request.goal()) {
@@ -73,7 +74,8 @@ public final class Recovery {
     }
 
     private RecoveryReport write(Path file, long revision) throws IOException, InterruptedException {
-        Recovered result = revision == 0 ? newest() : atRevision(revision);
+        ValueCheck values = new ValueCheck(revision == 0 ? newest() : atRevision(revision));
+        Recovered result = values.run(databaseFile, points.base());
         Replay replay = result.replay();
         Stores stores = replay.stores();
         SnapshotStream in = EtcdSnapshots.write(stores.store(), stores.auth(), replay.index(), replay.term());
@@ -85,7 +87,11 @@ public final class Recovery {
                 stage(0.7, 1).accept((double) written / in.databaseBytes());
             }
         }
-        return report(result, revision != 0);
+        boolean isSalvaged = replay.start().source() == Source.SALVAGE;
+        return report(
+                result,
+                revision != 0,
+                new Volumes(stores.store().keyspace(), values.corruptObjects()).findings(isSalvaged));
     }
 
     private Recovered newest() throws IOException, InterruptedException {
@@ -244,7 +250,8 @@ public final class Recovery {
                 points.damage());
     }
 
-    private RecoveryReport report(Recovered result, boolean isAtRevision) throws IOException {
+    private RecoveryReport report(Recovered result, boolean isAtRevision, KubernetesFindings kubernetes)
+            throws IOException {
         Replay replay = result.replay();
         StartingPoint start = replay.start();
         Map<Long, EtcdMember> members = points.members(start);
@@ -293,7 +300,8 @@ public final class Recovery {
                         .flatMap(StartingPoint::file)
                         .map(SnapshotFile::databaseBytes)
                         .orElse(0L),
-                result.doubts());
+                result.doubts(),
+                kubernetes);
     }
 
     private static void addIf(boolean applies, Caveat caveat, Set<Caveat> caveats) {

@@ -7,6 +7,7 @@ import io.e3fx.node.v3.KeyValue;
 import io.e3fx.snapshot.DamagedDatabase;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotInfo;
+import io.e3fx.snapshot.recovery.RecoveryListing;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -117,6 +118,28 @@ final class Remains {
     /** Whether rows of the revision may be missing for another reason than compaction. */
     boolean isLost(long revision) {
         return revision > info.revision() || holes.contains(revision);
+    }
+
+    /**
+     * Adds holes that no bad page shows, and distrusts the rows in them. One that is outside the tree shows that only a part
+     * of the tree is left, so everything before and after that part is lost.
+     */
+    void suspect(Holes suspected) {
+        if (versions.isEmpty()) {
+            return;
+        }
+        long first = versions.getFirst().revision();
+        long last = versions.getLast().revision();
+        for (RecoveryListing.Revisions hole : suspected.upTo(Long.MAX_VALUE)) {
+            holes.add(hole.first(), hole.last());
+            if (hole.first() < first || hole.last() > last) {
+                holes.add(1, first - 1);
+                holes.add(last + 1, Math.max(info.revision(), hole.last()));
+            }
+        }
+        versions.replaceAll(version -> version.origin() == Origin.TREE && suspected.contains(version.revision())
+                ? version.from(Origin.SPARE)
+                : version);
     }
 
     /** Marks the rows whose values differ from those that the WAL has put. */

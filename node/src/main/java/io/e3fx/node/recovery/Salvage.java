@@ -72,7 +72,7 @@ final class Salvage {
      */
     static Optional<Salvage> of(Path file, StartingPoints points, Wal wal, long oldestWanted, DoubleConsumer progress)
             throws IOException, InterruptedException {
-        if (!Files.isRegularFile(file)) {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
             return Optional.empty();
         }
         try (DamagedDatabase database =
@@ -82,6 +82,7 @@ final class Salvage {
                 throw points.mismatch("the base is a backup of another cluster: it lacks the database's older keys");
             }
             Salvage salvage = new Salvage(database, remains, wal);
+            remains.suspect(points.suspectedHoles());
             remains.fillHoles();
             if (remains.versions().isEmpty() || points.isForeign(salvage.start)) {
                 return Optional.empty();
@@ -226,19 +227,26 @@ final class Salvage {
     }
 
     private Doubts doubts(Map<ByteString, Reason> doubtful, long revision) {
-        return new Doubts(
+        return doubts(
                 remains.holes().upTo(revision).stream()
                         .map(hole -> new Doubts.Hole(
                                 hole.first(),
                                 hole.last(),
                                 replay.filter(done -> done.covers(hole.first())).isPresent()))
                         .toList(),
+                doubtful,
+                0);
+    }
+
+    static Doubts doubts(List<Doubts.Hole> holes, Map<ByteString, Reason> doubtful, long unnamedCount) {
+        return new Doubts(
+                holes,
                 doubtful.entrySet().stream()
                         .limit(Doubts.MAX_KEYS)
                         .map(key -> new Doubts.Key(
                                 UnsafeByteOperations.unsafeWrap(key.getKey().unsafeArray()), key.getValue()))
                         .toList(),
-                doubtful.size());
+                doubtful.size() + unnamedCount);
     }
 
     private Set<Caveat> caveats(long revision) {

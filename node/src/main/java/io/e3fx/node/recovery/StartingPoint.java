@@ -11,10 +11,12 @@ import io.e3fx.snapshot.SnapshotInfo;
 import io.e3fx.snapshot.WalRun;
 import io.e3fx.snapshot.recovery.RecoveryReport.Source;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * A state from which the WAL might be replayed. Only {@link #load} shows whether it is sound.
@@ -55,6 +57,11 @@ record StartingPoint(
         return info.clusterVersion().matches("3\\.[0-4]\\..*") ? 0 : info.raftTerm();
     }
 
+    /** Whether this is the tree of one of the database's two meta pages. */
+    boolean isCommit() {
+        return source == Source.DATABASE || source == Source.OTHER_META_PAGE;
+    }
+
     long revision() {
         return info.map(SnapshotInfo::revision).orElse(1L);
     }
@@ -74,13 +81,29 @@ record StartingPoint(
      * @throws IOException if it is not sound
      */
     Stores load(DoubleConsumer progress) throws IOException, InterruptedException {
+        return load(progress, row -> row);
+    }
+
+    /** Reads the whole state, and shares the rows that another has too, so that they take no more memory. */
+    Stores loadBeside(Stores other) throws IOException, InterruptedException {
+        Keyspace known = other.store().keyspace();
+        return load(
+                _ -> {},
+                row -> known.next(row.key(), row.modRevision() - 1)
+                        .filter(row::equals)
+                        .orElse(row));
+    }
+
+    private Stores load(DoubleConsumer progress, UnaryOperator<KeyValue> share)
+            throws IOException, InterruptedException {
         if (file.isEmpty()) {
             return Stores.EMPTY;
         }
         if (source != Source.BASE) {
             file.get().verifyPages();
         }
-        List<KeyValue> rows = EtcdSnapshots.rows(file.get(), progress);
+        List<KeyValue> rows = new ArrayList<>();
+        file.get().forEachChange(progress, change -> rows.add(share.apply(EtcdSnapshots.version(change))));
         if (source != Source.BASE
                 && !Audit.leftovers(rows, file.get().finishedCompaction()).isEmpty()) {
             throw new IOException("it has a page from before its last compaction");

@@ -1,6 +1,5 @@
 package io.e3fx.node.recovery;
 
-import io.e3fx.node.v3.KeyValue;
 import io.e3fx.snapshot.Damage;
 import io.e3fx.snapshot.EtcdMember;
 import io.e3fx.snapshot.SnapshotException;
@@ -25,41 +24,47 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.DoubleConsumer;
 
 /** Finds a member's starting points, decides which are sound, and collects the damage. Confined to one thread. */
 final class StartingPoints implements Closeable {
-    private static final String DIFFERS = "its newest revisions are not those of the WAL";
+    private static final String LACKS_ROWS = "its tree does not have the rows that its other commit and the WAL show";
 
+    private final Path database;
     private final Wal wal;
     private final List<StartingPoint> points = new ArrayList<>();
     private final List<SnapshotFile> files = new ArrayList<>();
     private final SequencedSet<Damage> damage = new LinkedHashSet<>();
+    private final Holes suspectedHoles = new Holes();
+    private final WalCheck walCheck;
+    private boolean hasComparedCommits;
     private boolean isWalElsewhere;
     private boolean isBaseVerified;
     private long appliedIndex;
     private Optional<SnapshotFile> oldBase = Optional.empty();
+    private Optional<SnapshotFile> baseFile = Optional.empty();
 
-    StartingPoints(Wal wal) {
+    StartingPoints(Path database, Wal wal) {
+        this.database = database;
         this.wal = wal;
+        walCheck = new WalCheck(wal, suspectedHoles);
     }
 
     /** Opens the candidates, without reading their keys. A base is checked completely, even if it is not needed. */
     void find(RecoveryRequest request) throws IOException, InterruptedException {
-        Path database = Path.of(request.database());
+
         isWalElsewhere = !Path.of(request.wal())
                 .normalize()
                 .equals(database.resolveSibling("../wal").normalize());
-        addDatabase(database);
+        addDatabase();
         for (String received : request.receivedDatabases()) {
             add(Source.RECEIVED_DATABASE, Path.of(received), 0);
         }
         damage.addAll(wal.damage());
         wal.runs().stream()
-                .filter(this::isWhole)
+                .filter(walCheck::isWhole)
                 .forEach(run -> points.add(
                         new StartingPoint(Source.EMPTY_STORE, "", Optional.empty(), Map.of(), Optional.of(run))));
         if (!request.base().isEmpty()) {
@@ -67,11 +72,6 @@ final class StartingPoints implements Closeable {
         }
         points.sort(
                 Comparator.comparingLong(StartingPoint::lastIndex).reversed().thenComparing(StartingPoint::source));
-    }
-
-    /** A restore marks its log between the entries of term 1 and 2. A run that spans them cannot have lost the mark. */
-    private boolean isWhole(WalRun run) {
-        return !wal.isRestored() && run.contains(1) && run.term(run.lastIndex()) > 1;
     }
 
     /** Whether the base's history shows that it belongs to the WAL, and not to a cluster with the same IDs. */
@@ -94,11 +94,21 @@ final class StartingPoints implements Closeable {
         return oldBase;
     }
 
+    /** The base, whatever its age. */
+    Optional<SnapshotFile> base() {
+        return baseFile;
+    }
+
+    /** The revisions whose rows the database may have lost or revived, although its pages are valid. */
+    Holes suspectedHoles() {
+        return suspectedHoles;
+    }
+
     List<Damage> damage() {
         return List.copyOf(damage);
     }
 
-    private void addDatabase(Path database) throws IOException, InterruptedException {
+    private void addDatabase() throws IOException, InterruptedException {
         String name = String.valueOf(database.getFileName());
         if (Files.notExists(database)) {
             damage.add(new Damage(name, "it is missing"));
@@ -131,8 +141,8 @@ final class StartingPoints implements Closeable {
             }
             return;
         }
-        if (age > 0 && points.stream().anyMatch(newer -> newer.index() < point.index())) {
-            // A restore has reset the index, so the older tree belongs to the former cluster.
+        if (age > 0 && isFromBeforeRestore(point)) {
+
             return;
         }
         if (point.index() == 0) {
@@ -148,6 +158,12 @@ final class StartingPoints implements Closeable {
         } else {
             damage.add(new Damage(name, "it has none of the members that the WAL names"));
         }
+    }
+
+    /** A restore resets the index, so the older tree has the higher one. So it has if the newer root page is stale. */
+    private boolean isFromBeforeRestore(StartingPoint older) {
+        boolean mayBeRestored = wal.isRestored() || older.run().isEmpty();
+        return mayBeRestored && points.stream().anyMatch(newer -> newer.index() < older.index());
     }
 
     private StartingPoint point(Source source, String name, SnapshotFile file)
@@ -190,6 +206,7 @@ final class StartingPoints implements Closeable {
         if (isForeign(base)) {
             throw mismatch("the base is a backup of another cluster: it has none of this cluster's members");
         }
+        baseFile = base.file();
         if (base.run().isEmpty()
                 && !wal.runs().isEmpty()
                 && base.index() < wal.runs().getLast().firstIndex()) {
@@ -202,7 +219,7 @@ final class StartingPoints implements Closeable {
         }
         HistoryCheck.Result history;
         try {
-            history = compare(base, base.load(_ -> {}));
+            history = walCheck.compare(base, base.load(_ -> {}));
         } catch (IOException e) {
             throw mismatch("the base cannot be read: " + detail(e));
         }
@@ -214,22 +231,20 @@ final class StartingPoints implements Closeable {
         points.add(base);
     }
 
-    private HistoryCheck.Result compare(StartingPoint point, Stores stores) throws IOException, InterruptedException {
-        Optional<WalRun> log = point.run();
-        return log.isEmpty()
-                ? HistoryCheck.Result.UNKNOWN
-                : HistoryCheck.compare(stores, point.index(), log.get(), isWhole(log.get()));
-    }
-
     RecoveryException mismatch(String message) {
         return new RecoveryException(Reason.MISMATCH, message, damage());
     }
 
     /** Loads a starting point. If it is not sound, returns empty, and drops it from the candidates. */
     Optional<Replay> load(StartingPoint point, DoubleConsumer progress) throws RecoveryException, InterruptedException {
+        if (!points.contains(point)) {
+            return Optional.empty();
+        }
         try {
             Stores stores = point.load(progress);
-            if (point.source() == Source.BASE || agreesWithWal(point, stores)) {
+            boolean agrees = point.source() == Source.BASE || walCheck.agrees(point, stores);
+            requireAgreementOfCommits(point, stores);
+            if (agrees) {
                 return Optional.of(Replay.of(point, stores));
             }
             if (isWalElsewhere && point.source() == Source.DATABASE) {
@@ -237,9 +252,9 @@ final class StartingPoints implements Closeable {
                         + " clusters, or the database is damaged");
             }
             if (point.source() == Source.OTHER_META_PAGE || isReplaceable(point)) {
-                throw new IOException(DIFFERS);
+                throw new IOException(WalCheck.DIFFERS);
             }
-            damage.add(new Damage(point.name(), DIFFERS));
+            damage.add(new Damage(point.name(), WalCheck.DIFFERS));
             // Replaying a log that may not be this database's could give a state that never existed.
             StartingPoint alone =
                     new StartingPoint(point.source(), point.name(), point.file(), point.members(), Optional.empty());
@@ -247,47 +262,44 @@ final class StartingPoints implements Closeable {
         } catch (RecoveryException refusal) {
             throw refusal;
         } catch (IOException e) {
-            points.remove(point);
-            if (point.source() != Source.OTHER_META_PAGE) {
-                damage.add(new Damage(point.name(), detail(e)));
-            } else if (points.stream().noneMatch(other -> other.source() == Source.DATABASE)) {
-                damage.add(new Damage(point.name(), "by its other meta page, " + detail(e)));
-            }
+            drop(point, detail(e));
             return Optional.empty();
         }
     }
 
+    private void drop(StartingPoint point, String detail) {
+        points.remove(point);
+        if (point.source() != Source.OTHER_META_PAGE) {
+            damage.add(new Damage(point.name(), detail));
+        } else if (points.stream().noneMatch(other -> other.source() == Source.DATABASE)) {
+            damage.add(new Damage(point.name(), "by its other meta page, " + detail));
+        }
+    }
+
     /**
-     * Returns false if the database may belong to another WAL.
+     * Compares the database's commits when the first is loaded, and drops those that are wrong.
      *
-     * @throws IOException if it belongs to this one, but has lost or altered one of its writes
+     * @throws IOException if this one is wrong, or may be
      */
-    private boolean agreesWithWal(StartingPoint point, Stores stores) throws IOException, InterruptedException {
-        if (point.run().isEmpty() || point.file().isEmpty()) {
-            return true;
+    private void requireAgreementOfCommits(StartingPoint point, Stores stores)
+            throws IOException, InterruptedException {
+        if (hasComparedCommits || !point.isCommit()) {
+            return;
         }
-        boolean differs = compare(point, stores) == HistoryCheck.Result.DIFFERS;
-        WalIndex puts = new WalIndex(point.run().get());
-        List<KeyValue> rows = stores.store().keyspace().versions().stream()
-                .sorted(Comparator.comparingLong(KeyValue::modRevision))
-                .toList();
-        Optional<Long> covered = WalIndex.firstCovered(puts.anchors(rows));
-        if (differs && (covered.isEmpty() || isWhole(point.run().get()))) {
-            return false;
-        }
-        for (KeyValue row : rows) {
-            if (row.modRevision() >= covered.orElse(Long.MAX_VALUE) && puts.lacks(row)) {
-                throw new IOException("its value of revision " + row.modRevision() + " is not that of the WAL");
+        hasComparedCommits = true;
+        Optional<StartingPoint> other = points.stream()
+                .filter(candidate -> candidate.isCommit() && !candidate.equals(point))
+                .findAny();
+        switch (new CommitCheck(database, wal, new CommitComparison.Commit(point, stores)).against(other)) {
+            case CommitCheck.Verdict.Agreement _ -> {}
+            case CommitCheck.Verdict.Wrong(var wrong) when wrong.equals(point) -> throw new IOException(LACKS_ROWS);
+            case CommitCheck.Verdict.Wrong(var wrong) -> drop(wrong, LACKS_ROWS);
+            case CommitCheck.Verdict.Dispute(var revisions) -> {
+                revisions.forEach(revision -> suspectedHoles.add(revision, revision));
+                other.ifPresent(points::remove);
+                throw new IOException("its commits differ in rows that neither the WAL nor a compaction explains");
             }
         }
-        OptionalLong lost = new Audit(stores).lostWrite(point.run().get(), point.index());
-        if (lost.isPresent()) {
-            throw new IOException("it lacks the write of entry " + lost.getAsLong() + ", which it had applied");
-        }
-        if (differs) {
-            throw new IOException(DIFFERS);
-        }
-        return true;
     }
 
     /**

@@ -4,6 +4,7 @@ import io.e3fx.node.api.v3.LoggedRequest;
 import io.e3fx.node.machine.EtcdSnapshots;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.node.v3.AuthStore;
+import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.Caller;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.KeyValue;
@@ -19,6 +20,7 @@ import io.e3fx.node.v3.V3Request;
 import io.e3fx.node.v3.V3Store;
 import io.e3fx.node.v3.V3User;
 import io.e3fx.snapshot.SnapshotInfo;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -206,6 +208,30 @@ record Stores(V3Store store, AuthStore auth, boolean isUncertain) {
         return versions.stream()
                 .filter(version -> version.modRevision() <= revision)
                 .toList();
+    }
+
+    /** Replaces the values of live keys, without a new revision. */
+    Stores withValues(Map<ByteString, ByteString> values) {
+        if (values.isEmpty()) {
+            return this;
+        }
+        Keyspace now = store.keyspace();
+        IdentityHashMap<KeyValue, KeyValue> changed = new IdentityHashMap<>();
+        values.forEach((key, value) -> {
+            KeyValue row =
+                    now.next(key, now.get(key).orElseThrow().modRevision() - 1).orElseThrow();
+            changed.put(
+                    row, new KeyValue(key, value, row.createRevision(), row.modRevision(), row.version(), row.lease()));
+        });
+        Keyspace repaired = Keyspace.restored(
+                now.versions().stream()
+                        .map(row -> changed.getOrDefault(row, row))
+                        .toList(),
+                now.log().stream().map(row -> changed.getOrDefault(row, row)).toList(),
+                now.revision(),
+                now.compactedRevision(),
+                0);
+        return new Stores(new V3Store(repaired, store.leases(), store.spaceQuota()), auth, isUncertain);
     }
 
     Stores uncertain() {

@@ -122,6 +122,11 @@ final class WalIndex {
         return anchors.values().stream().skip(UNSURE_ANCHORS).findFirst();
     }
 
+    /** Whether an entry puts the row's value into its key. */
+    boolean hasPut(KeyValue row) {
+        return entries.containsKey(Put.of(row.key(), row.value()));
+    }
+
     /** Whether no entry can have put the row. */
     boolean lacks(KeyValue row) {
         boolean isDecidable = !hasUnknownRequests && !row.isDeletion() && !keptValues.contains(row.key());

@@ -107,6 +107,20 @@ final class RecoverOutput {
                                         .with("key", text(key.name()))
                                         .with("reason", name(key.reason())))
                                 .toList())
+                .with(
+                        "corruptObjects",
+                        report.kubernetes().corruptObjects().stream()
+                                .map(RecoverOutput::text)
+                                .toList())
+                .with(
+                        "volumesWithoutClaim",
+                        report.kubernetes().volumesWithoutClaim().stream()
+                                .map(volume -> JsonObject.EMPTY
+                                        .with("name", volume.name())
+                                        .with("claim", volume.claim())
+                                        .with("reclaimPolicy", volume.reclaimPolicy()))
+                                .toList())
+                .with("uncheckedVolumes", report.kubernetes().uncheckedVolumes())
                 .with("restoreCommand", RecoveryText.restoreCommand(report, file));
     }
 

@@ -5,7 +5,7 @@ import java.io.Serializable;
 import java.util.List;
 
 /**
- * What a salvaged result may have lost or got wrong. Immutable.
+ * What a result may have lost or got wrong. Immutable.
  *
  * @param keys the first {@link #MAX_KEYS} of the {@code keyCount} doubtful keys, in order
  */
@@ -34,6 +34,10 @@ public record Doubts(List<Hole> holes, List<Key> keys, long keyCount) implements
         MAYBE_NEVER_WRITTEN,
         /** The value is in the result, but a part of it is wrong. */
         CORRUPT_VALUE,
+        /** The database's value was corrupt or differed from the base's, so the result has another copy of its revision. */
+        REPLACED_VALUE,
+        /** Another copy of the same revision differs, and either may be the right one. */
+        COPIES_DIFFER,
         /** The WAL shows that the key existed, but it is not in the result. */
         NO_VALUE
     }

@@ -24,7 +24,8 @@ public record RecoveryReport(
         List<Caveat> caveats,
         Member member,
         long databaseBytes,
-        Doubts doubts)
+        Doubts doubts,
+        KubernetesFindings kubernetes)
         implements Serializable {
 
     public RecoveryReport {
@@ -68,6 +69,8 @@ public record RecoveryReport(
         COMPACTED,
         DAMAGED_ACCOUNTS,
         DAMAGED_LEASES,
+        /** Copies of a value differ, or a Kubernetes object does not decode; see {@link Doubts}. */
+        DOUBTFUL_VALUES,
         /** The cluster has other members, or may have. They can acknowledge a write without this one. */
         OTHER_MEMBERS,
         NO_WAL,

@@ -4,6 +4,7 @@ import io.e3fx.node.v3.KeyValue;
 import io.e3fx.node.v3.Keyspace;
 import io.e3fx.snapshot.WalRun;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -84,7 +85,11 @@ final class CommitComparison {
 
     /** Looks only at live rows, which no compaction removes. Their values are left to {@link ValueCheck}. */
     private static void addLosses(Keyspace own, Loss ownLoss, Keyspace other, Loss otherLoss) {
+        RowCursor shared = new RowCursor(other.live(), Comparator.comparing(KeyValue::key));
         for (KeyValue row : own.live()) {
+            if (shared.find(row).isPresent()) {
+                continue;
+            }
             Optional<KeyValue> successor = other.next(row.key(), row.modRevision());
             if (successor.isPresent()) {
                 ownLoss.revisions().add(successor.get().modRevision());

@@ -12,6 +12,7 @@ import io.e3fx.snapshot.WalRun;
 import io.e3fx.snapshot.recovery.RecoveryReport.Source;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,12 +87,9 @@ record StartingPoint(
 
     /** Reads the whole state, and shares the rows that another has too, so that they take no more memory. */
     Stores loadBeside(Stores other) throws IOException, InterruptedException {
-        Keyspace known = other.store().keyspace();
-        return load(
-                _ -> {},
-                row -> known.next(row.key(), row.modRevision() - 1)
-                        .filter(row::equals)
-                        .orElse(row));
+        RowCursor known =
+                new RowCursor(other.store().keyspace().log(), Comparator.comparingLong(KeyValue::modRevision));
+        return load(_ -> {}, row -> known.find(row).orElse(row));
     }
 
     private Stores load(DoubleConsumer progress, UnaryOperator<KeyValue> share)

@@ -94,6 +94,8 @@ class FindWindowTest extends KitWindow {
         assertThat(FxExtension.onFx(() -> driver.workspace().keys().selectedKeys()))
                 .extracting(TreePath::text)
                 .containsExactly("/app/port1", "/app/port2");
+        cluster.delete("/app/port1");
+        driver.advance(Duration.ofSeconds(1));
         cluster.expireLease(lease);
         driver.advance(Duration.ofSeconds(1));
         assertThat(FxExtension.onFx(() -> driver.workspace().keys().selectedKeys()))

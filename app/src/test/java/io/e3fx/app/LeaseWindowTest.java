@@ -208,9 +208,10 @@ class LeaseWindowTest extends KitWindow {
     @Test
     void renewedLeaseSaysSoAndShowsOnlyValuesThatItHad() throws Exception {
         long lease = cluster.grantLease(Duration.ofSeconds(10));
-        cluster.put("/leader", "me", lease);
+        // A short name leaves space for the TTL in the tree.
+        cluster.put("/a", "me", lease);
         connect();
-        driver.reveal("/leader");
+        driver.reveal("/a");
         try (V3Client owner = new V3Client(cluster.endpoints(), kit.options())) {
             for (String page : List.of("keys", "leases")) {
                 driver.open(page);
@@ -221,6 +222,7 @@ class LeaseWindowTest extends KitWindow {
                     driver.advance(Duration.ofMillis(500));
                     assertThat(driver.texts()).noneMatch(text -> text.matches("[0-5] s(, renewed)?"));
                 }
+
                 assertThat(driver.texts())
                         .filteredOn(text -> text.matches("\\d+ s, renewed"))
                         .hasSize(page.equals("keys") ? 2 : 1);

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
 
 /**
  * The history that can be pieced together where no starting point leads: from a damaged database, or before its
- * compaction. Its results are always partial. Confined to one thread.
+ * compaction. Its results are always partial. For the newest state, unused pages fill only holes, because
+ * elsewhere they would revive deleted keys. Confined to one thread.
  */
 final class Salvage {
     private static final int MAX_START_ATTEMPTS = 4;

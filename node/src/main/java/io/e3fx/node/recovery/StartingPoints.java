@@ -28,7 +28,12 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.DoubleConsumer;
 
-/** Finds a member's starting points, decides which are sound, and collects the damage. Confined to one thread. */
+/**
+ * Finds a member's starting points, decides which are sound, and collects the damage. A database is sound if every page
+ * has the keys that its branch expects, its history lacks no revision, and it passes the {@link WalCheck} and the {@link
+ * CommitCheck}. Clusters with the same flags have the same IDs, so only the history shows that a base belongs to the WAL.
+ * Confined to one thread.
+ */
 final class StartingPoints implements Closeable {
     private static final String LACKS_ROWS = "its tree does not have the rows that its other commit and the WAL show";
 

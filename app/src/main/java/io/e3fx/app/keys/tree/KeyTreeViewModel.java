@@ -91,6 +91,7 @@ public final class KeyTreeViewModel {
 
         source = new AtomicReference<>(access);
         selection = new TreeSelection(top, access.revisions().isPresent(), tree::get, lines::get);
+        valueListeners.add(new ValueListener(selection::accept, () -> {}));
         loader = new TreeLoader(
                 top,
                 tree,

@@ -1,10 +1,13 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -41,6 +44,9 @@ public final class TreeSelection {
     /** The selected search results; empty if the selection was made in the tree. */
     private Map<TreePath, TreeEntry> found = Map.of();
 
+    /** The selected search results that have been deleted since. The tree may not have loaded them. */
+    private final Set<TreePath> deleted = new HashSet<>();
+
     TreeSelection(TreePath top, boolean isFlat, Supplier<KeyTree> tree, Supplier<TreeLines> lines) {
         this.top = top;
         this.isFlat = isFlat;
@@ -60,6 +66,7 @@ public final class TreeSelection {
             return tree.get().present(selection.get().keys());
         }
         return found.keySet().stream()
+                .filter(path -> !deleted.contains(path))
                 .map(path -> isFlat && isFoundKey(path) ? path.asOwnKey() : path)
                 .sorted()
                 .toList();
@@ -81,6 +88,7 @@ public final class TreeSelection {
 
     /** Selects search results without loading their directories, and shows one of them beside the tree. */
     public void selectFound(List<TreeEntry> entries, TreePath current) {
+        deleted.clear();
         found = entries.stream().collect(Collectors.toMap(TreeEntry::key, entry -> entry));
         show(Optional.of(current));
         selection.set(new Selection(Optional.of(LineId.of(current)), Optional.empty(), found.keySet(), 0, false));
@@ -167,7 +175,18 @@ public final class TreeSelection {
                 ? (int) selection.get().keys().stream()
                         .filter(tree.get()::mayExist)
                         .count()
-                : found.size();
+                : found.size() - deleted.size();
+    }
+
+    void accept(List<Event> events) {
+        for (Event event : events) {
+            TreePath path = event.node().path();
+            if (event.isDelete() && isFoundKey(path)) {
+                deleted.add(path);
+            } else {
+                deleted.remove(path);
+            }
+        }
     }
 
     ReadOnlyObjectProperty<Optional<TreePath>> shownProperty() {

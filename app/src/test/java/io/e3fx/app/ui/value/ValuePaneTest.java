@@ -175,7 +175,7 @@ class ValuePaneTest {
                 .isFalse();
         assertThat(text(robot, ".find-count")).doesNotContain("1");
         robot.interact(() -> pane.show(TreePath.of("/c"), Bytes.of("k8s:enc:aescbc:v1:key1:x")));
-        assertThat(text(robot, ".problem-sentence")).contains("provider aescbc and key key1");
+        assertThat(text(robot, ".problem-sentence")).contains("the aescbc key key1");
         assertThat(isShown(robot, ".reveal-secret")).isFalse();
     }
 }

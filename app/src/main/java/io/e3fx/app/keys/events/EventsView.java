@@ -89,7 +89,7 @@ final class EventsView extends BorderPane {
         HBox bar = Nodes.row("tool-head", scopeLabel, Nodes.spacer(), past, ui.id("further", searchFurther));
         bar.getChildren().addAll(buttons);
         setTop(bar);
-        setCenter(Nodes.masterDetail(table, new StackPane(comparison, hint), 0.66));
+        setCenter(Nodes.masterDetail(table, new StackPane(comparison, hint), 0.62));
         setMinHeight(0);
         model.visibleProperty().bind(isOnScreen);
         page.scope().add(comparison::close);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Measures sorting 10,000 rows of 500 bytes by a JSON field, against {@code etcdctl get --prefix} on real etcd. */
 @Needs({ExternalProgram.ETCD, ExternalProgram.ETCDCTL})
-class TableBenchmark {
+class DirectorySortBenchmark {
     private static final int ROWS = DirectoryTableViewModel.MAX_SORTED_ROWS;
     private static final TreePath DIRECTORY = TreePath.of("/tenants");
 

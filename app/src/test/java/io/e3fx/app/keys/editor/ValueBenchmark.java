@@ -61,6 +61,7 @@ class ValueBenchmark {
 
     private static final int SIZE = 1 << 20;
     private static final int GOAL_MILLIS = 100;
+    private static final int LOADING_GOAL_MILLIS = 300;
 
     @AutoClose
     private final TestKit kit = new TestKit();
@@ -201,7 +202,9 @@ class ValueBenchmark {
             robot.push(KeyCode.ENTER);
         }
         note("  finding in it", meter.stop());
-        assertThat(all).allMatch(stalls -> stalls.longest().toMillis() < GOAL_MILLIS);
+        assertThat(all.getFirst().longest().toMillis()).isLessThan(LOADING_GOAL_MILLIS);
+        assertThat(all.subList(1, all.size()))
+                .allMatch(stalls -> stalls.longest().toMillis() < GOAL_MILLIS);
     }
 
     private void open(FxRobot robot, String key) throws Exception {

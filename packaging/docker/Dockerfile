@@ -4,7 +4,7 @@
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
-RUN mvn --batch-mode -Dmaven.test.skip=true --projects icons,node/base,node/messages,node/snapshot,node,launcher/client,launcher/keyspace,launcher package
+RUN mvn --batch-mode -Dmaven.test.skip=true --projects icons,node/base,node/messages,node/snapshot,node/kubernetes,node,launcher/client,launcher/keyspace,launcher package
 RUN jlink --add-modules java.base,java.logging,java.management,java.naming,java.sql,java.xml,jdk.management,jdk.net,jdk.unsupported \
         --strip-debug --no-header-files --no-man-pages --output /opt/e3fx/java \
     && mkdir /opt/e3fx/lib \

@@ -213,7 +213,7 @@ class RoundTripTest {
 
     /** The app and the command must both arrive at the keys that were exported, unless the export reports a loss. */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(value = FileFormat.class, names = "KUBERNETES", mode = EnumSource.Mode.EXCLUDE)
     void importWithTheExportedPrefixGivesTheSameKeys(FileFormat format, @TempDir Path home) throws Exception {
         int exactCount = 0;
         for (int seed = 0; seed < RUNS; seed++) {

@@ -108,6 +108,14 @@ class KubernetesExportTest {
                 .doesNotContain("grQ");
     }
 
+    @Test
+    void emptyConfigurationOrSecretIsNamed() throws IOException {
+        Path file = Files.writeString(folder.resolve("empty.yaml"), "# nothing\n");
+        assertThat(export("--encryption-config=" + file).err()).contains("not of kind EncryptionConfiguration");
+        Files.writeString(file, Files.readString(CONFIG).replaceFirst("secret: .*", "secret:"));
+        assertThat(export("--encryption-config=" + file).err()).contains("The secret of the key box1");
+    }
+
     private CommandRun export(String... options) {
         return CommandRun.of(
                 folder,

@@ -37,7 +37,7 @@ public enum FileFormat {
         String name = fileName.toLowerCase(Locale.ROOT);
         String extension = name.substring(name.lastIndexOf('.') + 1).replace("yml", "yaml");
         return Stream.of(values())
-                .filter(format -> format != FOLDER && format.extension.equals(extension))
+                .filter(format -> format != FOLDER && format != KUBERNETES && format.extension.equals(extension))
                 .findFirst()
                 .or(() -> name.startsWith(".env") ? Optional.of(ENV) : Optional.empty());
     }

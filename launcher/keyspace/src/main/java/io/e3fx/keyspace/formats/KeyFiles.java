@@ -131,7 +131,7 @@ public final class KeyFiles {
             entries.options().requireDocuments(1);
         }
         switch (format) {
-            case YAML -> YamlReader.read(checked(text, entries), separator, entries);
+            case YAML, KUBERNETES -> YamlReader.read(checked(text, entries), separator, entries);
             case PROPERTIES -> PropertiesFile.read(text, entries);
             case CSV -> CsvFile.read(text, entries);
             case ENV -> {

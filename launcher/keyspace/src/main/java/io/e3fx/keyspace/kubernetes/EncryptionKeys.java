@@ -16,6 +16,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
 /** The keys of an API server's {@code EncryptionConfiguration}. They exist only in memory, and no message has them. Immutable. */
@@ -103,6 +105,7 @@ public final class EncryptionKeys {
                     : Objects.requireNonNullElse(
                             new Load(LoadSettings.builder()
                                             .setSchema(new FailsafeSchema())
+                                            .setTagConstructors(Map.of(Tag.NULL, _ -> ""))
                                             .build())
                                     .loadFromString(text),
                             "");

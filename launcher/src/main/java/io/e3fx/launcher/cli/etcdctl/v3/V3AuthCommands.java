@@ -265,21 +265,28 @@ final class V3AuthCommands {
         permissions.stream()
                 .filter(permission -> permission.getPermType() != excluded)
                 .map(V3AuthCommands::range)
-                .forEach(range -> output.line("\t" + range));
+                .forEach(range -> output.line(text("\t").concat(range)));
     }
 
-    private static String range(Permission permission) {
-        String key = permission.getKey().toStringUtf8();
+    private static ByteString range(Permission permission) {
+        ByteString key = permission.getKey();
         ByteString end = permission.getRangeEnd();
         if (end.isEmpty()) {
             return key;
         }
-        boolean isPrefix = end.equals(V3Arguments.prefixEnd(permission.getKey()));
-        return range(key, end) + (isPrefix ? " (prefix " + key + ")" : "");
+        boolean isPrefix = end.equals(V3Arguments.prefixEnd(key));
+        return range(key, end).concat(isPrefix ? text(" (prefix ").concat(key).concat(text(")")) : ByteString.EMPTY);
     }
 
-    private static String range(String key, ByteString end) {
-        return "[" + key + ", " + (end.equals(V3Arguments.ZERO_BYTE) ? "<open ended>" : end.toStringUtf8() + ")");
+    private static ByteString range(ByteString key, ByteString end) {
+        return text("[")
+                .concat(key)
+                .concat(text(", "))
+                .concat(end.equals(V3Arguments.ZERO_BYTE) ? text("<open ended>") : end.concat(text(")")));
+    }
+
+    private static ByteString text(String text) {
+        return ByteString.copyFromUtf8(text);
     }
 
     static void grantPermission(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -318,7 +325,9 @@ final class V3AuthCommands {
                         .setRole(words.getFirst())
                         .setKey(range.key())
                         .setRangeEnd(range.end()));
-        String what = range.end().isEmpty() ? "key " + words.get(1) : "range " + range(words.get(1), range.end());
+        String what = range.end().isEmpty()
+                ? "key " + words.get(1)
+                : "range " + range(range.key(), range.end()).toStringUtf8();
         session.output().printResult(response, "Permission of " + what + " is revoked from role " + words.getFirst());
     }
 

@@ -11,6 +11,7 @@ import io.e3fx.messages.AlarmMember;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmResponse;
 import io.e3fx.messages.AlarmType;
+import io.e3fx.messages.AuthRoleGetResponse;
 import io.e3fx.messages.AuthStatusResponse;
 import io.e3fx.messages.AuthenticateResponse;
 import io.e3fx.messages.ClusterProto;
@@ -21,6 +22,7 @@ import io.e3fx.messages.LeaseKeepAliveResponse;
 import io.e3fx.messages.LeaseProto;
 import io.e3fx.messages.LeaseTimeToLiveResponse;
 import io.e3fx.messages.MessageJson;
+import io.e3fx.messages.Permission;
 import io.e3fx.messages.PutResponse;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.ResponseHeader;
@@ -30,6 +32,7 @@ import io.e3fx.messages.WatchProto;
 import io.e3fx.messages.WatchResponse;
 import io.e3fx.testkit.FreePorts;
 import io.grpc.Status;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -147,6 +150,28 @@ class CtlV3Test {
                         .addKeys(ByteString.copyFromUtf8("b"))
                         .build());
         assertThat(ctl("lease", "timetolive", "1", "--keys").out()).endsWith("attached keys([a\033\r b])\n");
+    }
+
+    @Test
+    void permissionsKeepTheirBytesInAPipe() {
+        member.respond(
+                Status.OK,
+                AuthRoleGetResponse.newBuilder()
+                        .addPerm(Permission.newBuilder()
+                                .setKey(ByteString.fromHex("c2"))
+                                .setRangeEnd(ByteString.fromHex("ff")))
+                        .build());
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream pipe = new PrintStream(out, true, StandardCharsets.UTF_8);
+        assertThat(Main.run(
+                        new Console(InputStream.nullInputStream(), pipe, pipe),
+                        environment(),
+                        "ctl",
+                        "role",
+                        "get",
+                        "r"))
+                .isZero();
+        assertThat(out.toString(StandardCharsets.ISO_8859_1)).contains("[\u00c2, \u00ff)");
     }
 
     @Test

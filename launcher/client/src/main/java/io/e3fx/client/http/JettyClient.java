@@ -98,6 +98,11 @@ public final class JettyClient implements AutoCloseable {
         return request;
     }
 
+    /** Makes an HTTP/2 request fail if its connection closes before it is complete. */
+    public void failWithConnection(Request request) throws NotSentException, InterruptedException {
+        ClosedConnectionCheck.attach(request, started().http().getScheduler());
+    }
+
     /** Opens a connection outside the pool. */
     public Connection connect(Endpoint endpoint, Duration timeout) throws NotSentException, InterruptedException {
         Request request = newRequest(endpoint, "/");

@@ -123,6 +123,7 @@ final class JettyChannel implements GrpcChannel {
                     start.metadata().forEach(fields::put);
                 })
                 .body(content);
+        client.failWithConnection(request);
         Call call = send(request, content, timeout, sender);
         options.environment().ports().ifPresent(ports -> ports.grpcResponded(start.endpoint()));
         return call;

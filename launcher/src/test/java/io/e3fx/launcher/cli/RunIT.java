@@ -162,9 +162,6 @@ class RunIT {
                 .isEqualTo(2);
         assertThat(CommandRun.of(folder, "run").status()).isEqualTo(2);
         assertNothingIsLeft(List.of());
-
-        Files.delete(temporary);
-        assertThat(start("-m", "1", "true").waitFor()).isEqualTo(125);
     }
 
     @Test

@@ -133,6 +133,18 @@ class StalePagesTest {
     }
 
     @Test
+    void leafInPlaceOfItsBranchIsDamage() throws Exception {
+        RecordedMember member = RecordedMember.read("idle");
+        List<Integer> path = member.files().pathToFirstLeaf();
+
+        RecoveryReport report = judge.recover(member.files().withPageReplaced(path.get(1), path.getLast()));
+
+        assertThat(report.damage().getFirst().detail()).contains("fewer levels");
+        assertThat(RecordedMember.keysOf(judge.output()))
+                .containsKeys(member.keys().keySet().toArray(String[]::new));
+    }
+
+    @Test
     void guardOfACreateRevealsAKeyThatACompactedDatabaseLacks() throws Exception {
         RecordedMember member = RecordedMember.read("busy");
         judge.recover(member.files());

@@ -8,11 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleConsumer;
+import java.util.function.IntFunction;
 
 /**
  * The sound leaves of a bucket, and the gaps between them. A lost write leaves a page with a valid header and earlier
@@ -47,6 +49,7 @@ final class BucketPages {
         } catch (SnapshotException bad) {
             gaps.add(new Gap(UNBOUNDED, UNBOUNDED, bad.detail()));
         }
+        gaps.sort(Comparator.comparing(Gap::first, Arrays::compareUnsigned));
     }
 
     List<Gap> gaps() {
@@ -84,7 +87,8 @@ final class BucketPages {
         }
     }
 
-    private void descend(Page page, byte[] first, byte[] end, int depth) throws IOException, InterruptedException {
+    /** Returns the number of levels from this page to its deepest sound leaf, or 0 if it has none. */
+    private int descend(Page page, byte[] first, byte[] end, int depth) throws IOException, InterruptedException {
         if (depth > BoltReader.MAX_DEPTH || uses(number(page.start()))) {
             throw SnapshotException.corrupt("its pages form a cycle");
         }
@@ -98,19 +102,32 @@ final class BucketPages {
                     tornValues.add(entry.valueOffset());
                 }
             }
-            return;
+            return 1;
         }
         List<BoltReader.Child> children = BoltReader.children(page);
         claim(page, children.stream().map(BoltReader.Child::key).toList(), first, end);
+        int[] heights = new int[children.size()];
+        IntFunction<byte[]> endOf =
+                i -> i + 1 < children.size() ? children.get(i + 1).key() : end;
         for (int i = 0; i < children.size(); i++) {
             BoltReader.Child child = children.get(i);
-            byte[] next = i + 1 < children.size() ? children.get(i + 1).key() : end;
             try {
-                descend(reader.page(child.page()), child.key(), next, depth + 1);
+                heights[i] = descend(reader.page(child.page()), child.key(), endOf.apply(i), depth + 1);
             } catch (SnapshotException bad) {
-                gaps.add(new Gap(child.key(), next, bad.detail()));
+                gaps.add(new Gap(child.key(), endOf.apply(i), bad.detail()));
             }
         }
+        // All leaves have the same depth, so a lower child has taken the place of a branch.
+        int height = Arrays.stream(heights).max().orElseThrow();
+        for (int i = 0; i < heights.length; i++) {
+            if (heights[i] > 0 && heights[i] < height) {
+                gaps.add(new Gap(
+                        children.get(i).key(),
+                        endOf.apply(i),
+                        "page " + children.get(i).page() + " has fewer levels than its neighbours"));
+            }
+        }
+        return height == 0 ? 0 : height + 1;
     }
 
     private void claim(Page page, List<byte[]> keys, byte[] first, byte[] end) throws SnapshotException {

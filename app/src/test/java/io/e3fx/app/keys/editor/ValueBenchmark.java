@@ -61,7 +61,6 @@ class ValueBenchmark {
 
     private static final int SIZE = 1 << 20;
     private static final int GOAL_MILLIS = 100;
-    private static final int LOADING_GOAL_MILLIS = 300;
 
     @AutoClose
     private final TestKit kit = new TestKit();
@@ -202,9 +201,7 @@ class ValueBenchmark {
             robot.push(KeyCode.ENTER);
         }
         note("  finding in it", meter.stop());
-        assertThat(all.getFirst().longest().toMillis()).isLessThan(LOADING_GOAL_MILLIS);
-        assertThat(all.subList(1, all.size()))
-                .allMatch(stalls -> stalls.longest().toMillis() < GOAL_MILLIS);
+        assertThat(all).allMatch(stalls -> stalls.longest().toMillis() < GOAL_MILLIS);
     }
 
     private void open(FxRobot robot, String key) throws Exception {

@@ -39,7 +39,10 @@ final class SizeSurvey {
     /** One split tries this many lengths of a prefix, and this many values of a byte. */
     private static final int MAX_CUTS = 32;
 
-    /** A range that starts at an existing key, and the largest size among its first keys. */
+    /** A split into at most this many ranges samples them all, which counts them too and saves a round trip. */
+    private static final int MAX_UNCOUNTED_RANGES = 128;
+
+    /** A range that starts at or just after an existing key, and the largest size among its first keys. */
     private record Slice(ByteRange range, long keys, long sampleBytes) {
         boolean isCoarse() {
             return keys > SLICE_KEYS;
@@ -49,10 +52,11 @@ final class SizeSurvey {
     private final RangeReader reader;
     private final List<Slice> slices = new ArrayList<>();
 
-    /** Starts to survey a readable range with this many keys. */
-    SizeSurvey(RangeReader reader, ByteRange range, long keys) throws EtcdException, InterruptedException {
+    /** Prepares to survey the rest of a readable range, which has more than {@link #SLICE_KEYS} keys. */
+    SizeSurvey(RangeReader reader, ByteRange range, long keys) {
         this.reader = reader;
-        slices.addAll(sampled(List.of(new Slice(range, keys, 0))));
+        // A coarse slice is split before any page relies on its sample.
+        slices.add(new Slice(range, keys, 1));
     }
 
     /** Returns how many of the wanted keys a page may read from this key on. Pages must come in order. */
@@ -109,15 +113,16 @@ final class SizeSurvey {
             keys += slice.keys();
             bytes += slice.keys() * slice.sampleBytes();
         }
-        List<Slice> finer = sampled(
-                counted(coarse.stream().flatMap(slice -> parts(slice).stream()).toList()));
+        List<ByteRange> parts =
+                coarse.stream().flatMap(slice -> parts(slice).stream()).toList();
+        List<Slice> finer = sampled(parts.size() <= MAX_UNCOUNTED_RANGES ? parts : counted(parts));
         slices.removeAll(coarse);
         slices.addAll(finer);
         slices.sort(Comparator.comparing(slice -> slice.range().from(), ByteRange.ORDER));
     }
 
     /** Counts the ranges, and joins adjacent ones that have few keys. */
-    private List<Slice> counted(List<ByteRange> ranges) throws EtcdException, InterruptedException {
+    private List<ByteRange> counted(List<ByteRange> ranges) throws EtcdException, InterruptedException {
         List<RangeResponse> counts = reader.probe(ranges.stream()
                 .map(range -> RangeReader.request(range).setCountOnly(true))
                 .toList());
@@ -135,23 +140,25 @@ final class SizeSurvey {
                 joined.add(new Slice(range, keys, 0));
             }
         }
-        return joined;
+        return joined.stream().map(Slice::range).toList();
     }
 
-    private List<Slice> sampled(List<Slice> counted) throws EtcdException, InterruptedException {
-        List<RangeResponse> samples = reader.probe(counted.stream()
-                .map(slice -> RangeReader.request(slice.range()).setLimit(SAMPLE_KEYS))
+    private List<Slice> sampled(List<ByteRange> ranges) throws EtcdException, InterruptedException {
+        List<RangeResponse> samples = reader.probe(ranges.stream()
+                .map(range -> RangeReader.request(range).setLimit(SAMPLE_KEYS))
                 .toList());
         List<Slice> found = new ArrayList<>();
-        for (int i = 0; i < counted.size(); i++) {
-            Slice slice = counted.get(i);
+        for (int i = 0; i < ranges.size(); i++) {
             List<KeyValue> sample = samples.get(i).getKvsList();
             if (!sample.isEmpty()) {
                 long maxBytes = sample.stream()
                         .mapToLong(KeyValue::getSerializedSize)
                         .max()
                         .orElseThrow();
-                found.add(new Slice(slice.range().startingAt(sample.getFirst().getKey()), slice.keys(), maxBytes));
+                found.add(new Slice(
+                        ranges.get(i).startingAt(sample.getFirst().getKey()),
+                        samples.get(i).getCount(),
+                        maxBytes));
             }
         }
         return found;

@@ -181,6 +181,16 @@ class PagingTest {
     }
 
     @Test
+    void theSurveyOfAShortScanTakesOneRoundTripPerSplit() throws Exception {
+        SimulatedStore store = new SimulatedStore()
+                .add(2_000, "/services/instance%04d"::formatted, 2)
+                .withUnknownSize();
+
+        // The status, three splits and three pages.
+        assertThat(store.roundTrips(Scan.withValues(Bytes.of("/services/")))).isLessThanOrEqualTo(7);
+    }
+
+    @Test
     void aSurveyWithoutTransactionsStillSharesRoundTrips() throws Exception {
         SimulatedStore store =
                 new SimulatedStore().add(20_000, numbered("/k/"), SMALL).withUnknownSize();

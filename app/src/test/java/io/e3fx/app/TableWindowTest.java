@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.MouseDrag;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -17,6 +20,8 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
+import javafx.scene.text.Text;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 
@@ -32,16 +37,7 @@ class TableWindowTest extends EditorWindow {
         driver.robot().doubleClickOn(inTree("/eu"));
         driver.expect("the only children are open", () -> driver.isInTree("/eu/all/tenants/t1"));
         driver.robot().clickOn(inTree("tenants"));
-        driver.click("#directory-columns");
-        driver.expect("the fields", () -> menuItems().anyMatch(item -> "limits.seats".equals(item.getText())));
-        driver.robot().interact(() -> {
-            menuItems()
-                    .filter(item -> "limits.seats".equals(item.getText()))
-                    .findFirst()
-                    .orElseThrow()
-                    .fire();
-            menu().hide();
-        });
+        addColumn("limits.seats");
         driver.click(".child-names .child-field");
         driver.click(".child-names .child-field");
         driver.expect("most seats first", () -> names().subList(0, 3).equals(List.of("t11", "t9", "t7")));
@@ -73,6 +69,43 @@ class TableWindowTest extends EditorWindow {
         driver.expect("the expanded directories", () -> driver.isInTree("/eu/all/tenants/t1"));
         driver.robot().clickOn(inTree("tenants"));
         driver.expect("the column", () -> driver.shows("limits.seats") && driver.shows("100"));
+    }
+
+    @Test
+    void draggingWidensAFieldColumnInAllRows() {
+        put("/d/a", "{\"url\":\"https://example.org/orders\",\"n\":1}");
+        connect();
+        driver.reveal("/d");
+        addColumn("url");
+        addColumn("n");
+        Region cell = (Region) node(".child-row .child-field");
+        double before = cell.getWidth();
+        Node handle = driver.robot()
+                .lookup((Node node) -> "Width of the url column".equals(node.getAccessibleText()))
+                .query();
+
+        driver.robot().interact(() -> MouseDrag.horizontally(handle, 20));
+        put("/d/b", "{}");
+
+        driver.expect("the wider cell", () -> Math.abs(cell.getWidth() - before - 20) <= 2);
+        assertThat(((Region) node(".child-names .child-field")).getWidth()).isEqualTo(cell.getWidth());
+    }
+
+    @Test
+    void eventsAndSearchResultsShowWhereLongNamesDiffer() {
+        String common = "/billing/spring.datasource.hikari.primary.connection.pool.settings.";
+        connect();
+        driver.open("events");
+        put(common + "idle", "1");
+        driver.expect("the end of the path", () -> drawnIn("#events-table").contains(".idle"));
+
+        put(common + "read.timeout.in.milliseconds.for.each.attempt", "1");
+        put(common + "send.timeout.in.milliseconds.for.each.attempt", "1");
+        driver.choose(SearchTool.OPEN);
+        driver.type("timeout");
+        driver.advance(Duration.ofSeconds(1));
+
+        assertThat(FxExtension.onFx(() -> drawnIn(".search-hit"))).contains("read", "send");
     }
 
     @Test
@@ -124,6 +157,27 @@ class TableWindowTest extends EditorWindow {
         driver.expect("the table", () -> names().size() == 3);
         driver.robot().doubleClickOn(row("a"));
         driver.expect("the opened key", () -> driver.value().equals("first"));
+    }
+
+    private void addColumn(String field) {
+        driver.click("#directory-columns");
+        driver.expect("the fields", () -> menuItems().anyMatch(item -> field.equals(item.getText())));
+        driver.robot().interact(() -> {
+            menuItems()
+                    .filter(item -> field.equals(item.getText()))
+                    .findFirst()
+                    .orElseThrow()
+                    .fire();
+            menu().hide();
+        });
+    }
+
+    /** The texts as they are drawn, which may be shortened. */
+    private String drawnIn(String query) {
+        return driver.robot().lookup(query + " .text").queryAllAs(Text.class).stream()
+                .filter(Driver::isShown)
+                .map(Text::getText)
+                .collect(Collectors.joining("\n"));
     }
 
     private ContextMenu menu() {

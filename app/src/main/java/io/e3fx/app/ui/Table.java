@@ -19,10 +19,12 @@ import javafx.collections.FXCollections;
 import javafx.scene.control.Control;
 import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
+import javafx.scene.control.Tooltip;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 
@@ -88,6 +90,17 @@ public final class Table<T> extends TableView<T> {
         column.setReorderable(false);
         getColumns().add(column);
         return this;
+    }
+
+    /** Adds a column for a key. A path that does not fit loses its beginning, which most keys share. */
+    public Table<T> keyColumn(String name, double width, Function<T, String> path) {
+        return column(name, width, path, (cell, _) -> {
+            cell.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
+            cell.setOnMouseEntered(_ -> cell.setTooltip(cell.isTextTruncated() ? new Tooltip(cell.getText()) : null));
+            if (cell.getTooltip() != null) {
+                cell.getTooltip().setText(cell.getText());
+            }
+        });
     }
 
     /** Adds a column for a revision or an index, which does not shrink below ten digits. */

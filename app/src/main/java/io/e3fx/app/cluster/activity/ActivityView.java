@@ -67,7 +67,7 @@ final class ActivityView extends BorderPane {
         measure = ui.choice("sort", List.of(Measure.values()));
         measure.getStyleClass().add(Styles.SMALL);
         table = ui.<Row>table("table", "title").identifiedBy(Row::name).onOpen(row -> open(row, reveal));
-        table.column("name", 520, this::name).sortedBy(Comparator.comparing(Row::name));
+        table.keyColumn("name", 520, this::name).sortedBy(Comparator.comparing(Row::name));
         measure.getItems().forEach(this::addColumn);
         table.column("chart", 150, _ -> "", this::showChart);
         table.getColumns().getLast().setMinWidth(150);

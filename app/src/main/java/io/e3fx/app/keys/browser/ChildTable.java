@@ -11,6 +11,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,6 +32,7 @@ public final class ChildTable extends LineFlow<ChildRow> {
     private final Function<TreeEntry, List<String>> fields;
     private EntryList rows = Children.none();
     private ColumnWidths columns = ColumnWidths.defaults();
+    private Map<Integer, Double> fieldWidths = Map.of();
 
     /** The index at which the cursor was last seen, which is used if its row has disappeared. */
     private int lastIndex = -1;
@@ -82,7 +84,8 @@ public final class ChildTable extends LineFlow<ChildRow> {
         return staysBeforeNext ? now : -1;
     }
 
-    void setColumnWidths(ColumnWidths next) {
+    void setColumnWidths(ColumnWidths next, Map<Integer, Double> nextFields) {
+        fieldWidths = nextFields;
         columns = next;
         refresh();
     }
@@ -114,7 +117,7 @@ public final class ChildTable extends LineFlow<ChildRow> {
                 .of(listed)
                 .map(count -> listed.with(CountTexts.keys(count, texts), listed.lease(), listed.expiration()))
                 .orElseGet(() -> keys.previews().complete(listed));
-        row.setColumnWidths(columns);
+        row.setColumnWidths(columns, fieldWidths);
         row.show(entry, fields.apply(listed), keys, index);
     }
 

@@ -5,9 +5,12 @@ import io.e3fx.app.keys.tree.DirectoryTableViewModel;
 import io.e3fx.app.keys.tree.TableOrder;
 import io.e3fx.app.ui.Texts;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.scene.Cursor;
 import javafx.scene.control.Label;
@@ -28,6 +31,12 @@ final class ColumnHeader extends HBox {
     private final Names names = new Names();
     private final List<ColumnResizeHandle> resizeHandles = new ArrayList<>();
 
+    /** The last field has no handle, because it takes the remaining space. */
+    private final List<ColumnResizeHandle> fieldHandles = new ArrayList<>();
+
+    private final Map<String, Double> fieldWidths = new HashMap<>();
+    private List<String> shownFields = List.of();
+
     /**
      * Creates the header of a table.
      *
@@ -43,10 +52,11 @@ final class ColumnHeader extends HBox {
         for (Column column : Column.values()) {
 
             ColumnResizeHandle grip = new ColumnResizeHandle(
-                    column,
+                    names.label(column),
+                    texts.get("directory.column." + column),
                     names,
                     width -> columns.set(columns.get().with(column, width)),
-                    () -> contentWidth(column),
+                    () -> contentWidth(line -> line.label(column)),
                     texts);
             resizeHandles.add(grip);
         }
@@ -73,7 +83,9 @@ final class ColumnHeader extends HBox {
 
     /** Shows the fields, and an arrow in the column by which the rows are really sorted. */
     void update() {
-        names.showFields(model.fields());
+        if (!model.fields().equals(shownFields)) {
+            showFields(model.fields());
+        }
         for (TableOrder.By by : sortable()) {
             Label label = switch (by) {
                 case TableOrder.Property property -> names.label(Column.valueOf(property.name()));
@@ -96,11 +108,45 @@ final class ColumnHeader extends HBox {
         }
     }
 
+    private void showFields(List<String> paths) {
+        shownFields = paths;
+        names.showFields(paths);
+        names.getChildren().removeAll(fieldHandles);
+        fieldHandles.clear();
+        for (int i = 0; i < paths.size() - 1; i++) {
+            fieldHandles.add(fieldHandle(i, paths.get(i)));
+        }
+        names.getChildren().addAll(fieldHandles);
+        applyWidths();
+    }
+
+    private ColumnResizeHandle fieldHandle(int index, String path) {
+        return new ColumnResizeHandle(
+                names.fields().get(index),
+                path,
+                names,
+                width -> {
+                    fieldWidths.put(path, width);
+                    applyWidths();
+                },
+                () -> contentWidth(line -> line.fields().get(index)),
+                texts);
+    }
+
     Subscription follow() {
-        return columns.subscribe(now -> {
-            names.setColumnWidths(now);
-            table.setColumnWidths(now);
-        });
+        return columns.subscribe(_ -> applyWidths());
+    }
+
+    private void applyWidths() {
+        Map<Integer, Double> byIndex = new HashMap<>();
+        for (int i = 0; i < fieldHandles.size(); i++) {
+            Double width = fieldWidths.get(shownFields.get(i));
+            if (width != null) {
+                byIndex.put(i, width);
+            }
+        }
+        names.setColumnWidths(columns.get(), byIndex);
+        table.setColumnWidths(columns.get(), byIndex);
     }
 
     /** Fits each column to its visible contents. */
@@ -108,7 +154,7 @@ final class ColumnHeader extends HBox {
         if (table.cells().isEmpty()) {
             return;
         }
-        resizeHandles.reversed().forEach(grip -> {
+        Stream.concat(resizeHandles.reversed().stream(), fieldHandles.stream()).forEach(grip -> {
             grip.fit();
             layout();
         });
@@ -116,13 +162,14 @@ final class ColumnHeader extends HBox {
 
     /** Restores the stylesheet's column widths. */
     void reset() {
+        fieldWidths.clear();
         columns.set(ColumnWidths.defaults());
+        applyWidths();
     }
 
-    private double contentWidth(Column column) {
-        return DoubleStream.concat(
-                        DoubleStream.of(names.contentWidth(column)),
-                        table.cells().stream().mapToDouble(row -> row.contentWidth(column)))
+    private double contentWidth(Function<ColumnsLine, Label> label) {
+        return Stream.<ColumnsLine>concat(Stream.of(names), table.cells().stream())
+                .mapToDouble(line -> line.contentWidth(label.apply(line)))
                 .max()
                 .orElse(ColumnWidths.MIN_WIDTH);
     }
@@ -137,6 +184,7 @@ final class ColumnHeader extends HBox {
         protected void layoutChildren() {
             super.layoutChildren();
             resizeHandles.forEach(grip -> grip.alignToColumn(getHeight()));
+            fieldHandles.forEach(grip -> grip.alignToColumn(getHeight()));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.browser;
 
-import io.e3fx.app.keys.browser.ColumnWidths.Column;
 import io.e3fx.app.ui.Texts;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -9,6 +8,7 @@ import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Cursor;
+import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
@@ -27,14 +27,14 @@ final class ColumnResizeHandle extends Region {
 
     private static final double STEP = 10;
 
-    private final Column column;
+    private final Label label;
     private final ColumnsLine header;
     private final Consumer<Double> resize;
     private final Supplier<Double> contentWidth;
 
     /**
-     * 1 if dragging to the right widens the column, and -1 if it narrows it. The name column has its handle on the
-     * right edge; all other columns have it on the left.
+     * 1 if dragging to the right widens the column, and -1 if it narrows it. The name and the fields have their
+     * handles on the right edge; all other columns have them on the left.
      */
     private final int direction;
 
@@ -44,23 +44,29 @@ final class ColumnResizeHandle extends Region {
     /**
      * Creates the handle of a column.
      *
+     * @param label the column's label in the header
      * @param header the header line, which has the same column widths as the rows
      * @param resize receives the requested width
      * @param contentWidth supplies the width that the column's contents need
      */
     ColumnResizeHandle(
-            Column column, ColumnsLine header, Consumer<Double> resize, Supplier<Double> contentWidth, Texts texts) {
-        this.column = column;
+            Label label,
+            String title,
+            ColumnsLine header,
+            Consumer<Double> resize,
+            Supplier<Double> contentWidth,
+            Texts texts) {
+        this.label = label;
         this.header = header;
         this.resize = resize;
         this.contentWidth = contentWidth;
-        direction = column == Column.NAME ? 1 : -1;
+        direction = label.equals(header.name()) || header.fields().contains(label) ? 1 : -1;
         getStyleClass().add("column-grip");
         setManaged(false);
         setFocusTraversable(true);
         setCursor(Cursor.H_RESIZE);
         setAccessibleRole(AccessibleRole.SLIDER);
-        setAccessibleText(texts.get("directory.column.width", texts.get("directory.column." + column)));
+        setAccessibleText(texts.get("directory.column.width", title));
         Tooltip.install(this, new Tooltip(texts.get("directory.column.resize")));
         addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
         addEventHandler(MouseEvent.MOUSE_DRAGGED, this::dragged);
@@ -68,8 +74,8 @@ final class ColumnResizeHandle extends Region {
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
 
-    Column column() {
-        return column;
+    Label label() {
+        return label;
     }
 
     /** Fits the column to its contents, within its width limits. */
@@ -79,18 +85,17 @@ final class ColumnResizeHandle extends Region {
 
     /** Centres the handle in the gap at its column's edge. */
     void alignToColumn(double height) {
-        Region label = header.label(column);
         double gap = header.getSpacing() / 2;
         double edge = direction > 0 ? label.getLayoutX() + label.getWidth() + gap : label.getLayoutX() - gap;
         resizeRelocate(Math.rint(edge - WIDTH / 2), 0, WIDTH, height);
     }
 
     private double width() {
-        return header.label(column).getWidth();
+        return label.getWidth();
     }
 
     private void set(double width) {
-        resize.accept(Math.max(ColumnWidths.MIN_WIDTH, Math.min(width, header.maxColumnWidth(column))));
+        resize.accept(Math.max(ColumnWidths.MIN_WIDTH, Math.min(width, header.maxColumnWidth(label))));
         notifyAccessibleAttributeChanged(AccessibleAttribute.VALUE);
     }
 
@@ -134,7 +139,7 @@ final class ColumnResizeHandle extends Region {
         return switch (attribute) {
             case VALUE -> width();
             case MIN_VALUE -> ColumnWidths.MIN_WIDTH;
-            case MAX_VALUE -> header.maxColumnWidth(column);
+            case MAX_VALUE -> header.maxColumnWidth(label);
             case ORIENTATION -> Orientation.HORIZONTAL;
             default -> super.queryAccessibleAttribute(attribute, parameters);
         };

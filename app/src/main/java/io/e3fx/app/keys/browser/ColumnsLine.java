@@ -4,6 +4,7 @@ import io.e3fx.app.keys.browser.ColumnWidths.Column;
 import io.e3fx.app.ui.Nodes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -22,6 +23,9 @@ class ColumnsLine extends HBox {
     private final Label ttl = Nodes.label("", "child-number");
     private final Label modified = Nodes.label("", "child-number", "child-revision");
     private ColumnWidths columns = ColumnWidths.defaults();
+
+    /** The widths that the user has set, by the index of the field. */
+    private Map<Integer, Double> fieldWidths = Map.of();
 
     ColumnsLine(String styleClass) {
         getStyleClass().add(styleClass);
@@ -66,17 +70,17 @@ class ColumnsLine extends HBox {
         };
     }
 
-    final void setColumnWidths(ColumnWidths next) {
-        if (!next.equals(columns)) {
+    final void setColumnWidths(ColumnWidths next, Map<Integer, Double> nextFields) {
+        if (!next.equals(columns) || !nextFields.equals(fieldWidths)) {
             columns = next;
+            fieldWidths = nextFields;
             requestLayout();
         }
     }
 
     /** The width that the column needs to show this line's content in full. */
-    final double contentWidth(Column column) {
-        Label label = label(column);
-        Text text = new Text(column == Column.NAME && !name.name().isEmpty() ? name.name() : label.getText());
+    final double contentWidth(Label label) {
+        Text text = new Text(label.equals(name) && !name.name().isEmpty() ? name.name() : label.getText());
         text.setFont(label.getFont());
         Node graphic = label.getGraphic();
         double beside = graphic == null ? 0 : graphic.getLayoutBounds().getWidth() + label.getGraphicTextGap();
@@ -84,10 +88,24 @@ class ColumnsLine extends HBox {
                 text.getLayoutBounds().getWidth() + beside + label.snappedLeftInset() + label.snappedRightInset() + 1);
     }
 
-    /** The largest width for the column that still leaves the value column its minimum. */
-    final double maxColumnWidth(Column column) {
+    /** The largest width for the label's column that still leaves the value, or the other fields, their minimum. */
+    final double maxColumnWidth(Label label) {
+        if (fields.contains(label)) {
+            double rest = value.getLayoutX() + value.getWidth() - label.getLayoutX();
+            return maxFieldWidth(fields.indexOf(label), rest);
+        }
         double spare = Math.max(0, value.getWidth() - value.minWidth(-1));
-        return Math.min(ColumnWidths.MAX_WIDTH, label(column).getWidth() + spare);
+        return Math.min(ColumnWidths.MAX_WIDTH, label.getWidth() + spare);
+    }
+
+    private double maxFieldWidth(int index, double rest) {
+        return rest - (fields.size() - 1 - index) * (ColumnWidths.MIN_WIDTH + getSpacing());
+    }
+
+    /** A field without a width shares the rest equally with those after it. */
+    private double fieldWidth(int index, double rest) {
+        double share = Math.max(0, (rest + getSpacing()) / (fields.size() - index) - getSpacing());
+        return Math.min(fieldWidths.getOrDefault(index, share), Math.max(share, maxFieldWidth(index, rest)));
     }
 
     @Override
@@ -105,8 +123,8 @@ class ColumnsLine extends HBox {
         double at = place(name, left, nameWidth);
         double valueWidth = Math.max(0, shared - nameWidth);
         double fieldAt = at;
-        for (Label field : fields) {
-            fieldAt = place(field, fieldAt, Math.max(0, (valueWidth + getSpacing()) / fields.size() - getSpacing()));
+        for (int i = 0; i < fields.size(); i++) {
+            fieldAt = place(fields.get(i), fieldAt, fieldWidth(i, at + valueWidth - fieldAt));
         }
         at = place(value, at, valueWidth);
         at = place(size, at, width(Column.SIZE));

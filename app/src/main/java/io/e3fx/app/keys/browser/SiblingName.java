@@ -7,7 +7,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.text.Text;
 
 /** A name that, if it does not fit, loses the beginning that it shares with its siblings before it loses its end. */
-final class SiblingName extends Label {
+public final class SiblingName extends Label {
 
     /** Cutting off fewer characters would gain nothing. */
     private static final int MIN_SHARED = 4;
@@ -16,14 +16,14 @@ final class SiblingName extends Label {
     private String name = "";
     private IntSupplier sharedPrefix = () -> 0;
 
-    SiblingName(String styleClass) {
+    public SiblingName(String styleClass) {
         getStyleClass().add(styleClass);
         setMnemonicParsing(false);
         setOnMouseEntered(_ -> setTooltip(isTextTruncated() || isShortened() ? new Tooltip(name) : null));
     }
 
     /** Shows a name. {@code shared} counts its first characters that a sibling has too, and is called only if needed. */
-    void show(String whole, IntSupplier shared) {
+    public void show(String whole, IntSupplier shared) {
         sharedPrefix = shared;
         if (!whole.equals(name)) {
             name = whole;
@@ -53,7 +53,13 @@ final class SiblingName extends Label {
             double beside = getGraphic() == null ? 0 : getGraphic().prefWidth(-1) + getGraphicTextGap();
             double available = getWidth() - snappedLeftInset() - snappedRightInset() - beside;
             boolean fits = width(name) <= available + 1;
-            setText(fits ? name : shortened(name, sharedPrefix.getAsInt(), text -> width(text) <= available));
+            setText(
+                    fits
+                            ? name
+                            : shortened(
+                                    name,
+                                    Math.min(sharedPrefix.getAsInt(), name.length()),
+                                    text -> width(text) <= available));
         }
         super.layoutChildren();
     }

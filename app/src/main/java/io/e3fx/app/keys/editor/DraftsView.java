@@ -18,7 +18,7 @@ public final class DraftsView extends StackPane {
     public DraftsView(EditorViewModel model, Consumer<TreePath> open, Texts texts, Subscriptions scope) {
         Controls ui = new Controls(texts, "drafts");
         Table<Draft> table = ui.<Draft>table("list", "accessible")
-                .column("key", 600, draft -> draft.key().toString())
+                .keyColumn("key", 600, draft -> draft.key().toString())
                 .column("base", 160, draft -> Texts.number(draft.base().modRevision()))
                 .identifiedBy(Draft::key)
                 .onOpen(draft -> open.accept(draft.key()));

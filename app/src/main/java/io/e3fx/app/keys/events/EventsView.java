@@ -71,7 +71,7 @@ final class EventsView extends BorderPane {
                 .column("time", 85, seen -> seen.seenAt().map(TIME::format).orElse(ui.text("earlier")))
                 .revisionColumn("index", seen -> Texts.number(seen.event().revision()))
                 .column("kind", 115, seen -> ui.text(seen.kind().name()), EventsView::drawKind)
-                .column("key", 260, seen -> node(seen).path().toString())
+                .keyColumn("key", 260, seen -> node(seen).path().toString())
                 .column("own", 90, this::origin)
                 .column("value", 330, this::change)
                 .onOpen(seen -> page.cluster().keys().reveal(node(seen).path()));

@@ -87,7 +87,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         all.setOnAction(_ -> model.selectAll(all.isSelected()));
         table = ui.<Integer>table("table", "accessible")
                 .column("kind", 110, text(line -> ui.text(line.kind().name())), this::drawKind)
-                .column("key", KEY_COLUMN_WIDTH, text(Line::key))
+                .keyColumn("key", KEY_COLUMN_WIDTH, text(Line::key))
                 .column("value", 480, text(Line::change))
                 .column("lease", LEASE_COLUMN_WIDTH, text(Line::lease));
         Nodes.onKey(

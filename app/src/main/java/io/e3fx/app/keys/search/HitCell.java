@@ -1,11 +1,14 @@
 package io.e3fx.app.keys.search;
 
 import io.e3fx.app.keys.browser.ChangeMark;
+import io.e3fx.app.keys.browser.SiblingName;
+import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.Node;
@@ -17,7 +20,7 @@ import javafx.scene.control.Tooltip;
 /** A search result: its name, its directory, and the matching part of its value. */
 final class HitCell extends ListCell<Hit> {
     private final IconView glyph = new IconView(Icon.KEY);
-    private final Label name = Nodes.label("", "key-name");
+    private final SiblingName name = new SiblingName("key-name");
     private final Label badge = Nodes.label("", "badge");
     private final Label directory = Nodes.label("", "key-preview");
     private final ExcerptLine excerpt = new ExcerptLine();
@@ -54,13 +57,19 @@ final class HitCell extends ListCell<Hit> {
         refresh();
     }
 
+    private int sharedPrefix() {
+        List<Hit> hits = getListView() == null ? List.of() : getListView().getItems();
+        return Children.sharedPrefix(
+                getIndex(), hits.size(), index -> hits.get(index).key().label());
+    }
+
     /** Updates the existing cell instead of recreating it, so that a click in progress is not lost. */
     void refresh() {
         Hit hit = getItem();
         setGraphic(hit == null ? null : content);
         if (hit != null) {
             glyph.show(icon.apply(hit));
-            name.setText(hit.key().label());
+            name.show(hit.key().label(), this::sharedPrefix);
             directory.setText(hit.key().parent().prefix().toString());
             Optional<String> line = value.apply(hit);
             excerpt.show(line.orElse(""), hit.match());

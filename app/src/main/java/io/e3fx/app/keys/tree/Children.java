@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -76,14 +77,20 @@ public final class Children implements EntryList {
 
     /** Returns how many characters the entry's name shares with the start of the most similar name beside it. */
     public int sharedPrefix(TreeEntry entry) {
-        int index = indexOf(entry.key());
+        return sharedPrefix(indexOf(entry.key()), size(), index -> get(index).name());
+    }
+
+    /** The same for any list of names. Returns 0 if the index is outside the list. */
+    public static int sharedPrefix(int index, int size, IntFunction<String> names) {
+        if (index < 0 || index >= size) {
+            return 0;
+        }
+        char[] name = names.apply(index).toCharArray();
         int shared = 0;
         for (int other : new int[] {index - 1, index + 1}) {
-            if (index >= 0 && other >= 0 && other < size()) {
+            if (other >= 0 && other < size) {
                 shared = Math.max(
-                        shared,
-                        Arrays.mismatch(
-                                entry.name().toCharArray(), get(other).name().toCharArray()));
+                        shared, Arrays.mismatch(name, names.apply(other).toCharArray()));
             }
         }
         return shared;

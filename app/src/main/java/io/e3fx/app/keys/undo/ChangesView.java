@@ -89,7 +89,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
                         entry -> (isEdit(entry) ? summaries.of(entry) : Optional.<String>empty())
                                 .orElseGet(() -> texts.action(entry)),
                         (cell, entry) -> cell.setGraphic(ChangeTexts.icon(entry).view()))
-                .column("key", 200, entry -> entry.label().subject())
+                .keyColumn("key", 200, entry -> entry.label().subject())
                 .column("count", 75, entry -> entry.isBusy() ? "" : Texts.number(entry.stepCount()))
                 .revisionColumn("index", entry -> entry.revision() == 0 ? "" : Texts.number(entry.revision()))
                 .column("state", 135, texts::state);

@@ -13,6 +13,7 @@ import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.MouseDrag;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Scheduler;
@@ -26,14 +27,10 @@ import java.util.Map;
 import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import javafx.event.EventType;
-import javafx.geometry.Point2D;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Cursor;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.MouseButton;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
@@ -111,7 +108,8 @@ class ColumnHeaderTest {
         robot.doubleClickOn(grip(Column.NAME));
         WaitForAsyncUtils.waitForFxEvents();
         double fitted = width(Column.NAME);
-        assertThat(fitted).isEqualTo(table.cells().getFirst().contentWidth(Column.NAME));
+        ChildRow longest = table.cells().getFirst();
+        assertThat(fitted).isEqualTo(longest.contentWidth(longest.name()));
         assertThat(fitted).isGreaterThan(60);
     }
 
@@ -156,37 +154,7 @@ class ColumnHeaderTest {
     }
 
     private void drag(FxRobot robot, Column column, double distance) {
-        ColumnResizeHandle grip = grip(column);
-        Point2D from = FxExtension.onFx(() -> grip.localToScene(ColumnResizeHandle.WIDTH / 2, 5));
-        robot.interact(() -> {
-            grip.fireEvent(mouse(MouseEvent.MOUSE_PRESSED, from, 0));
-            grip.fireEvent(mouse(MouseEvent.MOUSE_DRAGGED, from, distance));
-            grip.fireEvent(mouse(MouseEvent.MOUSE_RELEASED, from, distance));
-        });
-        WaitForAsyncUtils.waitForFxEvents();
-    }
-
-    /** Creates a primary-button event {@code distance} pixels to the right of a point in scene coordinates. */
-    private static MouseEvent mouse(EventType<MouseEvent> type, Point2D from, double distance) {
-        return new MouseEvent(
-                type,
-                from.getX() + distance,
-                from.getY(),
-                from.getX() + distance,
-                from.getY(),
-                MouseButton.PRIMARY,
-                1,
-                false,
-                false,
-                false,
-                false,
-                true,
-                false,
-                false,
-                false,
-                false,
-                false,
-                null);
+        robot.interact(() -> MouseDrag.horizontally(grip(column), distance));
     }
 
     private ColumnsLine names() {
@@ -200,7 +168,7 @@ class ColumnHeaderTest {
     private ColumnResizeHandle grip(Column column) {
         return header.lookupAll(".column-grip").stream()
                 .map(ColumnResizeHandle.class::cast)
-                .filter(grip -> grip.column() == column)
+                .filter(grip -> grip.label().equals(names().label(column)))
                 .findFirst()
                 .orElseThrow();
     }

@@ -1,0 +1,43 @@
+package io.e3fx.app.ui;
+
+import javafx.event.EventType;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
+
+/** Sends the events of a drag to a node. JavaFX's headless robot omits the pressed button from them. */
+public final class MouseDrag {
+    private MouseDrag() {}
+
+    /** Drags the node this many pixels to the right. Call on the FX thread. */
+    public static void horizontally(Node node, double distance) {
+        Point2D from = node.localToScene(0, 0);
+        node.fireEvent(mouse(MouseEvent.MOUSE_PRESSED, from, 0));
+        node.fireEvent(mouse(MouseEvent.MOUSE_DRAGGED, from, distance));
+        node.fireEvent(mouse(MouseEvent.MOUSE_RELEASED, from, distance));
+    }
+
+    /** Creates a primary-button event {@code distance} pixels to the right of a point in scene coordinates. */
+    private static MouseEvent mouse(EventType<MouseEvent> type, Point2D from, double distance) {
+        return new MouseEvent(
+                type,
+                from.getX() + distance,
+                from.getY(),
+                from.getX() + distance,
+                from.getY(),
+                MouseButton.PRIMARY,
+                1,
+                false,
+                false,
+                false,
+                false,
+                true,
+                false,
+                false,
+                false,
+                false,
+                false,
+                null);
+    }
+}

@@ -5,7 +5,12 @@ import io.e3fx.testkit.VirtualScheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javafx.application.Platform;
@@ -20,9 +25,13 @@ import javafx.stage.Window;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
 import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.framework.junit5.Start;
 import org.testfx.robot.BaseRobot;
 import org.testfx.robot.Motion;
 import org.testfx.service.query.NodeQuery;
@@ -68,15 +77,45 @@ public final class FxExtension extends ApplicationExtension implements Execution
         if (Platform.isFxApplicationThread()) {
             return;
         }
-        for (int round = 0; round < FLUSH_ROUNDS; round++) {
-            onFx(() -> {
-                Toolkit.getToolkit().firePulse();
-                return true;
-            });
-        }
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        pulse(FLUSH_ROUNDS, done);
+        await(done);
         if (!IS_HEADLESS) {
             WaitForAsyncUtils.waitForFxEvents();
         }
+    }
+
+    private static void pulse(int rounds, CompletableFuture<Boolean> done) {
+        Platform.runLater(() -> {
+            try {
+                rethrowUncaught();
+                Toolkit.getToolkit().firePulse();
+            } catch (RuntimeException | Error failure) {
+                done.completeExceptionally(failure);
+                return;
+            }
+            if (rounds > 1) {
+                pulse(rounds - 1, done);
+            } else {
+                done.complete(true);
+            }
+        });
+    }
+
+    private static <T> T await(Future<T> work) {
+        try {
+            return WaitForAsyncUtils.waitFor(HUNG_MILLIS, TimeUnit.MILLISECONDS, work);
+        } catch (TimeoutException e) {
+            throw new IllegalStateException("the FX thread hangs", e);
+        }
+    }
+
+    /**
+     * Makes TestFX report uncaught exceptions, without the pauses of its {@code checkException}. Call it on the FX
+     * thread: it records a stack trace, which on JUnit's deep stack costs more than most actions.
+     */
+    private static void rethrowUncaught() {
+        var _ = WaitForAsyncUtils.asyncFx(() -> true);
     }
 
     /** Creates a mailbox that delivers its actions during the clock's {@code settle()}. */
@@ -92,7 +131,12 @@ public final class FxExtension extends ApplicationExtension implements Execution
     /** Runs the action on the FX thread and waits for its result. */
     public static <T> T onFx(Callable<T> action) {
         if (!Platform.isFxApplicationThread()) {
-            return WaitForAsyncUtils.waitForAsyncFx(HUNG_MILLIS, action);
+            FutureTask<T> task = new FutureTask<>(() -> {
+                rethrowUncaught();
+                return action.call();
+            });
+            Platform.runLater(task);
+            return await(task);
         }
         try {
             return action.call();
@@ -113,7 +157,34 @@ public final class FxExtension extends ApplicationExtension implements Execution
             stage.setX(0);
             stage.setY(0);
         });
-        super.beforeEach(context);
+        if (IS_HEADLESS) {
+            interact(() -> start(context.getRequiredTestInstance(), stage));
+        } else {
+            super.beforeEach(context);
+        }
+    }
+
+    /**
+     * Without a display, omits TestFX's life cycle, which pauses six times for 50 ms in each test. Of its annotations,
+     * only {@link Start} is supported.
+     */
+    @Override
+    public void afterEach(ExtensionContext context) throws Exception {
+        if (!IS_HEADLESS) {
+            super.afterEach(context);
+            return;
+        }
+        Platform.runLater(() -> {
+            List.copyOf(Window.getWindows()).forEach(Window::hide);
+            robotContext().getKeyboardRobot().releaseNoWait();
+            robotContext().getMouseRobot().releaseNoWait();
+        });
+        flush();
+    }
+
+    private static void start(Object test, Stage stage) {
+        AnnotationSupport.findAnnotatedMethods(test.getClass(), Start.class, HierarchyTraversalMode.TOP_DOWN)
+                .forEach(method -> ReflectionSupport.invokeMethod(method, test, stage));
     }
 
     @Override

@@ -166,6 +166,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
+    @Tag("long")
     void readsTheHistoryOfAMassDeleteOnlyOnRequest() {
         IntStream.range(0, 250).forEach(i -> fill("/bulk/", 125 * i, 125, ""));
         cluster.deletePrefix("/bulk/");
@@ -189,6 +190,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
+    @Tag("long")
     void readsTheHistoryOfABulkOverwriteOnlyOnRequest() {
         IntStream.range(0, 640).forEach(_ -> fill("/bulk/", 0, 125, ""));
         IntStream.range(0, 640).forEach(_ -> put("/busy", ""));

@@ -25,6 +25,7 @@ import javafx.scene.control.skin.TextFieldSkin;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -133,7 +134,14 @@ class IdleWindowTest extends KitWindow {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
+    @ValueSource(ints = {2, 3})
+    @Tag("long")
+    void noticesSeveralHungMembersWithin30Seconds(int count) {
+        noticesHungMembersWithin30Seconds(count);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = 1)
     void noticesHungMembersWithin30Seconds(int count) {
         connect();
         minimize();

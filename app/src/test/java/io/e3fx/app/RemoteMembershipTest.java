@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,7 +130,14 @@ class RemoteMembershipTest extends KitWindow {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, killed, could lose", "3, stalled, could lose", "3, hidden, could lose", "5, killed, has changed"})
+    @CsvSource({"3, stalled, could lose", "3, hidden, could lose", "5, killed, has changed"})
+    @Tag("long")
+    void rechecksMemberHealthAfterOtherFaults(int size, String fault, String message) {
+        rechecksMemberHealthWhenChangeIsConfirmed(size, fault, message);
+    }
+
+    @ParameterizedTest
+    @CsvSource("3, killed, could lose")
     void rechecksMemberHealthWhenChangeIsConfirmed(int size, String fault, String message) {
         cluster = kit.cluster(size);
         if (fault.equals("hidden")) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,7 +34,14 @@ class LearnerRequestsTest {
     private final TestMember learner = cluster.addLearner();
 
     @ParameterizedTest
-    @CsvSource({"V3, ''", "V3, root", "V3, alice", "V2, ''"})
+    @CsvSource({"V3, ''", "V3, root"})
+    @Tag("long")
+    void routineRequestsOfOtherUsersSpareTheLearner(ApiVersion api, String user) throws Exception {
+        routineRequestsSpareTheLearnerUntilItIsPromoted(api, user);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V3, alice", "V2, ''"})
     void routineRequestsSpareTheLearnerUntilItIsPromoted(ApiVersion api, String user) throws Exception {
         Credentials alice = cluster.addUser("alice", "/");
         Optional<Credentials> credentials = Optional.empty();

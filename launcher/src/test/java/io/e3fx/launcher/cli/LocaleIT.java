@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -55,6 +56,7 @@ class LocaleIT {
     }
 
     @Test
+    @Tag("long")
     void otherArgumentsMustBeUtf8() throws Exception {
         CommandRun run = shell("""
                 "$@" etcdctl role add "$(printf '\\351')" || "$@" ctl set /b "$(printf '\\351')"
@@ -65,6 +67,7 @@ class LocaleIT {
     }
 
     @Test
+    @Tag("long")
     void newPasswordMustBeUtf8() throws Exception {
         CommandRun run = shell("""
                 printf 'gr\\374n\\n' | "$@" etcdctl user add a --interactive=false ||
@@ -78,6 +81,7 @@ class LocaleIT {
     }
 
     @Test
+    @Tag("long")
     void directoryThatJavaCannotDecodeIsNotMistakenForAnother() throws Exception {
         CommandRun run = shell("""
                 export LC_ALL=C.UTF-8
@@ -106,6 +110,7 @@ class LocaleIT {
     }
 
     @Test
+    @Tag("long")
     void programNeverReceivesQuestionMarks() throws Exception {
         CommandRun run = shell("\"$@\" etcdctl lock d -- echo 北京");
 
@@ -114,6 +119,7 @@ class LocaleIT {
     }
 
     @Test
+    @Tag("long")
     void variablesAreReadAsUtf8() throws Exception {
         assertThat(shell("E3FX_HOME=北京 \"$@\" ls").out()).contains("北京 " + ADVICE);
     }

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +60,14 @@ class RecordedDataIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"one", "three"})
+    @ValueSource(strings = "three")
+    @Tag("long")
+    void upgradesFormat1DataOfSeveralMembers(String recorded) throws Exception {
+        upgradesFormat1DataWithoutLossAndServesV3(recorded);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "one")
     void upgradesFormat1DataWithoutLossAndServesV3(String recorded) throws Exception {
         unpack("format-1/" + recorded + ".zip");
         String tree = resource("format-1/" + recorded + ".json");

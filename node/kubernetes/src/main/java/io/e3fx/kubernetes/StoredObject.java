@@ -3,6 +3,7 @@ package io.e3fx.kubernetes;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,21 +15,22 @@ import java.util.stream.Stream;
  */
 public record StoredObject(String apiVersion, String kind, ByteString value) {
 
-    private static final ByteString MAGIC = ByteString.copyFromUtf8("k8s\0");
+    /** The first bytes of the protobuf form. */
+    public static final ByteString MAGIC = ByteString.copyFromUtf8("k8s\0");
+
     private static final ByteString JSON_START = ByteString.copyFromUtf8("{\"");
     private static final ByteString CBOR_START =
             ByteString.copyFrom(new byte[] {(byte) 0xd9, (byte) 0xd9, (byte) 0xf7});
+
+    /** Every object starts with one of these. */
+    public static final List<ByteString> STARTS = List.of(MAGIC, JSON_START, CBOR_START);
+
     private static final int TYPE_META_TAG = 0x0a;
     private static final int MAX_TYPE_META_BYTES = 512;
 
     /** Whether the value starts with the magic bytes of the protobuf form. */
     public static boolean isProtobuf(ByteString value) {
         return value.startsWith(MAGIC);
-    }
-
-    /** Whether the value starts as one of the forms does. Its first four bytes are enough. */
-    public static boolean mayBe(ByteString value) {
-        return isProtobuf(value) || value.startsWith(JSON_START) || value.startsWith(CBOR_START);
     }
 
     /** Recognizes an object. For the protobuf form, only the header is read. */

@@ -21,7 +21,10 @@ import java.util.function.Function;
  */
 public final class KubernetesObject {
 
-    private static final int MAGIC_BYTES = 4;
+    private static final Bytes MAGIC = Bytes.of(StoredObject.MAGIC.toByteArray());
+    private static final List<Bytes> STARTS = StoredObject.STARTS.stream()
+            .map(start -> Bytes.of(start.toByteArray()))
+            .toList();
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     private static final String MASK = "***";
 
@@ -37,20 +40,19 @@ public final class KubernetesObject {
 
     /** Whether the value starts with the magic bytes of the protobuf form. */
     public static boolean isProtobuf(Bytes value) {
-        return StoredObject.isProtobuf(start(value));
-    }
-
-    private static ByteString start(Bytes value) {
-        return ByteString.copyFrom(
-                value.slice(0, Math.min(value.size(), MAGIC_BYTES)).toArray());
+        return value.startsWith(MAGIC);
     }
 
     /** Recognizes an object. For the protobuf form, only the header is read. */
     public static Optional<KubernetesObject> of(Bytes value) {
-        return StoredObject.mayBe(start(value))
-                ? StoredObject.of(UnsafeByteOperations.unsafeWrap(value.toArray()))
-                        .map(KubernetesObject::new)
-                : Optional.empty();
+        // Every listed value passes here, so other values are rejected without a copy.
+        for (Bytes start : STARTS) {
+            if (value.startsWith(start)) {
+                return StoredObject.of(UnsafeByteOperations.unsafeWrap(value.toArray()))
+                        .map(KubernetesObject::new);
+            }
+        }
+        return Optional.empty();
     }
 
     StoredObject stored() {

@@ -92,6 +92,20 @@ class TableWindowTest extends EditorWindow {
     }
 
     @Test
+    void fittingTheColumnsLeavesOtherDirectoriesAlone() {
+        put("/d/a", "1");
+        put("/e/a-longer-name", "1");
+        connect();
+        driver.reveal("/d");
+        driver.expect("the table", () -> names().equals(List.of("a")));
+        run(AppCommand.FIT_COLUMNS);
+
+        driver.reveal("/e");
+
+        driver.expect("the whole name", () -> drawnIn("#directory-table").contains("a-longer-name"));
+    }
+
+    @Test
     void eventsAndSearchResultsShowWhereLongNamesDiffer() {
         String common = "/billing/spring.datasource.hikari.primary.connection.pool.settings.";
         connect();

@@ -11,6 +11,7 @@ import io.e3fx.testkit.TestMember;
 import java.time.Duration;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,11 @@ class WorkingSpaceWindowTest extends KitWindow {
                                     .getFixedCellSize();
         });
 
+        Region events = driver.robot().lookup("#events-table").query();
+        assertThat(events.getWidth())
+                .as("no space for a diff until an event is selected")
+                .isGreaterThan(1_100);
+
         CommandTable commands = driver.workspace().commands();
         assertThat(commands.offeredProperty(AppCommand.NEW_IN_ORDER).get()).isFalse();
         assertThat(commands.offeredProperty(MemberComparisonTool.OPEN).get()).isFalse();
@@ -64,6 +70,8 @@ class WorkingSpaceWindowTest extends KitWindow {
         put("/app/key", "1");
         connect();
         driver.reveal("/app/key");
+        put("/app/key", "2");
+        driver.advance(Duration.ofSeconds(1));
         driver.choose(EventsTool.WATCH);
         driver.advance(Duration.ofSeconds(2));
 
@@ -77,5 +85,7 @@ class WorkingSpaceWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(15));
 
         driver.expect("the notice", () -> driver.shows("/app/key changed while notifications were interrupted."));
+        driver.open("events");
+        driver.expect("the gap", () -> driver.showsPartly("Changes up to revision 6 may be missing"));
     }
 }

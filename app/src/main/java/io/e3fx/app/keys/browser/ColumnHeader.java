@@ -37,6 +37,9 @@ final class ColumnHeader extends HBox {
     private final Map<String, Double> fieldWidths = new HashMap<>();
     private List<String> shownFields = List.of();
 
+    /** The widths that fit the shown directory. They would cut off the contents of others, so they are not stored. */
+    private Optional<ColumnWidths> fitted = Optional.empty();
+
     /**
      * Creates the header of a table.
      *
@@ -55,7 +58,7 @@ final class ColumnHeader extends HBox {
                     names.label(column),
                     texts.get("directory.column." + column),
                     names,
-                    width -> columns.set(columns.get().with(column, width)),
+                    width -> resize(column, width),
                     () -> contentWidth(line -> line.label(column)),
                     texts);
             resizeHandles.add(grip);
@@ -137,6 +140,21 @@ final class ColumnHeader extends HBox {
         return columns.subscribe(_ -> applyWidths());
     }
 
+    private void resize(Column column, double width) {
+        if (fitted.isPresent()) {
+            fitted = Optional.of(fitted.get().with(column, width));
+            applyWidths();
+        } else {
+            columns.set(columns.get().with(column, width));
+        }
+    }
+
+    /** Returns to the stored widths. */
+    void forgetFit() {
+        fitted = Optional.empty();
+        applyWidths();
+    }
+
     private void applyWidths() {
         Map<Integer, Double> byIndex = new HashMap<>();
         for (int i = 0; i < fieldHandles.size(); i++) {
@@ -145,8 +163,9 @@ final class ColumnHeader extends HBox {
                 byIndex.put(i, width);
             }
         }
-        names.setColumnWidths(columns.get(), byIndex);
-        table.setColumnWidths(columns.get(), byIndex);
+        ColumnWidths widths = fitted.orElseGet(columns::get);
+        names.setColumnWidths(widths, byIndex);
+        table.setColumnWidths(widths, byIndex);
     }
 
     /** Fits each column to its visible contents. */
@@ -154,6 +173,7 @@ final class ColumnHeader extends HBox {
         if (table.cells().isEmpty()) {
             return;
         }
+        fitted = fitted.or(() -> Optional.of(columns.get()));
         Stream.concat(resizeHandles.reversed().stream(), fieldHandles.stream()).forEach(grip -> {
             grip.fit();
             layout();
@@ -164,7 +184,7 @@ final class ColumnHeader extends HBox {
     void reset() {
         fieldWidths.clear();
         columns.set(ColumnWidths.defaults());
-        applyWidths();
+        forgetFit();
     }
 
     private double contentWidth(Function<ColumnsLine, Label> label) {

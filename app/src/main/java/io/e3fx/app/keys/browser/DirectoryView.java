@@ -165,6 +165,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         shown = Optional.of(directory);
         breadcrumb.show(directory);
         rows.show(directory);
+        columnHeader.forgetFit();
         showSelection();
         refresh();
     }

@@ -33,6 +33,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.SplitPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -43,6 +44,8 @@ final class EventsView extends BorderPane {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
+
+    private static final double TABLE_SHARE = 0.62;
 
     private final Page page;
     private final Controls ui;
@@ -71,7 +74,7 @@ final class EventsView extends BorderPane {
                 .column("time", 85, seen -> seen.seenAt().map(TIME::format).orElse(ui.text("earlier")))
                 .revisionColumn("index", seen -> Texts.number(seen.event().revision()))
                 .column("kind", 115, seen -> ui.text(seen.kind().name()), EventsView::drawKind)
-                .keyColumn("key", 260, seen -> node(seen).path().toString())
+                .keyColumn("key", 400, seen -> node(seen).path().toString())
                 .column("own", 90, this::origin)
                 .column("value", 330, this::change)
                 .onOpen(seen -> page.cluster().keys().reveal(node(seen).path()));
@@ -89,7 +92,17 @@ final class EventsView extends BorderPane {
         HBox bar = Nodes.row("tool-head", scopeLabel, Nodes.spacer(), past, ui.id("further", searchFurther));
         bar.getChildren().addAll(buttons);
         setTop(bar);
-        setCenter(Nodes.masterDetail(table, new StackPane(comparison, hint), 0.62));
+        StackPane diff = new StackPane(comparison, hint);
+        SplitPane split = Nodes.masterDetail(table, diff, TABLE_SHARE);
+        // Until an event is selected, the keys get the space of the diff.
+        page.scope().watch(table.selectedProperty().map(Optional::isPresent), isSelected -> {
+            split.getItems().remove(diff);
+            if (isSelected) {
+                split.getItems().add(diff);
+                split.setDividerPositions(TABLE_SHARE);
+            }
+        });
+        setCenter(split);
         setMinHeight(0);
         model.visibleProperty().bind(isOnScreen);
         page.scope().add(comparison::close);
@@ -178,10 +191,7 @@ final class EventsView extends BorderPane {
         String path = state.watch().key().toString();
         scopeLabel.setText(texts.get(
                 state.watch().scope() == Watch.Scope.KEY ? "events.place.key" : "events.place.directory", path));
-        boolean isSkipped = state.past() instanceof EventsViewModel.Past.Skipped;
-        past.setText(
-                state.isTruncated() && !isSkipped ? texts.get("events.cut", EventRing.MAX_EVENTS) : text(state.past()));
-
+        past.setText(note(state));
         if (state.past() instanceof EventsViewModel.Past.Read(var coverage)) {
             searchFurther.setText(CoverageTexts.action(coverage, texts));
             Nodes.show(searchFurther, !state.isTruncated() && !coverage.isExhaustive());
@@ -190,6 +200,20 @@ final class EventsView extends BorderPane {
             Nodes.show(searchFurther, state.past().equals(new EventsViewModel.Past.Skipped(false)));
         }
         table.setRows(state.events());
+    }
+
+    /** Says what the list lacks. A gap within it matters more than its limit. */
+    private String note(EventsViewModel.State state) {
+        if (state.past() instanceof EventsViewModel.Past.Read(var coverage) && coverage.isCompacted()) {
+            long compacted = coverage.firstRevision() - 1;
+            boolean listsEarlierEvents = !state.events().isEmpty()
+                    && state.events().getLast().event().revision() < compacted;
+            if (listsEarlierEvents) {
+                return texts.get("events.gap", Texts.number(compacted));
+            }
+        }
+        boolean isSkipped = state.past() instanceof EventsViewModel.Past.Skipped;
+        return state.isTruncated() && !isSkipped ? texts.get("events.cut", EventRing.MAX_EVENTS) : text(state.past());
     }
 
     private String text(EventsViewModel.Past known) {

@@ -13,6 +13,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseButton;
@@ -43,6 +44,7 @@ final class KeyTabHandle extends HBox {
         getStyleClass().add("key-tab");
         setAccessibleRole(AccessibleRole.TAB_ITEM);
         title.setMaxWidth(MAX_TITLE_WIDTH);
+        title.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         title.setMnemonicParsing(false);
         Button close = Nodes.iconButton(
                 Icon.CLOSE, texts.get("tabs.close", path), () -> host.close(path::equals), Styles.SMALL);

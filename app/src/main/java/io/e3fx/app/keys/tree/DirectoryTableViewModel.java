@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -82,6 +84,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     private final Subscription events;
     private final Map<Key, Digest> digests = new HashMap<>();
     private final Map<Long, Optional<Instant>> expirations = new HashMap<>();
+    private final SequencedMap<TreePath, TableOrder> earlierOrders = new LinkedHashMap<>();
     private TreePath directory = TreePath.ROOT;
     private Optional<TableOrder> order = Optional.empty();
     private EntryList rows = Children.none();
@@ -117,10 +120,14 @@ public final class DirectoryTableViewModel implements AutoCloseable {
                 .and(browsing.map(_ -> fields()).subscribe((_, _) -> fieldsChanged()));
     }
 
-    /** Shows another directory. An order that needs no values stays selected. */
+    /** Shows another directory, in the order that it last had here. */
     public void show(TreePath next) {
+        order.ifPresent(selected -> earlierOrders.putLast(directory, selected));
         directory = next;
-        order = order.filter(selected -> !selected.needsValues());
+        order = Optional.ofNullable(earlierOrders.remove(next)).filter(this::hasColumn);
+        if (earlierOrders.size() > Browsing.MAX_DIRECTORIES) {
+            earlierOrders.pollFirstEntry();
+        }
         status = Status.UNSORTED;
         forgetValues();
     }
@@ -164,9 +171,12 @@ public final class DirectoryTableViewModel implements AutoCloseable {
         browsing.set(browsing.get().withFields(directory, next));
     }
 
+    private boolean hasColumn(TableOrder selected) {
+        return !(selected.by() instanceof TableOrder.Field(String path)) || fields().contains(path);
+    }
+
     private void fieldsChanged() {
-        order = order.filter(
-                selected -> !(selected.by() instanceof TableOrder.Field(String path)) || fields().contains(path));
+        order = order.filter(this::hasColumn);
         forgetValues();
         changed.run();
     }

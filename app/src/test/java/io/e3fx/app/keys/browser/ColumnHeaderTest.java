@@ -39,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 @ExtendWith(FxExtension.class)
 class ColumnHeaderTest {
@@ -106,7 +105,6 @@ class ColumnHeaderTest {
     void doubleClickFitsColumnToContents(FxRobot robot) {
         robot.interact(() -> columns.set(new ColumnWidths(Map.of(Column.NAME, 60.0))));
         robot.doubleClickOn(grip(Column.NAME));
-        WaitForAsyncUtils.waitForFxEvents();
         double fitted = width(Column.NAME);
         ChildRow longest = table.cells().getFirst();
         assertThat(fitted).isEqualTo(longest.contentWidth(longest.name()));
@@ -139,10 +137,11 @@ class ColumnHeaderTest {
     void fitsAndResetsAllColumns(FxRobot robot) {
         double before = width(Column.NAME);
         robot.interact(header::fit);
-        WaitForAsyncUtils.waitForFxEvents();
-        assertThat(columns.get().widths()).containsOnlyKeys(Column.values());
+        ChildRow longest = table.cells().getFirst();
+        assertThat(width(Column.NAME)).isEqualTo(longest.contentWidth(longest.name()));
+        assertThat(width(Column.TTL)).isEqualTo(ColumnWidths.MIN_WIDTH);
+        assertThat(columns.get()).as("the widths of other directories").isEqualTo(ColumnWidths.defaults());
         robot.interact(header::reset);
-        WaitForAsyncUtils.waitForFxEvents();
         assertThat(width(Column.NAME)).isEqualTo(before);
     }
 

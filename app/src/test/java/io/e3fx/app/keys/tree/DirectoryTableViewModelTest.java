@@ -58,6 +58,21 @@ class DirectoryTableViewModelTest {
     }
 
     @Test
+    void eachDirectoryKeepsItsOwnOrder() {
+        cluster.put("/d/a", "long");
+        cluster.put("/d/b", "");
+        open();
+        table.cycleOrder(Property.SIZE);
+
+        table.show(TreePath.ROOT);
+        assertThat(table.order()).isEmpty();
+        table.cycleOrder(Property.NAME);
+        table.show(DIRECTORY);
+
+        assertThat(names()).containsExactly("b", "a");
+    }
+
+    @Test
     void sortsAtTheRowLimitAndSaysWhyNotAboveIt() {
         List<Event> events = IntStream.range(0, DirectoryTableViewModel.MAX_SORTED_ROWS + 1)
                 .mapToObj(n -> Event.create(KeyNodes.key("/d/" + n, "", 100 + n)))

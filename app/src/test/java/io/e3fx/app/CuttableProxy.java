@@ -43,8 +43,7 @@ public final class CuttableProxy implements AutoCloseable {
     private final ServerSocket front;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final Set<Socket> blackholed = ConcurrentHashMap.newKeySet();
-    private BooleanSupplier releasesResponses = () -> true;
-    private int requestReads;
+    private boolean holdsResponses;
     private int responseReads;
     private volatile int serverPort;
     private volatile boolean isCut;
@@ -133,17 +132,10 @@ public final class CuttableProxy implements AutoCloseable {
         blackholed.addAll(open);
     }
 
-    /**
-     * Delays the member's responses until the condition holds. The condition is checked whenever the client sends data.
-     */
-    synchronized void holdResponsesUntil(BooleanSupplier condition) {
-        releasesResponses = condition;
+    /** Holds back the member's responses, or releases them. */
+    synchronized void holdResponses(boolean hold) {
+        holdsResponses = hold;
         notifyAll();
-    }
-
-    /** Returns how many chunks of data the proxy has read from clients. */
-    synchronized int requestReads() {
-        return requestReads;
     }
 
     /** Returns how many chunks of data the proxy has read from the member. */
@@ -210,8 +202,10 @@ public final class CuttableProxy implements AutoCloseable {
                 if (proxyAction != ProxyAction.FORWARD) {
                     return;
                 }
-                countAndHold(isResponse);
-                responseBytes.addAndGet(isResponse ? count : 0);
+                if (isResponse) {
+                    countAndHoldResponse();
+                    responseBytes.addAndGet(count);
+                }
                 if (!blackholed.contains(from)) {
                     String bytes = new String(buffer, 0, count, StandardCharsets.ISO_8859_1);
                     out.write((isResponse ? responseEdit.apply(bytes) : bytes).getBytes(StandardCharsets.ISO_8859_1));
@@ -257,15 +251,10 @@ public final class CuttableProxy implements AutoCloseable {
         return false;
     }
 
-    private synchronized void countAndHold(boolean isResponse) throws InterruptedException {
-        if (isResponse) {
-            responseReads++;
-            while (!releasesResponses.getAsBoolean()) {
-                wait();
-            }
-        } else {
-            requestReads++;
-            notifyAll();
+    private synchronized void countAndHoldResponse() throws InterruptedException {
+        responseReads++;
+        while (holdsResponses) {
+            wait();
         }
     }
 

@@ -38,7 +38,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,11 @@ import org.testfx.util.WaitForAsyncUtils;
 @Timeout(120)
 @Needs(ETCD)
 class V3ConnectionIT {
+
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(6);
+
+    /** The header of an HTTP/2 PING frame that is not an acknowledgement. */
+    private static final String PING_HEADER = "\0\0\10\6\0\0\0\0\0";
 
     @TempDir
     private Path folder;
@@ -98,13 +106,26 @@ class V3ConnectionIT {
         Maintenance maintenance = impatientClient(proxy).maintenance();
         maintenance.status(endpoint);
 
-        // Simulate a defragmentation that outlasts the idle timeout: hold back the response until the client has sent
-        // its request and at least three pings.
-        int before = proxy.requestReads();
-        proxy.holdResponsesUntil(() -> proxy.requestReads() >= before + 5);
-        maintenance.defragment(endpoint);
+        AtomicInteger pings = new AtomicInteger();
+        proxy.holdResponses(true);
+        proxy.interceptRequests(bytes -> {
+            if (bytes.contains(PING_HEADER)) {
+                pings.incrementAndGet();
+            }
+            return CuttableProxy.ProxyAction.FORWARD;
+        });
 
-        assertThat(proxy.requestReads()).isGreaterThanOrEqualTo(before + 5);
+        FutureTask<Void> defragmentation = new FutureTask<>(() -> {
+            maintenance.defragment(endpoint);
+            return null;
+        });
+        Thread.ofVirtual().start(defragmentation);
+
+        assertThatThrownBy(() -> defragmentation.get(2 * IDLE_TIMEOUT.toSeconds(), SECONDS))
+                .isInstanceOf(TimeoutException.class);
+        assertThat(pings).as("unanswered pings, which etcd limits").hasValueLessThanOrEqualTo(1);
+        proxy.holdResponses(false);
+        assertThat(defragmentation).succeedsWithin(Duration.ofSeconds(30));
     }
 
     @Test
@@ -258,7 +279,7 @@ class V3ConnectionIT {
 
     private V3Client impatientClient(CuttableProxy proxy) {
         Duration generous = Duration.ofSeconds(30);
-        ClientLimits limits = new ClientLimits(generous, generous, Duration.ofSeconds(6), 1 << 20, 1 << 20, 4000);
+        ClientLimits limits = new ClientLimits(generous, generous, IDLE_TIMEOUT, 1 << 20, 1 << 20, 4000);
         return closeLater(new V3Client(
                 Endpoint.parseList(proxy.url()), ClientOptions.defaults().withLimits(limits)));
     }

@@ -19,7 +19,8 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
 
     /**
      * A connection is closed if the server sends nothing for this many consecutive check intervals while a response is
-     * pending. A PING is sent after each of the earlier intervals.
+     * pending. A PING is sent only after the first interval: a stalled member would read further ones all at once, and
+     * close the connection with {@code too_many_pings}.
      */
     private static final int SILENT_INTERVALS = 3;
 
@@ -73,18 +74,22 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
         @Override
         public void run() {
             // The client is waiting for a response if a stream is open. A timed-out request has no open stream, so
-            // bytes sent since the last check also count as waiting.
-            boolean isWaiting = !session.getStreams().isEmpty() || connection.getBytesOut() != bytesOut;
+            // bytes sent since the last check and an unanswered PING also count as waiting.
+            boolean isWaiting =
+                    silentIntervals > 0 || !session.getStreams().isEmpty() || connection.getBytesOut() != bytesOut;
             silentIntervals = isWaiting && connection.getBytesIn() == bytesIn ? silentIntervals + 1 : 0;
             bytesIn = connection.getBytesIn();
             bytesOut = connection.getBytesOut();
-            if (silentIntervals >= SILENT_INTERVALS && !hasLongRunningRequest()) {
+            boolean mayStaySilent = hasLongRunningRequest();
+            if (silentIntervals >= SILENT_INTERVALS && !mayStaySilent) {
                 // Remove the connection from the pool before failing its requests, so that a retry gets a new
                 // connection.
                 pooled.close();
                 connection.getEndPoint().close();
             } else if (connection.getEndPoint().isOpen()) {
-                if (silentIntervals > 0) {
+                // Jetty closes an idle connection even if one of its streams has a longer timeout.
+                connection.getEndPoint().setIdleTimeout(mayStaySilent ? 0 : idleTimeout.toMillis());
+                if (silentIntervals == 1) {
                     session.ping(new PingFrame(false), Callback.NOOP);
                 }
                 schedule();

@@ -8,6 +8,8 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.messages.RangeRequest;
+import io.e3fx.node.v3.Alarm;
+import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
@@ -59,6 +61,36 @@ class VerdictWindowTest extends KitWindow {
                         request.message().orElse(null) instanceof RangeRequest range && !range.getSerializable())
                 .hasSizeBetween(3 * 5, 3 * 6);
         assertThat(sent).filteredOn(SentRequest.named("Alarm")).hasSizeBetween(1, 2);
+    }
+
+    @Test
+    void sendsNoAlarmRequestToAReleaseThatMayNotRestartAfterIt() {
+        cluster = kit.cluster(1, MemberFlags.ETCD_3_5_4);
+        connect();
+        driver.open("overview");
+        driver.expect("proof", () -> driver.shows("Healthy") && driver.shows("Proposals commit: passed"));
+        assertThat(cluster.traffic().takeRequests()).noneMatch(SentRequest.named("Alarm"));
+
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        driver.advance(Duration.ofSeconds(45));
+
+        driver.expect(
+                "the alarm", () -> driver.shows("No alarms: failed") && driver.shows("Proposals commit: not checked"));
+        assertThat(cluster.traffic().takeRequests())
+                .noneMatch(SentRequest.named("Alarm").or(SentRequest.named("Txn")));
+    }
+
+    @Test
+    void readOnlyTabProposesNothingToAReleaseWhereListingAlarmsIsUnsafe() {
+        cluster = kit.cluster(1, MemberFlags.ETCD_3_5_4);
+        open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        driver.open("overview");
+
+        driver.expect(
+                "the gap",
+                () -> driver.shows("Linearizable reads: passed") && driver.shows("Proposals commit: not checked"));
+        assertThat(cluster.traffic().takeRequests())
+                .noneMatch(SentRequest.named("Alarm").or(SentRequest.named("Txn")));
     }
 
     @Test

@@ -30,6 +30,14 @@ public enum EtcdDefect {
         this.patchOf36 = patchOf36;
     }
 
+    /**
+     * Whether this is 3.5.3 or 3.5.4, where listing the alarms does not advance the consistent index. If a Raft snapshot
+     * follows, and the member is killed before the next write, it does not start again (etcd issue 14382).
+     */
+    public static boolean isAlarmListUnsafeIn(String version) {
+        return version.matches("3\\.5\\.[34](\\D.*)?");
+    }
+
     /** Whether every release that denies Status to a signed-in user has the fix. */
     boolean isFixedIfStatusIsDenied() {
         return FIRST_TO_DENY_STATUS.stream().allMatch(this::isFixedIn);

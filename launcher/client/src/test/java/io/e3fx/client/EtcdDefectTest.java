@@ -25,6 +25,20 @@ class EtcdDefectTest {
         assertThat(EtcdDefect.READ_ONLY_TXN_PANICS.isFixedIn(version)).isEqualTo(isFixed);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "3.4.3,false",
+        "3.5.2,false",
+        "3.5.3,true",
+        "3.5.4,true",
+        "3.5.4-k3s1,true",
+        "3.5.5,false",
+        "3.5.30,false"
+    })
+    void listingAlarmsIsUnsafeInTwoReleases(String version, boolean isUnsafe) {
+        assertThat(EtcdDefect.isAlarmListUnsafeIn(version)).isEqualTo(isUnsafe);
+    }
+
     @Test
     void aDeniedStatusProvesTheFixOnlyForOneMemberOnOneConnection() {
         Endpoint address = Endpoint.parse("http://etcd.invalid");

@@ -21,6 +21,9 @@ import java.util.List;
 public enum EtcdRelease {
     /** Like {@link #V3_5}, but reports 3.5.0, and rejects every transaction during a NOSPACE alarm. */
     V3_5_0,
+
+    /** Like {@link #V3_5_0}, but reports 3.5.4. */
+    V3_5_4,
     /**
      * Emulates etcd 3.5. The responses equal an e3fx member's, except that Status lacks the quota field that etcd 3.6
      * added.
@@ -39,17 +42,24 @@ public enum EtcdRelease {
                 : status.code();
     }
 
+    private boolean isEarly() {
+        return this == V3_5_0 || this == V3_5_4;
+    }
+
     boolean rejectsAsFull(SentRequest request) {
-        return this == V3_5_0
+        return isEarly()
                 && request.method().equals("Txn")
                 && request.member().cluster().state().v3().spaceQuota().alarms().stream()
                         .anyMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE);
     }
 
     Message response(SentRequest request, Message response) {
-        if (this == V3_5_0) {
+        if (isEarly()) {
             return response instanceof StatusResponse status
-                    ? status.toBuilder().clearDbSizeQuota().setVersion("3.5.0").build()
+                    ? status.toBuilder()
+                            .clearDbSizeQuota()
+                            .setVersion(this == V3_5_0 ? "3.5.0" : "3.5.4")
+                            .build()
                     : response;
         }
         if (this == V3_5) {

@@ -12,6 +12,7 @@ public record MemberFlags(boolean servesV2, int maxTxnOps, long quotaBytes, Etcd
     public static final MemberFlags DEFAULT = new MemberFlags(true, V3Limits.DEFAULT.maxTxnOps(), 0, EtcdRelease.V3_5);
 
     public static final MemberFlags ETCD_3_5_0 = new MemberFlags(false, DEFAULT.maxTxnOps, 0, EtcdRelease.V3_5_0);
+    public static final MemberFlags ETCD_3_5_4 = new MemberFlags(false, DEFAULT.maxTxnOps, 0, EtcdRelease.V3_5_4);
     public static final MemberFlags ETCD_3_7 = new MemberFlags(false, DEFAULT.maxTxnOps, 0, EtcdRelease.V3_7);
 
     public MemberFlags withoutV2() {

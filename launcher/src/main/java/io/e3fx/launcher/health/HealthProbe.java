@@ -1,5 +1,6 @@
 package io.e3fx.launcher.health;
 
+import io.e3fx.client.EtcdDefect;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.cluster.ClusterClient;
@@ -8,6 +9,7 @@ import io.e3fx.client.members.AddressSurvey;
 import io.e3fx.client.members.AddressSurvey.Read;
 import io.e3fx.client.members.AddressSurvey.Visit;
 import io.e3fx.client.members.AddressSurveyor;
+import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Defects;
@@ -141,7 +143,7 @@ public final class HealthProbe {
         boolean surveys = isInDoubt || !isSparing || start.isAfter(surveyedAt.plus(SPARING_SURVEY_AGE));
         try (ExecutorService threads = clock.executor("health-probe")) {
             Future<Proposal> proposal = threads.submit(() -> proposer.isPresent() && proposes
-                    ? propose(proposer.get(), before, start)
+                    ? propose(cluster, proposer.get(), before, start)
                     : new Proposal(before.committedAt().filter(_ -> proposer.isPresent())));
             AddressSurvey survey = surveys ? surveyor.run(addresses(cluster)) : before.survey();
             surveyedAt = surveys ? start : surveyedAt;
@@ -222,10 +224,14 @@ public final class HealthProbe {
      * Lists the alarms, which is a proposal. etcd 3.5.28 and 3.6.9 allow that only for root, so any other user reads
      * the alarms from {@code /health} and proposes an empty transaction.
      */
-    private Proposal propose(ObservedMember member, Evidence before, Instant start) throws InterruptedException {
+    private Proposal propose(ObservedCluster cluster, ObservedMember member, Evidence before, Instant start)
+            throws InterruptedException {
         V3Client client = (V3Client) surveyor.at(member.address());
         Optional<Maintenance.Errors> errors = Optional.empty();
         try {
+            if (isAlarmListUnsafe(cluster)) {
+                return proposeWithoutAlarmRequest(cluster, client, start);
+            }
             try {
                 errors = Optional.of(client.listAlarms());
             } catch (EtcdException failure) {
@@ -246,6 +252,23 @@ public final class HealthProbe {
             return new Proposal(
                     Optional.empty(), isNotAllowed(failure) ? Optional.empty() : Optional.of(failed), errors);
         }
+    }
+
+    /** Every member applies a proposal, so the version of each one counts. */
+    private static boolean isAlarmListUnsafe(ObservedCluster cluster) {
+        return cluster.members().stream()
+                .flatMap(member -> member.status().stream())
+                .anyMatch(status -> EtcdDefect.isAlarmListUnsafeIn(status.version()));
+    }
+
+    private static Proposal proposeWithoutAlarmRequest(ObservedCluster cluster, V3Client client, Instant start)
+            throws EtcdException, InterruptedException {
+        // During an alarm, etcd rejects the transaction, and a full member then proposes an Alarm request itself.
+        if (!new MaintenanceMembers(cluster).alarms().isEmpty()) {
+            return new Proposal(Optional.empty());
+        }
+        client.commitNoOp();
+        return new Proposal(Optional.of(start));
     }
 
     private static boolean isNotAllowed(EtcdException failure) {

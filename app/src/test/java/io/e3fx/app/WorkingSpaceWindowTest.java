@@ -63,6 +63,24 @@ class WorkingSpaceWindowTest extends KitWindow {
                 () -> total.getParent().getChildrenUnmodifiable().getFirst() instanceof Label reserved
                         && reserved.getText().startsWith("~")
                         && total.getLayoutBounds().getWidth() == reserved.getWidth());
+
+        driver.open("overview");
+        driver.expect(
+                "maintenance",
+                () -> !driver.robot().lookup("#maintenance-DEFRAGMENT").query().isDisabled());
+        assertThat(driver.robot().lookup("#maintenance-CHECK").query().isDisabled())
+                .isTrue();
+    }
+
+    @Test
+    void tabOfADirectoryThatWasOpenedByItsPathHasTheDirectoryIcon() {
+        put("/app/config/db/host", "1");
+        put("/other", "1");
+        connect();
+
+        driver.reveal("/app/config/db");
+
+        driver.expect("the icon", () -> driver.count(".key-tab .icon-directory") == 1);
     }
 
     @Test

@@ -116,7 +116,11 @@ final class MaintenanceViewModel {
                 latestRevision() > 0
                         && !members().isDenied()
                         && !members().ready().isEmpty();
-            case COMPACT, DEFRAGMENT, CHECK ->
+            case CHECK ->
+                members().hasStatus()
+                        && !members().ready().isEmpty()
+                        && members().cluster().members().size() > 1;
+            case COMPACT, DEFRAGMENT ->
                 members().hasStatus() && !members().ready().isEmpty();
             case SNAPSHOT ->
                 members().hasStatus() && !members().snapshotSources(false).isEmpty();

@@ -58,9 +58,9 @@ final class KeyTabHandle extends HBox {
         });
     }
 
-    void show(String name, Icon icon, boolean isPinned, boolean hasDraft, boolean isShown) {
+    void show(String name, boolean isPinned, boolean hasDraft, boolean isShown) {
         title.setText(name);
-        glyph.show(icon);
+        updateIcon();
         Nodes.show(dot, hasDraft);
         isSelected = isShown;
         setFocusTraversable(isShown);
@@ -72,6 +72,10 @@ final class KeyTabHandle extends HBox {
                 isPinned ? "" : texts.get("tabs.tab.preview"),
                 hasDraft ? texts.get("tabs.tab.draft") : ""));
         notifyAccessibleAttributeChanged(AccessibleAttribute.SELECTED);
+    }
+
+    void updateIcon() {
+        glyph.show(host.isDirectory(path) ? Icon.DIRECTORY : Icon.KEY);
     }
 
     @Override

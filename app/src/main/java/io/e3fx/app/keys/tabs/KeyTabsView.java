@@ -96,6 +96,11 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         subscriptions.close();
     }
 
+    /** Updates the icons whenever the tree changes, because a tab can open before its path has been listed. */
+    void followTree(ObservableValue<?> tree) {
+        subscriptions.onChange(() -> handles.values().forEach(KeyTabHandle::updateIcon), tree);
+    }
+
     private void show() {
         KeyTabs now = model.tabsProperty().get();
         Map<TreePath, String> titles = now.titles();
@@ -105,7 +110,6 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
             KeyTabHandle handle = handles.computeIfAbsent(tab.path(), this::handle);
             handle.show(
                     titles.getOrDefault(tab.path(), tab.path().toString()),
-                    host.isDirectory(tab.path()) ? Icon.DIRECTORY : Icon.KEY,
                     tab.isPinned(),
                     drafts.getValue().contains(tab.path()),
                     now.shown().filter(tab.path()::equals).isPresent());

@@ -37,6 +37,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
         this.texts = page.context().texts();
         this.host = page.host();
         view = new KeyTabsView(tabs, cluster.editor().draftKeysProperty(), this, texts);
+        view.followTree(cluster.keys().treeProperty());
     }
 
     public KeyTabsView view() {

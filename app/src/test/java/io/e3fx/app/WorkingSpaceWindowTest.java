@@ -73,6 +73,25 @@ class WorkingSpaceWindowTest extends KitWindow {
     }
 
     @Test
+    void ttlBadgeGivesWayBeforeTheNameAtEveryWidth() {
+        cluster.put("/orders/a:80", "up", cluster.grantLease(Duration.ofMinutes(5)));
+        connect();
+        driver.reveal("/orders/a:80");
+        driver.expect("the badge", () -> driver.count(".key-cell .ttl") == 1);
+        Node badge = driver.robot().lookup(".key-cell .ttl").query();
+        Region row = (Region) badge.getParent();
+        Label name = (Label) row.lookup(".key-name");
+
+        driver.robot().interact(() -> {
+            for (double width = row.getWidth(); badge.isVisible(); width--) {
+                assertThat(name.getWidth()).isGreaterThanOrEqualTo(name.prefWidth(-1));
+                row.resize(width, row.getHeight());
+                row.layout();
+            }
+        });
+    }
+
+    @Test
     void tabOfADirectoryThatWasOpenedByItsPathHasTheDirectoryIcon() {
         put("/app/config/db/host", "1");
         put("/other", "1");

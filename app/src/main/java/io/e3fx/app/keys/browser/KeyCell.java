@@ -151,11 +151,13 @@ final class KeyCell extends HBox {
         super.layoutChildren();
     }
 
-    /** A key's TTL gives way before its name does. */
+    /** A key's TTL gives way before its name does. The widths are rounded as the layout rounds them. */
     private boolean hasSpaceForBadge() {
-        double needed = snappedLeftInset() + snappedRightInset() + badge.prefWidth(-1);
+        double needed = snappedLeftInset() + snappedRightInset() + snapSizeX(badge.prefWidth(-1));
         for (Node part : getManagedChildren()) {
-            needed += part.equals(badge) ? 0 : part.prefWidth(-1) + getSpacing();
+            needed += part.equals(badge)
+                    ? 0
+                    : snapSizeX(Math.max(part.minWidth(-1), part.prefWidth(-1))) + snapSpaceX(getSpacing());
         }
         return needed <= getWidth();
     }

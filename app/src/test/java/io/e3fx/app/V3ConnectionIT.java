@@ -123,7 +123,7 @@ class V3ConnectionIT {
 
         assertThatThrownBy(() -> defragmentation.get(2 * IDLE_TIMEOUT.toSeconds(), SECONDS))
                 .isInstanceOf(TimeoutException.class);
-        assertThat(pings).as("unanswered pings, which etcd limits").hasValueLessThanOrEqualTo(1);
+        assertThat(pings).as("unanswered pings, which etcd limits").hasValue(1);
         proxy.holdResponses(false);
         assertThat(defragmentation).succeedsWithin(Duration.ofSeconds(30));
     }

@@ -83,6 +83,9 @@ class WorkingSpaceWindowTest extends KitWindow {
         Label name = (Label) row.lookup(".key-name");
 
         driver.robot().interact(() -> {
+            row.applyCss();
+            row.layout();
+            assertThat(badge.isVisible()).isTrue();
             for (double width = row.getWidth(); badge.isVisible(); width--) {
                 assertThat(name.getWidth()).isGreaterThanOrEqualTo(name.prefWidth(-1));
                 row.resize(width, row.getHeight());

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
@@ -31,8 +32,17 @@ public record ClusterStatus(
         NONE
     }
 
-    /** A member's layout and the state of its process. */
-    public record ObservedMember(MemberLayout member, ProcessState state) {}
+    /**
+     * A member's layout and the state of its process.
+     *
+     * @param lastFault the last Stop, Kill, Pause, Isolate or Slow, whoever issued it; empty if the member has since been
+     *     started, resumed or healed
+     */
+    public record ObservedMember(MemberLayout member, ProcessState state, Optional<IssuedCommand> lastFault) {
+        public ObservedMember(MemberLayout member, ProcessState state) {
+            this(member, state, Optional.empty());
+        }
+    }
 
     public ClusterStatus {
         members = List.copyOf(members);

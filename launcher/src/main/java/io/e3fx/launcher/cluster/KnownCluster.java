@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.admin.SpaceQuota;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClustersLock;
@@ -10,9 +11,11 @@ import io.e3fx.launcher.cluster.files.ProcessTable;
 import io.e3fx.launcher.cluster.logs.NodeLog;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
+import io.e3fx.launcher.cluster.ports.PortProbe;
 import io.e3fx.launcher.cluster.process.DetachedProcess;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.process.Signals;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
@@ -345,6 +348,57 @@ public final class KnownCluster {
             return exists() ? readStatus().layout().settings().listen() : Optional.empty();
         } catch (ClusterException _) {
             return Optional.empty();
+        }
+    }
+
+    /** Returns the setting "Keep running when the app quits"; empty if it was never set, or cannot be read. */
+    public Optional<Boolean> keepsRunning() {
+        try {
+            return switch (Files.readString(files.keepRunningFile()).strip()) {
+                case "true" -> Optional.of(true);
+                case "false" -> Optional.of(false);
+                default -> Optional.empty();
+            };
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Stores {@link #keepsRunning}. Only the app acts on it, and the members are not affected. */
+    public void setKeepsRunning(boolean keepsRunning) throws ClusterException {
+        try {
+            AtomicFile.write(files.keepRunningFile(), keepsRunning + "\n");
+        } catch (IOException e) {
+            throw ClusterOpening.unusable(folder, e);
+        }
+    }
+
+    /**
+     * Returns the members that are not at their preferred client port, if another program still has that port. Probes
+     * those ports, so it is too slow for polling. Empty if the cluster cannot be read.
+     */
+    public List<ClusterEvent.PortShifted> movedPorts() {
+        try {
+            List<ClusterEvent.PortShifted> moved = new ArrayList<>();
+            Optional<ClusterRecord> record = files.record();
+            if (record.isEmpty()) {
+                return List.of();
+            }
+            PortProbe probe = PortProbe.of(record.get().settings());
+            for (ClusterRecord.Entry member : record.get().members()) {
+                int wanted = member.preferredClientPort();
+                if (member.isPortShifted() && !probe.isFree(wanted)) {
+                    moved.add(new ClusterEvent.PortShifted(
+                            member.name(),
+                            ClusterEvent.PortUse.CLIENT,
+                            wanted,
+                            member.ports().clientPort(),
+                            probe.holder(wanted)));
+                }
+            }
+            return List.copyOf(moved);
+        } catch (ClusterException _) {
+            return List.of();
         }
     }
 

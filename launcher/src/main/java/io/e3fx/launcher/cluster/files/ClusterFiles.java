@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  * <li>{@code cluster.json}: the members' names and ports; stored twice, because the cluster is unusable without it
  * <li>{@code processes.json}: each member's most recent process
  * <li>{@code stay}: exists while the cluster is detached, that is, while the members outlive their owner
+ * <li>{@code keep-running}: {@code true} or {@code false}, the app's setting whether the cluster outlives it
  * <li>{@code fault-counts}: written by the members, which share the counts of injected faults through it
  * <li>{@code stop-PID}: asks that member to stop; only on Windows
  * <li>{@code owner}: the PID of the owner process, and the client URLs
@@ -86,6 +87,10 @@ public final class ClusterFiles {
         return folder.resolve("seed");
     }
 
+    public Path keepRunningFile() {
+        return folder.resolve("keep-running");
+    }
+
     public Path setupFile() {
         return folder.resolve("setup");
     }
@@ -107,9 +112,9 @@ public final class ClusterFiles {
         return Files.exists(state) || Files.exists(stateBackup);
     }
 
-    /** Returns the files that are kept when the data is deleted: both copies of the cluster record, and the secrets. */
+    /** Returns the files that are kept when the data is deleted: the cluster record, secrets and settings. */
     public Set<Path> configuration() {
-        return Set.of(state, stateBackup, folder.resolve(LocalAccess.SECRETS));
+        return Set.of(state, stateBackup, folder.resolve(LocalAccess.SECRETS), keepRunningFile());
     }
 
     /**

@@ -15,6 +15,7 @@ import io.e3fx.app.session.members.WriteProbe;
 import io.e3fx.app.session.requests.CommandCalls;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RawRequests;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.ObservedCluster;
@@ -59,8 +60,18 @@ public interface KeyspaceSession extends AutoCloseable {
         return access().has(trait);
     }
 
-    /** The ID under which drafts, open keys and bookmarks are stored; absent before the first response. */
+    /** Identifies this keyspace and its history of revisions; absent before the first response. */
     Optional<String> clusterId();
+
+    /** The ID under which drafts, open keys and bookmarks are stored. That of a local cluster survives a reset. */
+    default Optional<String> storageId() {
+        return access().localId().map(id -> keyspaceId(id, access().api())).or(this::clusterId);
+    }
+
+    /** Derives the ID of a keyspace from that of its cluster. */
+    static String keyspaceId(String cluster, ApiVersion api) {
+        return api == ApiVersion.V2 ? cluster : cluster + "-" + api;
+    }
 
     /** etcd's own cluster ID, which is {@link #clusterId} without the suffixes for the tunnel and the API. */
     default Optional<String> etcdClusterId() {

@@ -58,6 +58,7 @@ import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.transfer.DatabaseGauge;
 import io.e3fx.launcher.usage.ClusterScan;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,6 +164,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         this.health = new HealthProbe(probeClient, facts, clock, HealthProbe.INTERVAL);
         Consumer<ObservedCluster> probing = view -> {
             lastPoll = view;
+            health.useAddresses(access.current().endpoints());
             probes.refresh(view);
             health.setSparing(watch.pace().isHidden());
             health.refresh(view, round -> executor.execute(() -> checkHealth(round)));
@@ -204,12 +206,12 @@ public final class Session implements KeyspaceSession, RawRequests {
         return clusterId(access.api());
     }
 
-    /** Returns the ID under which the drafts and tabs of this API's keyspace are stored. */
+    /** Returns the {@link #clusterId()} of this API's keyspace. */
     Optional<String> clusterId(ApiVersion api) {
         // Add a digest of the tunnel to the ID. Clusters that were started with the same flags have the same cluster
         // ID, even if they run on different hosts.
         String host = access.route().map(route -> "-" + route.digest()).orElse("");
-        return cluster.id().map(id -> api == ApiVersion.V2 ? id + host : id + host + "-" + api);
+        return cluster.id().map(id -> KeyspaceSession.keyspaceId(id + host, api));
     }
 
     /** The endpoints that are in use. */
@@ -234,7 +236,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     private Stream<Endpoint> addresses() {
-        return Stream.concat(access.endpoints().stream(), client.endpoints().stream());
+        return Stream.concat(access().endpoints().stream(), client.endpoints().stream());
     }
 
     @Override
@@ -249,7 +251,7 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public ConnectionSettings access() {
-        return access;
+        return access.current();
     }
 
     @Override
@@ -297,7 +299,7 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public Optional<MemberData.Source> memberData() {
-        return client instanceof V3Client v3 ? Optional.of(() -> MemberData.newest(v3, access)) : Optional.empty();
+        return client instanceof V3Client v3 ? Optional.of(() -> MemberData.newest(v3, access())) : Optional.empty();
     }
 
     @Override
@@ -398,6 +400,11 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public void retryNow() {
+        List<Endpoint> current = access().endpoints();
+        if (access.localId().isPresent() && Collections.disjoint(current, client.endpoints())) {
+            // All members in use have moved. Do not wait for a poll to find that out.
+            useEndpoints(current);
+        }
         watch.retryNow();
     }
 
@@ -406,12 +413,15 @@ public final class Session implements KeyspaceSession, RawRequests {
      * data. There is no such restriction if no member is connected.
      */
     void use(Map<Endpoint, ObservedState> observedStates) {
-        List<Endpoint> used = MemberObserver.preferred(observedStates);
+        useEndpoints(MemberObserver.preferred(observedStates));
+        writeProbe.useEndpoints(List.copyOf(observedStates.keySet()));
+        watch.onMemberStates(observedStates);
+    }
+
+    private void useEndpoints(List<Endpoint> used) {
         client.useEndpoints(used);
         http.useEndpoints(used);
         pollClient.useEndpoints(used);
-        writeProbe.useEndpoints(List.copyOf(observedStates.keySet()));
-        watch.onMemberStates(observedStates);
     }
 
     @Override

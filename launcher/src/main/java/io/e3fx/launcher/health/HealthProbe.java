@@ -49,7 +49,7 @@ public final class HealthProbe {
     private static final Duration SPARING_SURVEY_AGE = Duration.ofSeconds(50);
     private static final Duration WHILE_FAILING = Duration.ofSeconds(5);
 
-    private final List<Endpoint> entered;
+    private volatile List<Endpoint> entered;
     private final boolean isV3;
     private final AddressSurveyor surveyor;
     private final FactsReader facts;
@@ -82,6 +82,14 @@ public final class HealthProbe {
 
     public Evidence evidence() {
         return evidence;
+    }
+
+    /** Replaces the entered addresses. If they differ, the next refresh starts a round. */
+    public synchronized void useAddresses(List<Endpoint> others) {
+        if (!others.equals(entered)) {
+            entered = List.copyOf(others);
+            probedStates = List.of();
+        }
     }
 
     /**

@@ -15,10 +15,10 @@ public final class ClusterChoice {
 
     private ClusterChoice() {}
 
-    /** Shows the dialog, unless the addresses lead to one cluster by now. */
+    /** Shows the dialog, unless the addresses lead to one cluster by now. A local tab never changes its cluster. */
     public static void ask(Page page) {
         AddressSurvey survey = page.session().evidence().survey();
-        if (!survey.isSplit()) {
+        if (!survey.isSplit() || page.session().access().localId().isPresent()) {
             return;
         }
         Texts texts = page.context().texts();

@@ -79,6 +79,29 @@ public final class DraftFiles {
         return new Found(drafts, corrupt);
     }
 
+    /** Moves the drafts of another folder here. One whose key already has a draft here stays where it is. */
+    void moveFrom(DraftFiles former) throws IOException {
+        for (Path file : former.files()) {
+            Path target = folder.resolve(file.getFileName());
+            if (!Files.exists(target)) {
+                Folders.createPrivate(folder);
+                Files.move(file, target);
+            }
+        }
+    }
+
+    /** Returns the keys of all readable drafts, without changing any file. */
+    public List<TreePath> keys() throws IOException {
+        return files().stream()
+                .flatMap(file -> read(file).stream())
+                .map(Draft::key)
+                .toList();
+    }
+
+    void deleteAll() throws IOException {
+        Folders.delete(folder);
+    }
+
     private List<Path> files() throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();

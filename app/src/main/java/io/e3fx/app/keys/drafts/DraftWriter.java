@@ -18,6 +18,7 @@ public final class DraftWriter {
     private final DraftFiles files;
     private final DraftLimits limits;
     private final Map<TreePath, Draft> written = new HashMap<>();
+    private boolean isDeleted;
 
     public DraftWriter(DraftFiles files, DraftLimits limits) {
         this.files = files;
@@ -32,6 +33,17 @@ public final class DraftWriter {
      */
     public record Outcome(Optional<String> problem, List<TreePath> omitted) {}
 
+    /** Moves the drafts of another folder into this one. Call it before {@link #load}. */
+    public synchronized void moveFrom(DraftFiles former) throws IOException {
+        files.moveFrom(former);
+    }
+
+    /** Deletes the folder. Later writes are ignored, so that a delayed one cannot recreate it. */
+    public synchronized void deleteAll() throws IOException {
+        isDeleted = true;
+        files.deleteAll();
+    }
+
     public synchronized DraftFiles.Found load() throws IOException {
         DraftFiles.Found found = files.load();
         found.drafts().forEach(draft -> written.put(draft.key(), draft));
@@ -43,6 +55,9 @@ public final class DraftWriter {
      * on disk take priority.
      */
     public synchronized Outcome write(Map<TreePath, Draft> wanted) {
+        if (isDeleted) {
+            return new Outcome(Optional.empty(), List.of());
+        }
         List<String> problems = new ArrayList<>();
         List<TreePath> omitted = new ArrayList<>();
         for (Draft draft : List.copyOf(written.values())) {

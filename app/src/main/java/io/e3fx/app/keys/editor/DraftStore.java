@@ -12,6 +12,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import javafx.util.Subscription;
 
 /**
@@ -38,6 +40,7 @@ final class DraftStore {
     private static final Duration MAX_RETRY = Duration.ofMinutes(1);
 
     private final DraftWriter writer;
+    private final Optional<DraftFiles> former;
     private final Background background;
     private final Duration firstRetry;
     private final List<Page> pages = new ArrayList<>();
@@ -56,9 +59,14 @@ final class DraftStore {
     private boolean isProblemReported;
     private boolean isOmissionReported;
 
-    /** Creates a store. The draft files are not read until the first call to {@code join}. */
-    DraftStore(DraftWriter writer, Background background, Duration firstRetry) {
+    /**
+     * Creates a store. The draft files are not read until the first call to {@code join}.
+     *
+     * @param former a folder whose drafts are moved into this store
+     */
+    DraftStore(DraftWriter writer, Optional<DraftFiles> former, Background background, Duration firstRetry) {
         this.writer = writer;
+        this.former = former;
         this.background = background;
         this.firstRetry = firstRetry;
         this.retry = firstRetry;
@@ -84,8 +92,20 @@ final class DraftStore {
         return () -> leave(page);
     }
 
+    /** Returns the keys that have a draft, which may not be on disk yet; absent until the files have been read. */
+    Optional<Set<TreePath>> keys() {
+        return isLoaded ? Optional.of(all().keySet()) : Optional.empty();
+    }
+
+    DraftWriter writer() {
+        return writer;
+    }
+
     private DraftFiles.Found load() {
         try {
+            if (former.isPresent()) {
+                writer.moveFrom(former.get());
+            }
             return writer.load();
         } catch (IOException failure) {
             String problem = String.valueOf(failure.getMessage());

@@ -5,12 +5,17 @@ import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.DraftWriter;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.tree.TreePath;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.util.Subscription;
 
 /**
@@ -65,13 +70,67 @@ public final class Drafts {
     /**
      * Restores the cluster's stored drafts into the editor, and persists the editor's drafts until the subscription is
      * cancelled. After the cancellation, the drafts pass to the next editor of the same cluster.
+     *
+     * @param storageId names the folder of the drafts
+     * @param clusterId differs from {@code storageId} for a local cluster, whose drafts earlier releases stored under this ID
      */
-    public Subscription join(String clusterId, EditorViewModel editor, Listener listener) {
-        return stores.computeIfAbsent(clusterId, id -> {
-                    DraftFiles files = new DraftFiles(home.resolve(folderName(id)), limits);
-                    return new DraftStore(new DraftWriter(files, limits), background, firstRetry);
-                })
-                .join(editor, listener);
+    public Subscription join(String storageId, String clusterId, EditorViewModel editor, Listener listener) {
+        boolean inherits = !clusterId.equals(storageId) && !stores.containsKey(clusterId);
+        Optional<DraftFiles> former = inherits ? Optional.of(files(clusterId)) : Optional.empty();
+        DraftStore store =
+                stores.computeIfAbsent(storageId, id -> new DraftStore(writer(id), former, background, firstRetry));
+        // A tab that reaches a local cluster by its address knows only the cluster ID.
+        stores.putIfAbsent(clusterId, store);
+        return store.join(editor, listener);
+    }
+
+    /** Reports the keys of the drafts that are stored under these IDs, in order. An unreadable folder has none. */
+    public void readKeys(List<String> storageIds, Consumer<List<TreePath>> done) {
+        List<TreePath> loaded = new ArrayList<>();
+        List<DraftFiles> unread = new ArrayList<>();
+        for (String id : storageIds) {
+            Optional.ofNullable(stores.get(id))
+                    .flatMap(DraftStore::keys)
+                    .ifPresentOrElse(loaded::addAll, () -> unread.add(files(id)));
+        }
+        background.run(
+                () -> Stream.concat(loaded.stream(), unread.stream().flatMap(Drafts::keys))
+                        .sorted()
+                        .toList(),
+                done);
+    }
+
+    private static Stream<TreePath> keys(DraftFiles files) {
+        try {
+            return files.keys().stream();
+        } catch (IOException _) {
+            return Stream.empty();
+        }
+    }
+
+    /** Deletes the drafts that are stored under this ID. Close their pages first. */
+    public void delete(String storageId, Consumer<String> failed) {
+        Optional<DraftStore> store = Optional.ofNullable(stores.get(storageId));
+        store.ifPresent(open -> stores.values().removeIf(open::equals));
+        DraftWriter writer = store.map(DraftStore::writer).orElseGet(() -> writer(storageId));
+        background.run(() -> deleteAll(writer), problem -> problem.ifPresent(failed));
+    }
+
+    private static Optional<String> deleteAll(DraftWriter writer) {
+        try {
+            writer.deleteAll();
+            return Optional.empty();
+        } catch (IOException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private DraftWriter writer(String id) {
+        return new DraftWriter(files(id), limits);
+    }
+
+    private DraftFiles files(String id) {
+        return new DraftFiles(home.resolve(folderName(id)), limits);
     }
 
     /**

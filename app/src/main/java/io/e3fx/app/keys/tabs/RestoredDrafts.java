@@ -16,9 +16,15 @@ public final class RestoredDrafts implements Drafts.Listener {
         this.page = page;
     }
 
-    /** Restores the drafts stored under this cluster ID, and persists further edits under it. */
-    public void open(String clusterId) {
-        joined = page.context().drafts().join(clusterId, page.cluster().editor(), this);
+    /** Restores the drafts stored under this ID, and persists further edits under it. */
+    public void open(String storageId) {
+        joined = page.context()
+                .drafts()
+                .join(
+                        storageId,
+                        page.session().clusterId().orElse(storageId),
+                        page.cluster().editor(),
+                        this);
     }
 
     /**

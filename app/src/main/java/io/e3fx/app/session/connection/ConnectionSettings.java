@@ -19,6 +19,7 @@ import io.e3fx.client.tls.TlsContext;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
+import io.e3fx.client.transport.LocalPorts;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.transport.Tunnel;
 import io.e3fx.client.tree.TreePath;
@@ -123,12 +124,31 @@ public record ConnectionSettings(
         return new ConnectionSettings(endpoints, Optional.empty(), Optional.empty(), AddressMap.NONE);
     }
 
+    /** Returns a copy that follows a local cluster to its {@linkplain #current current} addresses. */
+    public ConnectionSettings following(LocalPorts cluster) {
+        return withEnvironment(environment.following(cluster)).current();
+    }
+
+    /** Returns these settings with the addresses that a local cluster has now. Those of a remote cluster never change. */
+    public ConnectionSettings current() {
+        List<Endpoint> now = environment.local().map(LocalPorts::endpoints).orElse(endpoints);
+        return now.equals(endpoints) ? this : withEndpoints(now);
+    }
+
+    /** Identifies a local cluster in the app's files; absent for a remote cluster, even at a local address. */
+    public Optional<String> localId() {
+        return environment.local().map(LocalPorts::storageId);
+    }
+
     /** Returns a copy with the given endpoint first. */
     public ConnectionSettings preferring(Endpoint first) {
-        List<Endpoint> ordered =
-                Stream.concat(Stream.of(first), endpoints.stream()).distinct().toList();
+        return withEndpoints(
+                Stream.concat(Stream.of(first), endpoints.stream()).distinct().toList());
+    }
+
+    private ConnectionSettings withEndpoints(List<Endpoint> others) {
         return new ConnectionSettings(
-                ordered, credentials, tls, addresses, start, api, cautions, separator, via, metricsUrl, environment);
+                others, credentials, tls, addresses, start, api, cautions, separator, via, metricsUrl, environment);
     }
 
     /**
@@ -363,11 +383,11 @@ public record ConnectionSettings(
 
     /**
      * Returns a value that decides whether two connections share a tab. It consists of the endpoints, tunnel, user,
-     * start directory, separator and read-only setting.
+     * start directory, separator and read-only setting. A local cluster is identified by its {@link #localId} instead of its endpoints.
      */
     public Object identity() {
         return List.of(
-                endpoints,
+                localId().isPresent() ? localId() : endpoints,
                 tunnelSuffix(),
                 credentials.map(Credentials::user),
                 certificateUser(),

@@ -127,6 +127,7 @@ public final class MemberPollLoop implements Runnable {
             if (forgetsPeers) {
                 observer.forgetPeers();
             }
+            observer.useAddresses(access.current().enteredAddresses());
             ObservedCluster view = observer.poll(executor, this::withIndexes, stateListener);
             if (view.failure().filter(EtcdException::needsLogin).isPresent()) {
                 isDenied = true;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param production the clusters marked as production
  * @param marks the bookmarked and watched paths, by cluster ID, most recently changed first
  * @param lastUsedWithV2 the clusters that the user switched to v2, most recent first; each is identified by its first
- *     address
+ *     address, or by its local ID
  * @param browsing the expanded directories and the columns, by cluster ID, most recently changed first
  */
 public record KnownClusters(
@@ -128,6 +128,14 @@ public record KnownClusters(
     KnownClusters with(String clusterId, Browsing now) {
         Map<String, Browsing> next = putFirst(browsing, clusterId, now, now.equals(Browsing.NONE), MAX_CLUSTERS);
         return new KnownClusters(connections, open, recent, tabs, production, marks, lastUsedWithV2, next);
+    }
+
+    boolean has(String clusterId) {
+        return tabs.containsKey(clusterId) || marks.containsKey(clusterId) || browsing.containsKey(clusterId);
+    }
+
+    KnownClusters without(String clusterId) {
+        return with(clusterId, OpenTabs.none()).with(clusterId, Marks.NONE).with(clusterId, Browsing.NONE);
     }
 
     /** Replaces the bookmarks and watched paths of a cluster. */

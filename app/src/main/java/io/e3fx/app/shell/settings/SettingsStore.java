@@ -134,14 +134,18 @@ public final class SettingsStore {
 
     /** Stores the keyspace that the user selected. */
     public void rememberKeyspace(ConnectionSettings access) {
-        clusters.set(clusters.get().withKeyspace(access.storageKeys().getFirst(), access.api()));
+        String address = access.storageKeys().getFirst();
+        // Earlier releases stored a local cluster's selection under its address, so clear that entry.
+        clusters.set(clusters.get()
+                .withKeyspace(address, ApiVersion.V3)
+                .withKeyspace(access.localId().orElse(address), access.api()));
     }
 
     /** Returns the connection, switched to v2 if that is what the user last selected for the cluster. */
     public ConnectionSettings withLastKeyspace(ConnectionSettings access) {
-        boolean isV2 = settings.clusters()
-                .lastUsedWithV2()
-                .contains(access.storageKeys().getFirst());
+        List<String> usedWithV2 = settings.clusters().lastUsedWithV2();
+        boolean isV2 = usedWithV2.contains(access.storageKeys().getFirst())
+                || access.localId().filter(usedWithV2::contains).isPresent();
         return isV2 ? access.with(ApiVersion.V2) : access;
     }
 
@@ -193,6 +197,22 @@ public final class SettingsStore {
 
     public void rememberMarks(String clusterId, KnownClusters.Marks marks) {
         clusters.set(clusters.get().with(clusterId, marks));
+    }
+
+    /** Moves a keyspace's open keys, marks and browsing state to another ID, unless that has some already. */
+    public void move(String formerId, String id) {
+        KnownClusters known = clusters.get();
+        if (known.has(formerId) && !known.has(id)) {
+            clusters.set(known.without(formerId)
+                    .with(id, tabs(formerId))
+                    .with(id, marks(formerId))
+                    .with(id, browsing(formerId)));
+        }
+    }
+
+    /** Forgets a keyspace of a deleted local cluster. */
+    public void forget(String id) {
+        clusters.set(clusters.get().without(id).withKeyspace(id, ApiVersion.V3));
     }
 
     public void remember(Settings.Dividers dividers) {

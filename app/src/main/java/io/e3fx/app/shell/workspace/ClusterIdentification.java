@@ -13,7 +13,7 @@ import javafx.beans.property.ObjectProperty;
 import javafx.util.Subscription;
 
 /**
- * Passes the cluster ID to listeners on the first successful connection, so that they can restore their saved state.
+ * Passes the storage ID to listeners on the first successful connection, so that they can restore their saved state.
  * Confined to the FX thread.
  */
 final class ClusterIdentification {
@@ -39,6 +39,7 @@ final class ClusterIdentification {
                 cluster,
                 List.of(
                         drafts::open,
+                        id -> cluster.session().clusterId().ifPresent(former -> settingsStore.move(former, id)),
                         id -> openMarks(id, cluster, settingsStore),
                         id -> page.scope().add(openBrowsing(id, cluster, settingsStore)),
                         id -> keys.open(settingsStore.tabs(id), now -> settingsStore.rememberTabs(id, now))));
@@ -76,7 +77,7 @@ final class ClusterIdentification {
 
     private void changed(ConnectionStatus status) {
         if (!isIdentified && status.isConnected()) {
-            cluster.session().clusterId().ifPresent(id -> {
+            cluster.session().storageId().ifPresent(id -> {
                 isIdentified = true;
                 listeners.forEach(listener -> listener.accept(id));
             });

@@ -9,6 +9,7 @@ import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.KeySource;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Keyspaces;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -169,7 +170,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         PageContext ofApi = access.api() == ApiVersion.V3 ? context.variant(ApiVersion.V3.toString()) : context;
         PageContext own = snapshot.isPresent() ? ofApi.variant("snapshot") : ofApi;
         ClusterViewModel cluster = new ClusterViewModel(
-                snapshot.map(SnapshotSession::opener).orElseGet(() -> keyspaces.opener(access)),
+                snapshot.map(SnapshotSession::opener).orElseGet(() -> keyspaces.opener(access.current())),
                 actions,
                 timeline,
                 own);
@@ -230,7 +231,8 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         detected = now;
         showCounts();
         ApiVersion other = access().api().other();
-        boolean isWatched = keyspaces.clusterId(other).stream()
+        Optional<String> localId = access().localId().map(id -> KeyspaceSession.keyspaceId(id, other));
+        boolean isWatched = Stream.concat(localId.stream(), keyspaces.clusterId(other).stream())
                 .anyMatch(id -> !settingsStore.marks(id).watched().isEmpty());
         if (isWatched && now.of(other).isPresent() && !pages.containsKey(other)) {
             var _ = open(access().with(other));

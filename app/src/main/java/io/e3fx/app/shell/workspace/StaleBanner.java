@@ -123,7 +123,7 @@ final class StaleBanner {
                     retry);
         } else if (now.rollback().isPresent()) {
             banner.display(now.tone(), message, "");
-        } else if (isOther) {
+        } else if (isOther && !members.isLocal()) {
             warn(now, "stale.other", message, showOther);
         } else {
             showOutage(now, message);

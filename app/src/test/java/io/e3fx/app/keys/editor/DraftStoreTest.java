@@ -104,7 +104,7 @@ class DraftStoreTest {
     void reportsDraftsBeyondTheLimit() {
         EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
         DraftLimits two = new DraftLimits(2, 1_000);
-        new Drafts(home, background, two, Duration.ofSeconds(1)).join("one", editor, listener);
+        new Drafts(home, background, two, Duration.ofSeconds(1)).join("one", "one", editor, listener);
         type(editor, "/a", "1");
         type(editor, "/b", "2");
         assertThat(errors).isEmpty();
@@ -150,7 +150,7 @@ class DraftStoreTest {
     void retriesFailedDiskWriteAndWarnsOnce() throws Exception {
         Path blocked = Files.writeString(home.resolve("one"), "a file where the folder should be");
         EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
-        new Drafts(home, background, DraftLimits.DEFAULTS, Duration.ofMillis(50)).join("one", editor, listener);
+        new Drafts(home, background, DraftLimits.DEFAULTS, Duration.ofMillis(50)).join("one", "one", editor, listener);
         type(editor, "/a", "1");
         type(editor, "/b", "2");
         assertThat(errors).hasSize(1).first().isInstanceOf(Drafts.StorageError.NotWritten.class);
@@ -185,9 +185,9 @@ class DraftStoreTest {
     void draftsOfClosedTabMoveToAnotherTabEvenIfOpenedLater() {
         Drafts drafts = new Drafts(home, background);
         EditorViewModel first = new EditorViewModel(keys, background, kit.clock());
-        Subscription page = drafts.join("one", first, listener);
+        Subscription page = drafts.join("one", "one", first, listener);
         EditorViewModel second = new EditorViewModel(keys, background, kit.clock());
-        Subscription other = drafts.join("one", second, listener);
+        Subscription other = drafts.join("one", "one", second, listener);
         type(first, "/k", "mine");
         page.unsubscribe();
         assertThat(restored).isEqualTo(List.of(List.of("/k")));
@@ -203,13 +203,44 @@ class DraftStoreTest {
         assertThat(errors).isEmpty();
     }
 
+    @Test
+    void localClusterInheritsTheDraftsOfItsIdAndKeepsThemUnderANewId() {
+        type(open("one"), "/k", "mine");
+
+        for (String clusterId : List.of("one", "after-reset")) {
+            EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+            new Drafts(home, background).join("local", clusterId, editor, listener);
+            assertThat(editor.draftKeys()).containsExactly(TreePath.of("/k"));
+        }
+    }
+
+    @Test
+    void namesAndDeletesDraftsWhetherLoadedOrNot() {
+        type(open("closed"), "/a", "1");
+        type(open("unrelated"), "/c", "3");
+        Drafts drafts = new Drafts(home, background);
+        EditorViewModel editor = join(drafts);
+        type(editor, "/b", "2");
+        List<String> ids = List.of("one", "closed");
+        List<TreePath> named = new ArrayList<>();
+
+        drafts.readKeys(ids, named::addAll);
+        ids.forEach(id -> drafts.delete(id, problem -> errors.add(new Drafts.StorageError.NotWritten(problem))));
+        editor.type(Bytes.of("a late write"));
+
+        assertThat(named).containsExactly(TreePath.of("/a"), TreePath.of("/b"));
+        assertThat(errors).isEmpty();
+        assertThat(home.toFile().list()).containsExactly("unrelated");
+        assertThat(join(drafts).draftKeys()).isEmpty();
+    }
+
     private EditState elsewhere() {
         return new EditState.Viewing(keys.node("/k").orElseThrow(), EditState.ViewNote.DRAFT_ELSEWHERE);
     }
 
     private EditorViewModel join(Drafts drafts) {
         EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
-        drafts.join("one", editor, listener);
+        drafts.join("one", "one", editor, listener);
         return editor;
     }
 
@@ -234,7 +265,7 @@ class DraftStoreTest {
     /** Simulates a restart of the app. */
     private EditorViewModel open(String clusterId) {
         EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
-        new Drafts(home, background).join(clusterId, editor, listener);
+        new Drafts(home, background).join(clusterId, clusterId, editor, listener);
         return editor;
     }
 }

@@ -148,6 +148,7 @@ public final class Transport implements AutoCloseable {
                 request.body().map(Request.Body::text));
         BodyStream body = new BodyStream(options.scheduler(), limits.idleTimeout());
         try {
+            options.environment().checkDestination(endpoint);
             HttpChannel.Head head = channel.send(message, limits.responseTimeout(), body);
             return new Response(endpoint, head.status(), head.headers(), body, limits);
         } catch (IOException | InterruptedException e) {

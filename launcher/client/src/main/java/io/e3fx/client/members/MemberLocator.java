@@ -70,7 +70,7 @@ public final class MemberLocator {
         Optional<Routing> routing(Endpoint address) throws EtcdException, InterruptedException;
     }
 
-    private final EnteredAddresses enteredAddresses;
+    private EnteredAddresses enteredAddresses;
     private final Scheduler scheduler;
     private final FanOut.Poll<Endpoint, Optional<Response>> prober;
     private final TwinCheck twins;
@@ -98,6 +98,11 @@ public final class MemberLocator {
         this.enteredAddresses = enteredAddresses;
         this.scheduler = scheduler;
         this.prober = prober;
+    }
+
+    void useAddresses(EnteredAddresses others) {
+        enteredAddresses = others;
+        anchors.keySet().retainAll(others.endpoints());
     }
 
     /**

@@ -36,7 +36,7 @@ public final class MemberObserver {
     private static final int MAX_ENDPOINTS = 32;
 
     private final ClusterClient client;
-    private final EnteredAddresses enteredAddresses;
+    private EnteredAddresses enteredAddresses;
     private final MemberLocator locator;
     private final UnresponsiveMembers silentMembers;
     private List<Member> knownMembers = List.of();
@@ -60,6 +60,12 @@ public final class MemberObserver {
      */
     public void forgetPeers() {
         silentMembers.forgetPeers();
+    }
+
+    /** Replaces the entered addresses for later polls. */
+    public void useAddresses(EnteredAddresses others) {
+        enteredAddresses = others;
+        locator.useAddresses(others);
     }
 
     /**

@@ -263,6 +263,7 @@ final class GrpcTransport implements V3Transport {
         OptionalInt status = OptionalInt.empty();
         Optional<String> problem = Optional.of("cancelled");
         try {
+            options.environment().checkDestination(endpoint);
             List<ByteBuffer> messages =
                     requests.stream().map(GrpcTransport::framed).toList();
             var start = new GrpcChannel.Start(endpoint, rpc.path(), metadata, messages, idleTimeout);

@@ -2,17 +2,15 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.local.ClusterControl;
-import io.e3fx.app.local.ClusterTexts;
-import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterName;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.testkit.DefaultPorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Real members keep running after the app exits, and the next launch adopts them. */
+/** The app opens a detached cluster without owning it, until the user wants the members to end with the app. */
 @Timeout(300)
 @ExtendWith(FxExtension.class)
 @ExtendWith(DefaultPorts.class)
@@ -44,26 +42,21 @@ class AppDetachedClusterIT {
 
     private static KnownCluster known;
     private Wiring wiring;
-    private ToastLog toasts;
 
-    /** Runs an app that starts the members, sets them to keep running, and exits. */
     @BeforeAll
-    static void leaveMembersRunning() {
+    static void leaveMembersRunning() throws Exception {
         known = new ClusterHome(home).cluster(ClusterName.DEFAULT);
-        try (LocalClusterControl earlier = new LocalClusterControl(known.folder(), new ClusterTexts(Texts.load()))) {
-            assertThat(earlier.start(ClusterSpec.ANY, _ -> {}, _ -> {}, _ -> {}))
-                    .isInstanceOfSatisfying(
-                            ClusterControl.Outcome.Ready.class,
-                            ready -> assertThat(ready.origin()).isEqualTo(ClusterControl.Origin.STARTED));
-            assertThat(earlier.setLifetime(ClusterControl.Lifetime.DETACHED)).isEmpty();
+        try (LocalCluster earlier = LocalCluster.open(known.folder(), NodeRuntime.find(), _ -> {})) {
+            earlier.start();
+            earlier.awaitReady(START);
+            earlier.keepRunning();
         }
     }
 
     @AfterAll
-    static void tearDown() {
-        try (LocalClusterControl last = new LocalClusterControl(known.folder(), new ClusterTexts(Texts.load()))) {
-            last.adopt(_ -> {});
-            last.stopAll();
+    static void tearDown() throws Exception {
+        if (known.readStatus().isRunning()) {
+            known.execute(new ClusterCommand.Down(), NodeRuntime.find());
         }
     }
 
@@ -71,18 +64,18 @@ class AppDetachedClusterIT {
     void start(Stage stage) {
         wiring = new Wiring(stage, Optional.of(home), Settings.defaults());
         wiring.window().show();
-        toasts = new ToastLog();
     }
 
     @Test
-    void nextLaunchAdoptsMembersAndCanStopThemOnExit(FxRobot robot) throws Exception {
+    void opensDetachedClusterAndCanStopItOnExit(FxRobot robot) throws Exception {
         ProcessDriver driver = new ProcessDriver(robot, wiring);
         List<Long> pids = pids();
         assertThat(pids).hasSize(3);
         driver.await("the cluster is shown", START, driver::hasWorkspace);
-        driver.await("the message is shown", () -> toasts.contains("left running"));
+
         driver.await("live", START, () -> driver.shows("Live"));
         assertThat(pids()).isEqualTo(pids);
+        assertThat(known.readStatus().ownership()).isEqualTo(ClusterStatus.Ownership.DETACHED);
         CheckMenuItem keep = keep(robot);
         assertThat(keep.isSelected()).isTrue();
         assertThat(keep.isDisable()).isFalse();

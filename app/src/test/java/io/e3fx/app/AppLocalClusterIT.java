@@ -145,9 +145,8 @@ class AppLocalClusterIT {
         try (LocalCluster theirs = LocalCluster.open(data, NodeRuntime.find(), _ -> {})) {
             theirs.start();
             theirs.awaitReady(START);
-            driver.await("Home has found it", () -> driver.shows("3 of 3 members running"));
+            driver.await("the app has found it", () -> driver.hasWorkspace() || driver.shows("3 of 3 members running"));
             driver.choose(AppCommand.START_LOCAL);
-            driver.click("#attach-local");
             driver.await("live", START, () -> driver.shows("Live"));
         }
         driver.await("the cluster is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));

@@ -95,7 +95,7 @@ class ExperimentsIT {
     @BeforeEach
     void connect(FxRobot robot) {
         driver = new ProcessDriver(robot, wiring);
-        driver.click("#show-local");
+
         driver.requireLive(ApiVersion.V3);
         model = driver.workspace().cluster().experiments().orElseThrow();
         robot.interact(() -> driver.workspace().run(ExperimentsTool.OPEN));

@@ -38,7 +38,7 @@ class HomeClustersTest extends KitWindow {
         assertThat(names()).containsExactly("Start a local cluster");
 
         create("demo");
-        assertThat(names()).containsExactlyInAnyOrder("Start a local cluster", "demo");
+        assertThat(names()).containsExactly("Start a local cluster", "demo");
 
         create("default");
         assertThat(names()).containsExactly("default", "demo");
@@ -81,6 +81,24 @@ class HomeClustersTest extends KitWindow {
     }
 
     @Test
+    void newClusterMovesNeitherTheOrderNorTheFocus() throws Exception {
+        create("shop");
+        assertThat(names()).hasSize(2);
+        driver.tabTo("#start-local-shop");
+
+        create("alpha");
+        create("default");
+
+        assertThat(names()).containsExactly("default", "alpha", "shop");
+        assertThat(textsAfterRefresh(".local-card .choice-fact"))
+                .filteredOn(text -> text.startsWith("Client ports"))
+                .hasSize(3)
+                .doesNotHaveDuplicates();
+        assertThat(driver.robot().lookup("#start-local-shop").query().isFocused())
+                .isTrue();
+    }
+
+    @Test
     void corruptDefaultClusterCanOnlyBeDeleted() throws Exception {
         Path folder = Files.createDirectories(new ClusterHome(home).folder("default"));
         Files.writeString(folder.resolve("cluster.json"), "{");
@@ -110,7 +128,7 @@ class HomeClustersTest extends KitWindow {
     }
 
     private List<String> names() {
-        return textsAfterRefresh(".local-card .choice-title", ".local-row .connection-name");
+        return textsAfterRefresh(".local-card .choice-title");
     }
 
     private List<String> states() {

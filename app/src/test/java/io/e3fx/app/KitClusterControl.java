@@ -2,16 +2,17 @@ package io.e3fx.app;
 
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.local.ClusterControl;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.launcher.cluster.logs.LogTail;
+import io.e3fx.app.local.ClusterRequest;
+import io.e3fx.app.local.FakeControl;
+import io.e3fx.app.local.LocalState;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.ClusterSummary;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
-import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
-import io.e3fx.launcher.experiment.Outcome;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
 import java.nio.file.Path;
@@ -40,8 +41,7 @@ final class KitClusterControl implements ClusterControl {
     private final Map<String, InjectedFault> faults = new ConcurrentHashMap<>();
     private final Map<String, IssuedCommand> lastFaults = new ConcurrentHashMap<>();
     private volatile Consumer<ClusterEvent> events = _ -> {};
-    private volatile CompletableFuture<Optional<Outcome>> startup = CompletableFuture.completedFuture(Optional.empty());
-    private volatile CompletableFuture<Void> down = new CompletableFuture<>();
+    private volatile CompletableFuture<Optional<String>> startup = CompletableFuture.completedFuture(Optional.empty());
 
     KitClusterControl(Path folder, TestCluster cluster, InstantSource clock) {
         this.folder = folder;
@@ -56,27 +56,44 @@ final class KitClusterControl implements ClusterControl {
     }
 
     @Override
-    public Outcome start(
-            ClusterSpec spec,
-            Consumer<List<MemberLayout>> prepared,
-            Consumer<List<Endpoint>> spawned,
-            Consumer<ClusterEvent> listener) {
-        events = listener;
-        down = new CompletableFuture<>();
-        spawned.accept(cluster.endpoints());
-        Optional<Outcome> failure = startup.join();
+    public LocalState read() {
+        ClusterStatus status = FakeControl.status(
+                folder, cluster.members().stream().map(this::observe).toList());
+        return new LocalState.Present(
+                status,
+                ClusterSummary.read(status),
+                Optional.of(ConnectionSettings.of(cluster.endpoints())),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                List.of());
+    }
+
+    private ClusterStatus.ObservedMember observe(TestMember member) {
+        return new ClusterStatus.ObservedMember(
+                FakeControl.member(folder, member.name(), member.endpoint()),
+                statuses.getOrDefault(member.name(), new ProcessState.Stopped()),
+                Optional.ofNullable(lastFaults.get(member.name())));
+    }
+
+    @Override
+    public void start(ClusterRequest request, Lifetime byDefault, StartListener listener) throws ClusterException {
+        events = listener::onEvent;
+        cluster.members().forEach(member -> statuses.put(member.name(), new ProcessState.Starting(NO_PID)));
+        listener.spawned();
+        Optional<String> failure = startup.join();
         if (failure.isPresent()) {
-            return failure.get();
+            stopAll();
+            throw new ClusterException(failure.get());
         }
         cluster.members().forEach(member -> start(member.name()));
-        return new Outcome.Ready(cluster.endpoints(), Origin.STARTED);
     }
 
     /**
      * Makes the next start block until the test completes the returned future. Complete it with an empty
      * {@code Optional} to let the members start, or with a failure to make the start fail.
      */
-    CompletableFuture<Optional<Outcome>> holdStart() {
+    CompletableFuture<Optional<String>> holdStart() {
         startup = new CompletableFuture<>();
         return startup;
     }
@@ -89,12 +106,12 @@ final class KitClusterControl implements ClusterControl {
     }
 
     @Override
-    public Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> listener) {
-        return Optional.empty();
+    public void setKeepsRunning(boolean keepsRunning) {
+        throw new UnsupportedOperationException("needs processes");
     }
 
     @Override
-    public Optional<String> setLifetime(Lifetime lifetime) {
+    public void setLifetime(Lifetime lifetime) {
         throw new UnsupportedOperationException("needs processes");
     }
 
@@ -106,13 +123,10 @@ final class KitClusterControl implements ClusterControl {
     }
 
     @Override
-    public Optional<LogTail> log(String member) {
-        return Optional.empty();
-    }
-
-    String executeCommand(ClusterCommand command) {
+    public void execute(ClusterCommand command) {
         switch (command) {
-            case ClusterCommand.StartAfter(String member, Duration delay) when delay.isZero() -> start(member);
+            case ClusterCommand.Down() -> stopAll();
+            case ClusterCommand.Start(List<String> members) -> members.forEach(this::start);
             case ClusterCommand.Stop(String member) -> kill(member);
             case ClusterCommand.Kill(String member) -> {
                 lastFaults.put(member, new IssuedCommand(command, clock.instant()));
@@ -156,7 +170,6 @@ final class KitClusterControl implements ClusterControl {
             }
             default -> throw new UnsupportedOperationException(command.toString());
         }
-        return "done";
     }
 
     private void heal(String member) {
@@ -165,62 +178,14 @@ final class KitClusterControl implements ClusterControl {
         events.accept(new ClusterEvent.Healed(member));
     }
 
-    @Override
-    public void stopAll() {
+    private void stopAll() {
         cluster.members().forEach(member -> kill(member.name()));
-        statuses.clear();
-        down.complete(null);
     }
 
     @Override
     public void close() {
-        startup.complete(Optional.of(new Outcome.Cancelled()));
+        startup.complete(Optional.of("the cluster was closed"));
         stopAll();
-    }
-
-    @Override
-    public Optional<ClusterCommand.Receiver> commandReceiver() {
-        return Optional.of(this::executeCommand);
-    }
-
-    @Override
-    public void awaitDown() {
-        down.join();
-    }
-
-    @Override
-    public boolean isStopped() {
-        return cluster.members().stream().noneMatch(TestMember::isRunning);
-    }
-
-    @Override
-    public List<Endpoint> endpoints() {
-        return down.isDone() ? List.of() : cluster.endpoints();
-    }
-
-    @Override
-    public List<Endpoint> addresses() {
-        return cluster.endpoints();
-    }
-
-    @Override
-    public Optional<String> failure(String member) {
-        return Optional.empty();
-    }
-
-    @Override
-    public Optional<String> failureMessage() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Optional<ProcessState> status(String member) {
-        return Optional.ofNullable(statuses.get(member));
-    }
-
-    @Override
-    public Optional<IssuedCommand> lastFault(String member) {
-        return Optional.ofNullable(lastFaults.get(member));
     }
 
     @Override

@@ -185,20 +185,20 @@ class LocalCardsIT {
     private void stopStartAndDelete(String name) throws IOException {
         Path folder = new ClusterHome(home).folder(name);
         driver.click(".clusters .tab");
-        driver.click("#stop-cluster-" + name);
-        driver.click("#settings-cluster-" + name);
+        driver.click("#stop-local-" + name);
+        driver.click("#settings-local-" + name);
         enterMemory("lots");
         driver.await("the error", () -> driver.showsPartly("Enter a size"));
         assertThat(Files.readString(folder.resolve("cluster.json"))).contains("\"512m\"");
         enterMemory("3 GB");
         driver.await("the dialog is closed", () -> driver.count("#cluster-memory") == 0);
         assertThat(Files.readString(folder.resolve("cluster.json"))).contains("\"3g\"", "--debug=false");
-        driver.click("#start-cluster-" + name);
+        driver.click("#start-local-" + name);
         driver.awaitRestart();
         driver.await("the connection is live", START, () -> driver.shows("Live"));
         driver.click(".clusters .tab");
-        driver.click("#stop-cluster-" + name);
-        driver.click("#delete-cluster-" + name);
+        driver.click("#stop-local-" + name);
+        driver.click("#delete-local-" + name);
         driver.await("the folder to delete is named", () -> driver.showsPartly(folder.toString()));
         assertThat(Files.exists(folder)).isTrue();
         driver.click("#dialog-action");

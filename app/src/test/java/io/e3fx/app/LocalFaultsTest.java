@@ -119,7 +119,7 @@ class LocalFaultsTest extends KitWindow {
         String first = readFrom();
         BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
         Session byName = byName(driver.workspace().cluster().endpoint(), updates);
-        control.executeCommand(new ClusterCommand.Isolate(first, Duration.ofMinutes(5)));
+        control.execute(new ClusterCommand.Isolate(first, Duration.ofMinutes(5)));
         driver.advance(Duration.ofSeconds(2));
         driver.expect("the member is shown as isolated", () -> driver.shows("Isolated"));
         driver.advance(Duration.ofSeconds(5));
@@ -139,7 +139,7 @@ class LocalFaultsTest extends KitWindow {
         driver.open("keys");
 
         String second = readFrom();
-        control.executeCommand(new ClusterCommand.Pause(second));
+        control.execute(new ClusterCommand.Pause(second));
         driver.advance(Duration.ofSeconds(3));
         driver.expect("the member is shown as paused", () -> driver.shows("Paused"));
         driver.advance(Duration.ofSeconds(30));
@@ -161,7 +161,7 @@ class LocalFaultsTest extends KitWindow {
         driver.expect("live again", () -> driver.shows("Live"));
         driver.click("#save");
         driver.expect("saved", () -> !driver.isUsable("#save"));
-        control.executeCommand(new ClusterCommand.Resume(second));
+        control.execute(new ClusterCommand.Resume(second));
         driver.advance(Duration.ofSeconds(5));
         driver.expect("all are present", () -> driver.count(".member-chip.follower") == 2);
     }
@@ -228,7 +228,7 @@ class LocalFaultsTest extends KitWindow {
     }
 
     private void remedy(ClusterCommand fault, String finding, String command) {
-        control.executeCommand(fault);
+        control.execute(fault);
         driver.advance(Duration.ofSeconds(5));
         driver.expect(finding, () -> driver.shows(finding) && !driver.showsPartly("network"));
         assertThat(driver.count(".tab-problem.degraded")).isEqualTo(fault instanceof ClusterCommand.Pause ? 1 : 0);
@@ -251,7 +251,7 @@ class LocalFaultsTest extends KitWindow {
             cluster.traffic()
                     .dropNextResponse(
                             request -> request.isWrite() && writes.incrementAndGet() == MANY_KEYS / 10,
-                            () -> control.executeCommand(new ClusterCommand.Kill(
+                            () -> control.execute(new ClusterCommand.Kill(
                                     cluster.leader().orElseThrow().name())));
             driver.click("#dialog-action");
             driver.advance(Duration.ofSeconds(5));

@@ -3,7 +3,6 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.local.ClusterControl;
-import io.e3fx.app.local.ClusterControl.Outcome;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.page.AppCommand;
@@ -26,11 +25,11 @@ import org.junit.jupiter.api.Test;
 class LocalStartTest extends KitWindow {
 
     private static final String WAITING = "Waiting for the members to start";
-    private static final Optional<Outcome> FAILURE = Optional.of(new Outcome.Failed("the disk is full", List.of()));
+    private static final Optional<String> FAILURE = Optional.of("the disk is full");
 
     private KitClusterControl control;
     private Path clusterFolder;
-    private CompletableFuture<Optional<Outcome>> startup;
+    private CompletableFuture<Optional<String>> startup;
 
     @Override
     ClusterControl localCluster(Path folder, ClusterTexts texts) {
@@ -148,7 +147,7 @@ class LocalStartTest extends KitWindow {
         driver.expect("the starting tab", () -> driver.shows("Starting…") && driver.shows(WAITING));
     }
 
-    private void finish(Optional<Outcome> failure) {
+    private void finish(Optional<String> failure) {
         startup.complete(failure);
         // Advance the clock by 100 ms, so that one batch of watch updates is delivered. The shortest reconnect backoff
         // is 200 ms, so a tab that wrongly waits for a backoff stays disconnected.

@@ -11,6 +11,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.node.v3.Alarm;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,23 @@ class ShellWindowTest extends KitWindow {
         assertThat(top("#start-local")).isLessThan(top("#connections-add"));
         connect();
         showHome();
-        assertThat(top(".recent-row")).isLessThan(top(".local-card"));
+        assertThat(top(".recent-row")).isLessThan(top(".connect-card"));
+    }
+
+    @Test
+    void removedRecentAddressStaysRemoved() {
+        connect();
+        showHome();
+
+        driver.click(".recent-remove");
+
+        driver.expect("no address", () -> driver.count(".recent-row") == 0);
+        assertThat(Wiring.settingsFile(Optional.of(home))
+                        .load()
+                        .settings()
+                        .clusters()
+                        .recent())
+                .isEmpty();
     }
 
     @Test

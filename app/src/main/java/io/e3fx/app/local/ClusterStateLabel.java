@@ -18,15 +18,21 @@ final class ClusterStateLabel extends Label {
         setMinHeight(USE_PREF_SIZE);
     }
 
-    void show(LocalClusters.Known cluster) {
-        cluster.summary()
-                .ifPresentOrElse(
-                        summary -> show(describe(summary), tone(summary.condition())),
-                        () -> show(texts.get("localClusters.CORRUPT"), Styles.DANGER));
-    }
-
-    void show(String text) {
-        show(text, CALM);
+    void show(LocalState state, LocalViewModel.Pending pending) {
+        if (pending == LocalViewModel.Pending.STOP) {
+            show(texts.get("localClusters.STOPPING"), CALM);
+            return;
+        }
+        if (pending == LocalViewModel.Pending.START && !state.is(ClusterSummary.Condition.NOT_READY)) {
+            show(texts.get("status.starting"), CALM);
+            return;
+        }
+        switch (state) {
+            case LocalState.Absent _ -> show(texts.get("local.subtitle"), CALM);
+            case LocalState.Corrupt _ -> show(texts.get("localClusters.CORRUPT"), Styles.DANGER);
+            case LocalState.Present present ->
+                show(describe(present), tone(present.summary().condition()));
+        }
     }
 
     private void show(String text, String tone) {
@@ -35,7 +41,8 @@ final class ClusterStateLabel extends Label {
         getStyleClass().add(tone);
     }
 
-    private String describe(ClusterSummary summary) {
+    private String describe(LocalState.Present state) {
+        ClusterSummary summary = state.summary();
         ClusterSummary.Condition condition = summary.condition();
         String text = texts.get(
                 "localClusters." + condition,
@@ -47,10 +54,11 @@ final class ClusterStateLabel extends Label {
         if (summary.paused() > 0 && condition != ClusterSummary.Condition.PAUSED) {
             text = texts.get("localClusters.somePaused", text, summary.paused());
         }
-        long ownPid = ProcessHandle.current().pid();
-        long ownerPid = summary.ownerPid().orElse(ownPid);
-        if (ownerPid != ownPid) {
-            return texts.get("localClusters.otherOwner", text, Long.toString(ownerPid));
+        if (state.endsWithOtherProcess()) {
+            return texts.get(
+                    "localClusters.otherOwner",
+                    text,
+                    Long.toString(summary.ownerPid().orElseThrow()));
         }
         return summary.isDetached() ? texts.get("localClusters.detached", text) : text;
     }

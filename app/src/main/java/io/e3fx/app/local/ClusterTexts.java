@@ -3,11 +3,14 @@ package io.e3fx.app.local;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
+import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
-import io.e3fx.launcher.cluster.spec.Quorum;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Describes local cluster failures in the user's language. Immutable. */
@@ -23,12 +26,16 @@ public record ClusterTexts(Texts texts) {
         return new FailureMessages(texts).apply(defect);
     }
 
-    private String message(ClusterRejection rejection) {
+    String message(ClusterRejection rejection) {
         return texts.get("rejection." + rejection.reason(), rejection.values().toArray());
     }
 
     /** Describes why a member's process crashed or failed to start; empty if it was killed. */
-    Optional<String> message(MemberLayout member, ProcessState.Failed failed) {
+    Optional<String> failure(ClusterStatus.ObservedMember observed) {
+        if (!(observed.state() instanceof ProcessState.Failed failed)) {
+            return Optional.empty();
+        }
+        MemberLayout member = observed.member();
         if (failed.blocker().isPresent()) {
             return Optional.of(texts.get(
                     "local.notStarted", member.name(), message(failed.blocker().get())));
@@ -36,8 +43,25 @@ public record ClusterTexts(Texts texts) {
         return failed.failureMessage().map(words -> texts.get("local.ended", member.name(), words, member.logFile()));
     }
 
-    /** Describes the loss of quorum. */
-    String message(Quorum quorum) {
-        return texts.get("local.noQuorum", quorum.running(), quorum.members());
+    List<String> failures(LocalState state) {
+        return state.members().stream()
+                .flatMap(member -> failure(member).stream())
+                .toList();
+    }
+
+    /** Describes the failed members, and the ports at which clients reach another program. */
+    List<String> warnings(LocalState state) {
+        List<String> lines = new ArrayList<>(failures(state));
+        if (state instanceof LocalState.Present present) {
+            for (ClusterEvent.PortShifted shift : present.movedPorts()) {
+                lines.add(texts.get(
+                        "local.portMoved",
+                        Integer.toString(shift.wantedPort()),
+                        shift.holder().orElseGet(() -> texts.get("local.otherProgram")),
+                        shift.member(),
+                        Integer.toString(shift.assignedPort())));
+            }
+        }
+        return lines;
     }
 }

@@ -4,7 +4,7 @@ import io.e3fx.app.ui.Texts;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.CheckMenuItem;
 
-/** The menu item that keeps a local cluster running after the app exits. Enabled only while the cluster runs. */
+/** The menu item that keeps a local cluster running after the app exits. */
 public final class KeepRunningItem extends CheckMenuItem {
 
     public KeepRunningItem(ObservableValue<LocalViewModel> selected, Texts texts) {
@@ -13,11 +13,12 @@ public final class KeepRunningItem extends CheckMenuItem {
         setOnAction(_ -> {
             // The click has toggled the check mark, so reset it. It is updated from the model once the change has
             // succeeded.
-            setSelected(selected.getValue().keptRunningProperty().get());
+            setSelected(selected.getValue().keepsRunning());
             selected.getValue().toggleKeepRunning();
         });
-        selected.flatMap(LocalViewModel::keptRunningProperty).subscribe(this::setSelected);
-        selected.flatMap(LocalViewModel::phaseProperty)
-                .subscribe(phase -> setDisable(phase != LocalViewModel.Phase.RUNNING));
+        selected.flatMap(cluster -> cluster.observe(LocalViewModel::keepsRunning))
+                .subscribe(this::setSelected);
+        selected.flatMap(cluster -> cluster.observe(LocalViewModel::canToggleKeepRunning))
+                .subscribe(can -> setDisable(!can));
     }
 }

@@ -9,53 +9,54 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.cluster.ClusterSummary;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.OverrunStyle;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/**
- * The card of one local cluster, with its state and the steps of its startup. It shows the default cluster, except while
- * another one is starting or has failed. Until the default cluster exists, it invites the user to start one.
- */
+/** Home's card of one local cluster. Until the default cluster exists, its card invites the user to start one. */
 public final class LocalCard extends VBox implements AutoCloseable {
 
-    /**
-     * Actions that switch to another cluster.
-     *
-     * @param create prompts for the name and size of a new cluster
-     * @param back shows the default cluster again
-     */
-    public record Others(Runnable create, Runnable back) {}
+    /** The actions that need a tab or a dialog. */
+    public interface Actions {
+        /** Starts what is missing, and shows the cluster. */
+        void start(LocalViewModel cluster);
+
+        void show(LocalViewModel cluster);
+
+        void configure(LocalViewModel cluster);
+
+        /** Deletes the cluster with its data, after asking. */
+        void delete(LocalViewModel cluster);
+    }
 
     private final LocalViewModel model;
     private final Texts texts;
-    private final Consumer<List<Endpoint>> open;
-    private final ObservableValue<Optional<LocalClusters.Known>> known;
     private final Label title = Nodes.label("", "choice-title");
     private final ClusterStateLabel state;
     private final Label portsText = fact(Icon.LINK, "");
+    private final Label data;
+    private final Label reach = fact(Icon.CHECK, "");
     private final VBox facts = Nodes.column("choice-facts");
     private final VBox steps = Nodes.column("steps");
     private final Banner banner = new Banner();
-    private final Label leftRunning;
     private final CheckBox keepRunning;
     private final Button start;
-    private final Button newCluster;
     private final Button cancel;
     private final Button closeButton;
     private final Button show;
@@ -65,129 +66,50 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private final FlowPane buttons = new FlowPane();
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /**
-     * Creates the card.
-     *
-     * @param clusters all clusters on disk
-     * @param open opens the cluster at the given endpoints
-     */
-    public LocalCard(
-            LocalViewModel model,
-            ObservableValue<List<LocalClusters.Known>> clusters,
-            LocalClustersView.Actions actions,
-            Consumer<List<Endpoint>> open,
-            Others others,
-            Texts texts) {
+    public LocalCard(LocalViewModel model, Actions actions, Texts texts) {
         this.model = model;
-        this.open = open;
         this.texts = texts;
-        known = clusters.map(all -> all.stream()
-                .filter(cluster -> cluster.name().equals(model.name()))
-                .findFirst());
         state = new ClusterStateLabel(texts);
         getStyleClass().addAll("choice-card", "local-card");
-        start = Nodes.button(
-                Icon.START, texts.get("local.start"), () -> model.start(open), Styles.ACCENT, "large-button");
-        start.setId("start-local");
-        newCluster = Nodes.button(Icon.SETTINGS, texts.get("local.choose"), others.create(), "large-button");
-        newCluster.setId("new-local");
-        cancel = Nodes.button(Icon.CLOSE, texts.get("local.cancel"), model::stop);
-        closeButton = Nodes.button(Icon.CLOSE, texts.get("local.forget"), model::stop, "large-button");
-        show = Nodes.button(
-                Icon.CLUSTER,
-                texts.get("local.open"),
-                () -> runningElsewhere()
-                        .ifPresentOrElse(
-                                actions::open,
-                                () -> open.accept(model.endpointsProperty().get())),
-                Styles.ACCENT,
-                "large-button");
-        show.setId("show-local");
-        settings = smallButton("settings", actions::configure);
-        delete = smallButton("delete", actions::delete);
-        stop = Nodes.button(
-                Icon.STOP,
-                texts.get("local.stop"),
-                () -> runningElsewhere().ifPresentOrElse(actions::stop, model::stop));
-        stop.setId("stop-local");
-        cancel.setId("cancel-local");
-        List.of(cancel, stop).forEach(Nodes::ignoreDoubleClicks);
-        leftRunning = fact(Icon.INFO, texts.get("local.found"));
-        keepRunning = new CheckBox(texts.get("local.keep"));
-        keepRunning.setId("keep-running");
+        start = named("start", Nodes.button(Icon.START, texts.get("local.start"), () -> actions.start(model)));
+        show = named(
+                "show", Nodes.button(Icon.CLUSTER, texts.get("local.open"), () -> actions.show(model), Styles.ACCENT));
+        stop = named("stop", Nodes.button(Icon.STOP, texts.get("local.stop"), model::stop));
+        cancel = named("cancel", Nodes.button(Icon.CLOSE, texts.get("local.cancel"), model::stop));
+        closeButton = named("close", Nodes.button(Icon.CLOSE, texts.get("local.forget"), model::dismissFailure));
+        settings = named(
+                "settings",
+                Nodes.button(texts.get("localClusters.settings"), () -> actions.configure(model), Styles.SMALL));
+        delete = named(
+                "delete", Nodes.button(texts.get("localClusters.delete"), () -> actions.delete(model), Styles.SMALL));
+        List.of(cancel, stop, delete).forEach(Nodes::ignoreDoubleClicks);
+        keepRunning = named("keep", new CheckBox(texts.get("local.keep")));
         keepRunning.setOnAction(_ -> {
             // Revert the check mark that the click has toggled. The model updates it once the change has succeeded.
-            keepRunning.setSelected(model.keptRunningProperty().get());
+            keepRunning.setSelected(model.keepsRunning());
             model.toggleKeepRunning();
         });
-
         HBox head = Nodes.head(Icon.CLUSTER, Nodes.grow(new VBox(Nodes.truncating(title), state)));
         head.getChildren().add(Nodes.row("choice-buttons", settings, delete));
-        Label data = Nodes.truncating(fact(
+        data = Nodes.truncating(fact(
                 Icon.SAVE,
                 texts.get("local.fact.data", abbreviate(model.folder(), Path.of(System.getProperty("user.home"))))));
         data.setWrapText(false);
         data.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
-        Label reach = fact(Icon.CHECK, "");
-        subscriptions.add(model.exposedAddressProperty().subscribe(address -> {
-            reach.setText(address.map(exposed -> texts.get("local.fact.exposed", exposed.toString()))
-                    .orElseGet(() -> texts.get("local.fact.loopback")));
-            reach.setGraphic((address.isPresent() ? Icon.WARNING : Icon.CHECK).view());
-        }));
-        facts.getChildren().addAll(portsText, data, reach);
-
-        steps.setId("start-steps");
-
-        VBox running = Nodes.column("choice-facts", leftRunning, keepRunning);
-        buttons.getChildren().addAll(start, show, newCluster, stop, cancel, closeButton);
+        Tooltip.install(head, new Tooltip(data.getText()));
+        facts.getChildren().addAll(portsText, data, reach, keepRunning);
+        buttons.getChildren().addAll(show, stop, start, cancel, closeButton);
         buttons.getStyleClass().add("choice-buttons");
         buttons.setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(head, facts, steps, banner, running, Nodes.grow(new VBox()), buttons);
+        getChildren().addAll(head, facts, steps, banner, buttons);
         subscriptions.onChange(
                 this::show,
-                model.phaseProperty(),
+                model.stateProperty(),
+                model.pendingProperty(),
                 model.progressProperty(),
-                model.originProperty(),
-                model.addressesProperty(),
-                known);
-        subscriptions.add(model.keptRunningProperty().subscribe(keepRunning::setSelected));
-        subscriptions.add(model.failureProperty().subscribe(_ -> show()));
-        subscriptions.add(known.subscribe((_, _) -> dismissInUse()));
-        if (!model.isDefault()) {
-            subscriptions.add(model.phaseProperty().subscribe((_, _) -> leave(others.back())));
-            subscriptions.add(model.failureProperty().subscribe((_, _) -> leave(others.back())));
-        }
-    }
-
-    /**
-     * Runs {@code back}, which shows the default cluster again. Does nothing while this card's cluster is starting or
-     * stopping, or if it has failed.
-     */
-    private void leave(Runnable back) {
-        LocalViewModel.Phase phase = model.phaseProperty().get();
-        boolean isDone = phase == LocalViewModel.Phase.RUNNING || phase == LocalViewModel.Phase.STOPPED;
-        if (isDone && model.failureProperty().get().isEmpty()) {
-            back.run();
-        }
-    }
-
-    /** Stops saying that another process runs the cluster, once that is no longer true. */
-    private void dismissInUse() {
-        boolean saysInUse = model.failureProperty()
-                .get()
-                .filter(failure -> !failure.running().isEmpty())
-                .isPresent();
-        if (saysInUse && runningElsewhere().isEmpty()) {
-            model.stop();
-        }
-    }
-
-    public String clusterName() {
-        return model.name();
-    }
-
-    public boolean isFor(LocalViewModel cluster) {
-        return model.equals(cluster);
+                model.failureProperty());
+        subscriptions.watch(model.observe(LocalViewModel::keepsRunning), keepRunning::setSelected);
+        subscriptions.watch(model.observe(LocalViewModel::canToggleKeepRunning), can -> keepRunning.setDisable(!can));
     }
 
     @Override
@@ -195,20 +117,10 @@ public final class LocalCard extends VBox implements AutoCloseable {
         subscriptions.close();
     }
 
-    private Button smallButton(String name, Consumer<LocalClusters.Known> action) {
-        Button button = Nodes.button(
-                texts.get("localClusters." + name), () -> known.getValue().ifPresent(action), Styles.SMALL);
-        button.setId(name + "-local");
-        button.setAccessibleText(button.getText() + " " + model.name());
-        button.setMinWidth(USE_PREF_SIZE);
-        return button;
-    }
-
-    /** Returns the cluster if it is running, but not under the app's control. */
-    private Optional<LocalClusters.Known> runningElsewhere() {
-        return known.getValue()
-                .filter(cluster -> cluster.state() == LocalClusters.State.RUNNING
-                        && model.phaseProperty().get() == LocalViewModel.Phase.STOPPED);
+    private <T extends Labeled> T named(String action, T control) {
+        control.setId(action + "-local" + (model.isDefault() ? "" : "-" + model.name()));
+        control.accessibleTextProperty().bind(control.textProperty().map(text -> text + " " + model.name()));
+        return Nodes.unshrinkable(control);
     }
 
     static String abbreviate(Path folder, Path home) {
@@ -228,73 +140,65 @@ public final class LocalCard extends VBox implements AutoCloseable {
     }
 
     private void show() {
-        LocalViewModel.Phase phase = model.phaseProperty().get();
-        Optional<LocalViewModel.Failure> failure = model.failureProperty().get();
-        boolean isRunning =
-                phase == LocalViewModel.Phase.RUNNING || runningElsewhere().isPresent();
-        boolean isStopped = phase == LocalViewModel.Phase.STOPPED && !isRunning;
-        boolean isCorrupt = known.getValue()
-                .filter(cluster -> cluster.state() == LocalClusters.State.CORRUPT)
-                .isPresent();
-        boolean showsSteps = phase == LocalViewModel.Phase.STARTING || (isStopped && failure.isPresent());
         Optional<Node> focused = Optional.ofNullable(getScene())
                 .map(Scene::getFocusOwner)
                 .filter(node -> equals(node) || buttons.getChildren().contains(node));
-        // Keep the Start button visible during startup. Otherwise Cancel would take its place under the pointer, and
-        // could be clicked by accident.
-        Nodes.show(start, (isStopped && !isCorrupt) || phase == LocalViewModel.Phase.STARTING);
-        start.setDisable(phase == LocalViewModel.Phase.STARTING);
-        Nodes.show(newCluster, phase == LocalViewModel.Phase.STOPPED ? failure.isEmpty() : isRunning);
-        Nodes.show(cancel, phase == LocalViewModel.Phase.STARTING);
-        Nodes.show(closeButton, phase == LocalViewModel.Phase.STOPPED && failure.isPresent());
-        Nodes.show(delete, isStopped && known.getValue().isPresent());
-        Nodes.show(settings, delete.isVisible() && !isCorrupt);
-        Nodes.show(show, isRunning);
-        Nodes.show(stop, isRunning || phase == LocalViewModel.Phase.STOPPING);
-        Nodes.show(keepRunning, phase == LocalViewModel.Phase.RUNNING);
-        Nodes.show(
-                leftRunning,
-                phase == LocalViewModel.Phase.RUNNING && model.originProperty().get() == ClusterControl.Origin.FOUND);
-        stop.setDisable(phase == LocalViewModel.Phase.STOPPING);
-        stop.setText(texts.get(phase == LocalViewModel.Phase.STOPPING ? "local.stopping" : "local.stop"));
-        start.setText(texts.get(failure.isPresent() ? "local.again" : "local.start"));
-        showState(phase);
-        portsText.setText(texts.get(
-                isRunning ? "local.fact.ports.running" : "local.fact.ports",
-                ports(model.addressesProperty().get())));
-        Nodes.show(facts, !showsSteps);
-        Nodes.show(steps, showsSteps);
+        boolean hasFailedToStart =
+                model.isStopped() && model.failureProperty().get().isPresent();
+        boolean isInvitation =
+                model.isDefault() && model.isStopped() && !model.state().exists();
+        title.setText(isInvitation ? texts.get("local.title") : model.name());
+        state.show(model.state(), model.pendingProperty().get());
+        showButtons(hasFailedToStart);
+        showFacts(isInvitation);
+        Nodes.show(steps, model.isStarting() || hasFailedToStart);
+        Nodes.show(facts, !steps.isVisible() && !(model.state() instanceof LocalState.Corrupt));
         steps.getChildren()
                 .setAll(model.progressProperty().get().steps().stream()
                         .map(this::row)
                         .toList());
-        failure.ifPresentOrElse(this::showFailure, banner::hide);
+        showProblems(hasFailedToStart);
         focused.ifPresent(this::keepFocus);
     }
 
-    private void showState(LocalViewModel.Phase phase) {
-        Optional<LocalClusters.Known> cluster = known.getValue();
-        boolean isInvitation = model.isDefault() && cluster.isEmpty() && phase == LocalViewModel.Phase.STOPPED;
-        title.setText(isInvitation ? texts.get("local.title") : model.name());
-        boolean isInSetup = cluster.flatMap(LocalClusters.Known::summary)
-                .filter(summary -> summary.condition() == ClusterSummary.Condition.NOT_READY)
-                .isPresent();
-        if (phase == LocalViewModel.Phase.STOPPING) {
-            state.show(texts.get("local.stopping"));
-        } else if (phase == LocalViewModel.Phase.STARTING && !isInSetup) {
-            state.show(texts.get("status.starting"));
-        } else {
-            cluster.ifPresentOrElse(
-                    state::show,
-                    () -> state.show(texts.get(
-                            "local.subtitle", model.addressesProperty().get().size())));
+    private void showButtons(boolean hasFailedToStart) {
+        LocalState now = model.state();
+        boolean isCorrupt = now instanceof LocalState.Corrupt;
+        boolean isStopping = model.pendingProperty().get() == LocalViewModel.Pending.STOP;
+        boolean canStart = !isCorrupt && !isStopping && !now.is(ClusterSummary.Condition.RUNNING);
+        // Keep the Start button visible during startup. Otherwise Cancel would take its place under the pointer, and
+        // could be clicked by accident.
+        Nodes.show(start, canStart || model.isStarting());
+        start.setDisable(model.isStarting());
+        start.setText(texts.get(hasFailedToStart ? "local.again" : "local.start"));
+        Nodes.toggleStyleClass(start, Styles.ACCENT, model.isStopped());
+        Nodes.show(cancel, model.isStarting());
+        Nodes.show(closeButton, hasFailedToStart);
+        Nodes.show(delete, model.isStopped() && now.exists());
+        Nodes.show(settings, delete.isVisible() && !isCorrupt);
+        for (Button button : List.of(show, stop)) {
+            Nodes.show(button, !model.isStopped() && !model.isStarting());
+            button.setDisable(isStopping);
         }
+    }
+
+    private void showFacts(boolean isInvitation) {
+        LocalState now = model.state();
+        portsText.setText(
+                texts.get(now.exists() ? "local.fact.ports.assigned" : "local.fact.ports", ports(now.endpoints())));
+        Optional<ListenAddress> exposed = now.settings().exposedAddress();
+        reach.setText(exposed.map(address -> texts.get("local.fact.exposed", address.toString()))
+                .orElseGet(() -> texts.get("local.fact.loopback")));
+        reach.setGraphic((exposed.isPresent() ? Icon.WARNING : Icon.CHECK).view());
+        Nodes.show(reach, isInvitation || exposed.isPresent());
+        Nodes.show(data, isInvitation);
+        Nodes.show(keepRunning, now.exists());
     }
 
     /** If the focused button becomes unusable, focuses Start, Open or the card itself, but never Cancel or Stop. */
     private void keepFocus(Node focused) {
         if (equals(focused) || !isUsable(focused)) {
-            Stream.<Node>of(start, show)
+            Stream.<Node>of(show, start)
                     .filter(LocalCard::isUsable)
                     .findFirst()
                     .orElse(this)
@@ -306,18 +210,16 @@ public final class LocalCard extends VBox implements AutoCloseable {
         return button.isVisible() && !button.isDisabled();
     }
 
-    private void showFailure(LocalViewModel.Failure failure) {
-        if (failure.running().isEmpty()) {
-            boolean runs = model.phaseProperty().get() == LocalViewModel.Phase.RUNNING;
-            banner.display(
-                    runs ? Banner.Tone.WARNING : Banner.Tone.DANGER,
-                    texts.get(runs ? "local.degraded" : "local.failed"),
-                    failure.message());
-            return;
+    private void showProblems(boolean hasFailedToStart) {
+        String problems = Stream.concat(model.failureProperty().get().stream(), model.warnings().stream())
+                .collect(Collectors.joining("\n"));
+        if (problems.isEmpty()) {
+            banner.hide();
+        } else if (hasFailedToStart) {
+            banner.display(Banner.Tone.DANGER, texts.get("local.failed"), problems);
+        } else {
+            banner.display(Banner.Tone.WARNING, texts.get("local.attention"), problems);
         }
-        Button connect = Nodes.button(texts.get("local.attach"), () -> open.accept(failure.running()), Styles.SMALL);
-        connect.setId("attach-local");
-        banner.display(Banner.Tone.WARNING, texts.get("local.inUse"), failure.message(), connect);
     }
 
     private HBox row(StartProgress.Step step) {

@@ -1,8 +1,9 @@
 package io.e3fx.app.local;
 
 import io.e3fx.app.page.PageHost;
-import io.e3fx.app.ui.Texts;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import javafx.util.Subscription;
 
 /** Notifies the user of local cluster events, whichever page is shown. */
@@ -15,15 +16,18 @@ public final class LocalNotifications {
      *
      * @param isWelcome whether the welcome page already shows the cluster's failure; if so, no warning is shown
      */
-    public static Subscription install(LocalViewModel local, PageHost host, BooleanSupplier isWelcome, Texts texts) {
+    public static Subscription install(LocalViewModel local, PageHost host, BooleanSupplier isWelcome) {
+        Consumer<List<String>> warn = lines -> {
+            if (!lines.isEmpty() && !isWelcome.getAsBoolean()) {
+                host.warn(String.join("\n", lines));
+            }
+        };
         return Subscription.combine(
                 local.failureProperty()
-                        .subscribe(failure -> failure.filter(_ -> !isWelcome.getAsBoolean())
-                                .ifPresent(now -> host.warn(now.message()))),
-                local.originProperty().subscribe(origin -> {
-                    if (origin == ClusterControl.Origin.FOUND) {
-                        host.toastWithAction(texts.get("local.found"), texts.get("local.stop"), local::stop);
-                    }
-                }));
+                        .subscribe(failure -> warn.accept(failure.stream().toList())),
+                local.observe(LocalViewModel::warnings)
+                        .subscribe((before, now) -> warn.accept(now.stream()
+                                .filter(line -> !before.contains(line))
+                                .toList())));
     }
 }

@@ -2,135 +2,114 @@ package io.e3fx.app.local;
 
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.local.ClusterControl.Lifetime;
 import io.e3fx.app.local.experiments.ExperimentsViewModel;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.LocalLogin;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
-import io.e3fx.client.Retries;
-import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.ClusterSummary;
+import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
-import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import javafx.beans.property.ReadOnlyBooleanProperty;
-import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.util.Subscription;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableList;
 
-/** Starts and stops a local cluster, and reports its progress. Confined to the FX thread. */
+/** One local cluster: its observed state, and the user's requests to it. Confined to the FX thread. */
 public final class LocalViewModel implements MemberActions, AutoCloseable {
 
-    public enum Phase {
-        STOPPED,
-        STARTING,
-        RUNNING,
-        STOPPING
+    /** The request that the user is waiting for. It says nothing about the members, which {@link LocalState} describes. */
+    public enum Pending {
+        NONE,
+        START,
+        STOP
     }
-
-    /**
-     * A failure to show to the user.
-     *
-     * @param message what failed and what to do
-     * @param running the cluster's endpoints, if another process is already running it
-     */
-    public record Failure(String message, List<Endpoint> running) {}
 
     private final ClusterControl control;
     private final ClusterTexts texts;
     private final Background background;
-    private final ExperimentsViewModel experiments;
-    private final FxBatch<ClusterEvent> events;
-    private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.STOPPED);
-    private final ReadOnlyObjectWrapper<StartProgress> progress = new ReadOnlyObjectWrapper<>(StartProgress.initial());
-    private final ReadOnlyObjectWrapper<Optional<Failure>> failure = new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<List<Endpoint>> endpoints = new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<List<Endpoint>> addresses = new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Optional<ListenAddress>> exposedAddress =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<ClusterControl.Origin> origin =
-            new ReadOnlyObjectWrapper<>(ClusterControl.Origin.STARTED);
-    private final ReadOnlyBooleanWrapper keptRunning = new ReadOnlyBooleanWrapper();
-    private final Set<String> stopping = new HashSet<>();
+    private final LocalStatePoll poll;
     private final LocalFaults faults;
-    private Optional<String> unreportedChange = Optional.empty();
-    private int runningCommands;
-    private boolean isStopped;
-    private boolean isPolling;
-    private boolean isClosed;
+    private final ExperimentsViewModel experiments;
+    private final ReadOnlyObjectWrapper<Pending> pending = new ReadOnlyObjectWrapper<>(Pending.NONE);
+    private final ReadOnlyObjectWrapper<StartProgress> progress = new ReadOnlyObjectWrapper<>(StartProgress.initial());
+    private final ReadOnlyObjectWrapper<Optional<String>> failure = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final BooleanProperty keepsRunningByDefault = new SimpleBooleanProperty();
+    private final ObservableList<ClusterCommand> inFlight = FXCollections.observableArrayList();
+    private ClusterRequest request = ClusterRequest.ANY;
+
+    /** The start in progress, or the one that has started the running members. */
+    private Optional<Attempt> attempt = Optional.empty();
 
     public LocalViewModel(ClusterControl control, ClusterTexts texts, Background background) {
         this.control = control;
         this.texts = texts;
         this.background = background;
+        this.poll = new LocalStatePoll(control, texts, background);
         this.faults = new LocalFaults(control::faults, background, background.scheduler());
         this.experiments = new ExperimentsViewModel(control.folder(), background, texts::message);
-        this.events = new FxBatch<>(background.mailbox(), this::accept);
-        refreshAddresses();
+        stateProperty().subscribe(this::stateChanged);
+        keepsRunningByDefault.subscribe((_, keeps) -> defaultChanged(keeps));
+        refresh();
     }
 
-    public ReadOnlyObjectProperty<Phase> phaseProperty() {
-        return phase.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<LocalState> stateProperty() {
+        return poll.stateProperty();
     }
 
-    /** The steps of the current or most recent startup. */
-    public ReadOnlyObjectProperty<StartProgress> progressProperty() {
+    public LocalState state() {
+        return stateProperty().get();
+    }
+
+    public ReadOnlyObjectProperty<Pending> pendingProperty() {
+        return pending.getReadOnlyProperty();
+    }
+
+    /** The steps of the current or most recent start. */
+    ReadOnlyObjectProperty<StartProgress> progressProperty() {
         return progress.getReadOnlyProperty();
     }
 
-    /** Why the last start failed, or why members of the running cluster are unavailable. */
-    public ReadOnlyObjectProperty<Optional<Failure>> failureProperty() {
+    /** Why the last request failed. */
+    public ReadOnlyObjectProperty<Optional<String>> failureProperty() {
         return failure.getReadOnlyProperty();
     }
 
-    /** The members' client endpoints; empty while the cluster is stopped. */
-    public ReadOnlyObjectProperty<List<Endpoint>> endpointsProperty() {
-        return endpoints.getReadOnlyProperty();
+    /** The preference that applies unless the cluster has its own setting. */
+    public BooleanProperty keepsRunningByDefaultProperty() {
+        return keepsRunningByDefault;
     }
 
-    /**
-     * The client endpoints of the running members. If no member is running, these are the endpoints that the next start
-     * will use, provided that their ports are free. Empty until the endpoints have been looked up.
-     */
-    public ReadOnlyObjectProperty<List<Endpoint>> addressesProperty() {
-        return addresses.getReadOnlyProperty();
-    }
-
-    /** The address beyond loopback on which the members accept clients, if {@code up --listen} has stored one. */
-    public ReadOnlyObjectProperty<Optional<ListenAddress>> exposedAddressProperty() {
-        return exposedAddress.getReadOnlyProperty();
-    }
-
-    /** Who started the members. Meaningful only while the cluster is running. */
-    public ReadOnlyObjectProperty<ClusterControl.Origin> originProperty() {
-        return origin.getReadOnlyProperty();
-    }
-
-    /** Whether the members keep running when the app exits. */
-    public ReadOnlyBooleanProperty keptRunningProperty() {
-        return keptRunning.getReadOnlyProperty();
+    /** Returns the result of a query of this model, and keeps it current. */
+    public <T> ObservableValue<T> observe(Function<LocalViewModel, T> query) {
+        return Bindings.createObjectBinding(
+                () -> query.apply(this), stateProperty(), pending, failure, keepsRunningByDefault, inFlight);
     }
 
     public String name() {
         return String.valueOf(folder().getFileName());
     }
 
-    /** Whether this is the default cluster, which the Start button starts. */
     public boolean isDefault() {
         return name().equals(ClusterName.DEFAULT);
     }
@@ -143,367 +122,353 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         return experiments;
     }
 
-    /** Starts the cluster, with three members if it is new. */
-    public void start(Consumer<List<Endpoint>> show) {
-        start(ClusterSpec.ANY, () -> {}, show);
+    public void refresh() {
+        poll.refresh();
+    }
+
+    /** Reads the state, and then runs the action. */
+    public void refresh(Runnable then) {
+        poll.refresh(then);
+    }
+
+    private void stateChanged(LocalState before, LocalState now) {
+        faults.invalidate();
+        if (pending.get() != Pending.NONE) {
+            return;
+        }
+        boolean wasStartedOrStopped = before.isRunning() != now.isRunning();
+        if (wasStartedOrStopped) {
+            attempt = Optional.empty();
+        }
+        boolean hasRecovered = now.is(ClusterSummary.Condition.RUNNING) && !before.is(ClusterSummary.Condition.RUNNING);
+        if (wasStartedOrStopped || hasRecovered || before.exists() != now.exists()) {
+            dismissFailure();
+        }
+    }
+
+    /** Whether the cluster can start only if the user supplies its seed again. */
+    public boolean needsSeed() {
+        boolean isUnfinished = state() instanceof LocalState.Present present && present.needsSeed();
+        return isUnfinished && isStopped() && request.equals(ClusterRequest.ANY);
+    }
+
+    /** Starts what is missing. After a start that failed or was cancelled, repeats its request. */
+    public void start(Runnable show) {
+        if (pending.get() == Pending.NONE && state().acceptsClients()) {
+            execute(state().startCommands());
+            show.run();
+        } else {
+            start(request, show);
+        }
     }
 
     /**
-     * Starts the cluster, creating it from {@code spec} if it is new.
+     * Starts the cluster, and discards the request when it is no longer needed.
      *
-     * @param release runs, on any thread, once the files of {@code spec} are no longer needed
-     * @param show receives the client endpoints as soon as the processes have started, unless a seed or auth is pending. It is called again when the
-     *     cluster is ready, if the endpoints have changed.
+     * @param show runs once, as soon as the members accept clients
      */
-    public void start(ClusterSpec spec, Runnable release, Consumer<List<Endpoint>> show) {
-        if (phase.get() != Phase.STOPPED) {
-            release.run();
+    public void start(ClusterRequest wanted, Runnable show) {
+        if (pending.get() != Pending.NONE) {
+            if (!wanted.equals(request)) {
+                background.execute(wanted::discard);
+            }
             return;
         }
-        phase.set(Phase.STARTING);
-        isStopped = false;
-        unreportedChange = Optional.empty();
-        failure.set(Optional.empty());
+        setRequest(wanted);
+        Attempt started = new Attempt(show);
+        attempt = Optional.of(started);
         progress.set(StartProgress.initial());
-        Set<List<Endpoint>> shown = new HashSet<>();
-        Consumer<List<Endpoint>> showOnce = now -> {
-            if (shown.add(now)) {
-                show.accept(now);
-            }
-        };
-        Consumer<List<Endpoint>> spawned = now -> background.mailbox().post(() -> {
-            if (isStarting() && !isClosed) {
-                showOnce.accept(now);
-            }
+        pending.set(Pending.START);
+        failure.set(Optional.empty());
+        Lifetime byDefault = lifetime(keepsRunningByDefault.get());
+        poll.change(() -> control.start(wanted, byDefault, started), started::ended);
+    }
+
+    private void setRequest(ClusterRequest next) {
+        if (!next.equals(request)) {
+            background.execute(request::discard);
+            request = next;
+        }
+    }
+
+    /** Forgets the last failure, and the request that a retry would repeat. */
+    void dismissFailure() {
+        setRequest(ClusterRequest.ANY);
+        failure.set(Optional.empty());
+    }
+
+    public boolean canStop() {
+        return isStarting() || (pending.get() == Pending.NONE && state().isRunning());
+    }
+
+    /** Stops all members, or cancels the start. */
+    @Override
+    public void stop() {
+        if (isStarting()) {
+            attempt.ifPresent(Attempt::cancel);
+            pending.set(Pending.STOP);
+            background.execute(control::close);
+        } else if (canStop()) {
+            stopMembers();
+        }
+    }
+
+    private void stopMembers() {
+        // After 'up --detach' the option is shown as selected, and it stays so for the next start.
+        if (state() instanceof LocalState.Present present && present.summary().isDetached() && !setting()) {
+            poll.change(() -> control.setKeepsRunning(true), _ -> {});
+        }
+        failure.set(Optional.empty());
+        pending.set(Pending.STOP);
+        attempt = Optional.empty();
+        poll.change(() -> control.execute(new ClusterCommand.Down()), problem -> {
+            failure.set(state().isRunning() ? problem : Optional.empty());
+            pending.set(Pending.NONE);
         });
-        background.change(
+    }
+
+    /** Deletes the stopped cluster with its folder. {@code done} receives the error, if any. */
+    public void delete(Consumer<Optional<String>> done) {
+        poll.change(() -> new KnownCluster(folder()).wipe(KnownCluster.Extent.EVERYTHING), done);
+    }
+
+    /** Stores the memory limit and flags of the stopped cluster. {@code done} receives the error, if any. */
+    public void configure(Optional<MemberMemory> memory, List<String> flags, Consumer<Optional<String>> done) {
+        poll.change(() -> new KnownCluster(folder()).configure(memory, flags), done);
+    }
+
+    /** Whether the running members, or else those of the next start, outlive the app. */
+    public boolean keepsRunning() {
+        if (!isStarting() && state() instanceof LocalState.Present present && present.isRunning()) {
+            return present.summary().isDetached() || present.endsWithOtherProcess();
+        }
+        return setting();
+    }
+
+    private boolean setting() {
+        return state().keepsRunning().orElse(keepsRunningByDefault.get());
+    }
+
+    /** The option changes the cluster's owner, which would interrupt a request. */
+    boolean canToggleKeepRunning() {
+        boolean isIdle = pending.get() == Pending.NONE && inFlight.isEmpty();
+        return isIdle && state() instanceof LocalState.Present present && !present.endsWithOtherProcess();
+    }
+
+    public void toggleKeepRunning() {
+        boolean keeps = !keepsRunning();
+        poll.change(
                 () -> {
-                    try {
-                        return control.start(spec, this::prepared, spawned, events::add);
-                    } finally {
-                        release.run();
-                    }
+                    control.setLifetime(lifetime(keeps));
+                    control.setKeepsRunning(keeps);
                 },
-                outcome -> started(outcome, showOnce),
-                defect -> {
-                    if (isStarting()) {
-                        progress.set(progress.get().failed());
-                        report(Optional.of(texts.describe(defect)));
-                        // Release the cluster, because some members may have started.
-                        stop();
-                    }
-                });
+                failure::set);
+    }
+
+    private void defaultChanged(boolean keeps) {
+        boolean followsDefault = attempt.isPresent() && state().keepsRunning().isEmpty();
+        if (followsDefault && canToggleKeepRunning()) {
+            poll.change(() -> control.setLifetime(lifetime(keeps)), failure::set);
+        }
+    }
+
+    private static Lifetime lifetime(boolean keepsRunning) {
+        return keepsRunning ? Lifetime.DETACHED : Lifetime.STOPS_WITH_APP;
+    }
+
+    /** What the user must know about the running cluster: its failed members and moved ports. */
+    List<String> warnings() {
+        return pending.get() == Pending.NONE && state().isRunning() ? texts.warnings(state()) : List.of();
     }
 
     @Override
     public boolean isStarting() {
-        return phase.get() == Phase.STARTING;
+        return pending.get() == Pending.START;
     }
 
-    /** Adopts members that were left running, if any, and calls {@code ready} with their endpoints. */
-    public void adopt(Consumer<List<Endpoint>> ready) {
-        background.run(() -> control.adopt(events::add), found -> {
-            if (found.isPresent() && phase.get() == Phase.STOPPED) {
-                onRunning(found.get(), ready);
-            }
-        });
-    }
-
-    /**
-     * Reads the certificates and root password of a cluster that another process runs, for use by {@link #connection}.
-     * {@code done} receives the error, if any, which may be that the cluster is not ready.
-     */
-    public void readLogin(Consumer<Optional<String>> done) {
-        var _ = background.request(
-                control::readLogin, done, defect -> done.accept(Optional.of(texts.describe(defect))));
-    }
-
-    /** Returns a connection with the cluster's certificates and root password, if it has any. */
-    public ConnectionSettings connection(List<Endpoint> members) {
-        return control.connection(members);
+    @Override
+    public boolean isStopped() {
+        return pending.get() == Pending.NONE && !state().isRunning();
     }
 
     @Override
     public Optional<String> loginAdvice(ConnectionSettings rejected) {
-        return control.loginAdvice(rejected);
-    }
-
-    /** Toggles whether the members keep running when the app exits. Does nothing unless the cluster is running. */
-    public void toggleKeepRunning() {
-        if (phase.get() != Phase.RUNNING) {
-            return;
+        boolean usedStoredLogin = state().connection()
+                .filter(stored -> stored.credentials().equals(rejected.credentials()))
+                .isPresent();
+        if (!usedStoredLogin) {
+            return Optional.empty();
         }
-        boolean isWanted = !keptRunning.get();
-        change(
-                () -> control.setLifetime(
-                        isWanted ? ClusterControl.Lifetime.DETACHED : ClusterControl.Lifetime.STOPS_WITH_APP),
-                problem -> {
-                    report(problem);
-                    if (phase.get() == Phase.RUNNING && problem.isEmpty()) {
-                        keptRunning.set(isWanted);
-                    }
-                });
-    }
-
-    /**
-     * Stops the running cluster. During startup, cancels the start and leaves previously running members alone. If the
-     * cluster is stopped, clears the last failure.
-     */
-    @Override
-    public void stop() {
-        if (phase.get() == Phase.STOPPED) {
-            failure.set(Optional.empty());
-            return;
-        }
-        if (phase.get() == Phase.STOPPING) {
-            return;
-        }
-        if (phase.get() == Phase.RUNNING) {
-            // Otherwise, the members' problems would be shown as a failed start.
-            failure.set(Optional.empty());
-        }
-        Runnable end = phase.get() == Phase.STARTING ? control::close : control::stopAll;
-        phase.set(Phase.STOPPING);
-        background.change(
-                () -> {
-                    end.run();
-                    return control.isStopped();
-                },
-                this::stopped,
-                defect -> {
-                    report(Optional.of(texts.describe(defect)));
-                    stopped(false);
-                });
-    }
-
-    private void stopped(boolean allStopped) {
-        endpoints.set(List.of());
-        origin.set(ClusterControl.Origin.STARTED);
-        keptRunning.set(false);
-        isStopped = allStopped;
-        phase.set(Phase.STOPPED);
-        refreshAddresses();
-    }
-
-    /**
-     * Whether no member was running at the last check, regardless of which process owns the cluster. Does not block:
-     * the call starts a new check in the background, and a later call returns the result.
-     */
-    @Override
-    public boolean isStopped() {
-        if (phase.get() != Phase.STOPPED) {
-            return false;
-        }
-        if (!isPolling) {
-            isPolling = true;
-            background.poll(control::isStopped, () -> isPolling = false, allStopped -> isStopped = allStopped, _ -> {});
-        }
-        return isStopped;
-    }
-
-    /** Called when the app exits. Does not give up ownership of the cluster; the caller must do that. */
-    @Override
-    public void close() {
-        isClosed = true;
-        experiments.cancel();
+        return state().status()
+                .map(status -> texts.message(LocalLogin.advice(status.layout().access(), rejected)));
     }
 
     @Override
     public Optional<ProcessState> process(String member) {
-        return control.status(member)
-                .map(state -> stopping.contains(member) && state.processId().isPresent()
+        boolean isEnding = pending.get() == Pending.STOP
+                || inFlight.contains(new ClusterCommand.Stop(member))
+                || inFlight.contains(new ClusterCommand.Kill(member));
+        return state().member(member)
+                .map(ClusterStatus.ObservedMember::state)
+                .map(state -> isEnding && state.processId().isPresent()
                         ? new ProcessState.Stopping(state.processId().get())
                         : state);
     }
 
     @Override
     public Optional<String> memberAt(URI peerUrl) {
-        return control.memberAt(peerUrl);
+        return state().members().stream()
+                .map(ClusterStatus.ObservedMember::member)
+                .filter(member -> member.peerUrl().equals(peerUrl))
+                .map(MemberLayout::name)
+                .findFirst();
     }
 
     @Override
     public Optional<String> failure(String member) {
-        return control.failure(member);
+        return state().member(member).flatMap(texts::failure);
     }
 
     @Override
     public Optional<IssuedCommand> lastFault(String member) {
-        return control.lastFault(member);
+        return state().member(member).flatMap(ClusterStatus.ObservedMember::lastFault);
     }
 
     @Override
     public List<InjectedFault> faults() {
-        return phase.get() == Phase.RUNNING ? faults.current() : List.of();
-    }
-
-    @Override
-    public boolean isBusy() {
-        return runningCommands > 0;
-    }
-
-    @Override
-    public void execute(ClusterCommand command) {
-        if (command instanceof ClusterCommand.Stop(String member)) {
-            terminate(member, command);
-        } else if (command instanceof ClusterCommand.Kill(String member)) {
-            terminate(member, command);
-        } else if (command instanceof ClusterCommand.StartAfter) {
-            // Clear the displayed failure. If the delayed start fails, a cluster event reports a new one.
-            failure.set(Optional.empty());
-            submit(command, _ -> {});
-        } else {
-            // Clear the failure first, so that the same error is shown again if it recurs.
-            failure.set(Optional.empty());
-            runningCommands++;
-            submit(command, problem -> {
-                runningCommands--;
-                report(problem);
-            });
-        }
-    }
-
-    private void terminate(String member, ClusterCommand command) {
-        stopping.add(member);
-        submit(command, _ -> stopping.remove(member));
-    }
-
-    private void submit(ClusterCommand command, Consumer<Optional<String>> done) {
-        change(() -> control.commandReceiver().flatMap(receiver -> attempt(receiver, command)), done);
-    }
-
-    /** Runs work that returns its error message, if any. */
-    private void change(Retries.Call<Optional<String>> work, Consumer<Optional<String>> done) {
-        background.change(work, done, defect -> done.accept(Optional.of(texts.describe(defect))));
-    }
-
-    /** Runs the command and returns the error message if it fails. Blocks. */
-    private Optional<String> attempt(ClusterCommand.Receiver receiver, ClusterCommand command) {
-        try {
-            var _ = receiver.executeCommand(command);
-        } catch (ClusterException e) {
-            return Optional.of(texts.message(e));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        return Optional.empty();
+        return pending.get() == Pending.NONE && state().isRunning() ? faults.current() : List.of();
     }
 
     /** The log of a member; empty if there is no such member. Blocks, so do not call it on the FX thread. */
     public Optional<LogTail> log(String member) {
-        return control.log(member);
+        return control.read().member(member).map(observed -> new LogTail(observed.member()));
     }
 
-    private void report(Optional<String> problem) {
-        failure.set(problem.map(message -> new Failure(message, List.of())));
+    @Override
+    public boolean isBusy() {
+        return !inFlight.stream().allMatch(LocalViewModel::showsProgressInRow);
     }
 
-    private void reportHealth() {
-        report(control.failureMessage().or(() -> unreportedChange));
-        unreportedChange = Optional.empty();
+    private static boolean showsProgressInRow(ClusterCommand command) {
+        return command instanceof ClusterCommand.Start
+                || command instanceof ClusterCommand.Stop
+                || command instanceof ClusterCommand.Kill;
     }
 
-    private void prepared(List<MemberLayout> members) {
-        List<String> names = members.stream().map(MemberLayout::name).toList();
-        String ports = members.stream()
-                .map(member -> Integer.toString(member.ports().clientPort()))
-                .collect(Collectors.joining(" \u00b7 "));
-        List<Endpoint> places = members.stream().map(MemberLayout::endpoint).toList();
-        background.mailbox().post(() -> {
-            addresses.set(places);
-            progress.set(progress.get().prepared(names, ports));
-        });
-    }
-
-    private void accept(List<ClusterEvent> batch) {
-        faults.invalidate();
-        StartProgress next = progress.get();
-        for (ClusterEvent event : batch) {
-            next = next.after(event);
-            if (event instanceof ClusterEvent.ChangeUnfinished(String member, String problem)) {
-                unreportedChange = Optional.of(member + ": " + problem);
-            }
-        }
-        progress.set(next);
-        if (phase.get() == Phase.RUNNING && batch.stream().anyMatch(LocalViewModel::affectsMembership)) {
-            endpoints.set(control.endpoints());
-        }
-        if (phase.get() == Phase.RUNNING && batch.stream().anyMatch(LocalViewModel::affectsHealth)) {
-            reportHealth();
-            refreshAddresses();
+    @Override
+    public void execute(ClusterCommand command) {
+        boolean isDown = state().status()
+                .filter(status -> status.ownership() != ClusterStatus.Ownership.NONE)
+                .isEmpty();
+        if (command instanceof ClusterCommand.Start && isDown) {
+            start(() -> {});
+        } else {
+            execute(List.of(command));
         }
     }
 
-    void refreshAddresses() {
-        if (!isClosed) {
-            background.run(control::addresses, addresses::set);
-            background.run(control::exposedAddress, exposedAddress::set);
-        }
-    }
-
-    private static boolean affectsHealth(ClusterEvent event) {
-        return event instanceof ClusterEvent.Died
-                || event instanceof ClusterEvent.ChangeUnfinished
-                || event instanceof ClusterEvent.Paused
-                || event instanceof ClusterEvent.Ready;
-    }
-
-    private static boolean affectsMembership(ClusterEvent event) {
-        return event instanceof ClusterEvent.Added || event instanceof ClusterEvent.Removed;
-    }
-
-    /**
-     * Waits in the background for another process to shut the cluster down, and then gives up ownership. The other
-     * process cannot finish until the cluster has no owner.
-     */
-    private void releaseWhenDown() {
-        background.run(
+    private void execute(List<ClusterCommand> commands) {
+        // Clear the failure first, so that the same error is shown again if it recurs.
+        failure.set(Optional.empty());
+        List<String> warned = warnings();
+        inFlight.addAll(commands);
+        poll.change(
                 () -> {
-                    control.awaitDown();
-                    return true;
+                    for (ClusterCommand command : commands) {
+                        control.execute(command);
+                    }
                 },
-                _ -> {
-                    if (phase.get() == Phase.RUNNING && !isClosed) {
-                        stop();
+                problem -> {
+                    commands.forEach(inFlight::remove);
+                    faults.invalidate();
+                    boolean isExplained = !warned.containsAll(warnings()) || pending.get() == Pending.STOP;
+                    if (problem.isPresent() && !isExplained) {
+                        failure.set(problem);
                     }
                 });
     }
 
-    private void started(ClusterControl.Outcome outcome, Consumer<List<Endpoint>> ready) {
-        if (phase.get() != Phase.STARTING) {
-            return;
+    /** Called when the app exits. The caller must close the control afterwards. */
+    @Override
+    public void close() {
+        attempt.ifPresent(Attempt::cancel);
+        poll.close();
+        experiments.cancel();
+        setRequest(ClusterRequest.ANY);
+    }
+
+    private final class Attempt implements ClusterControl.StartListener {
+        private final FxBatch<ClusterEvent> events = new FxBatch<>(background.mailbox(), this::accept);
+        private final Runnable show;
+        private boolean isShown;
+        private volatile boolean isCancelled;
+
+        Attempt(Runnable show) {
+            this.show = show;
         }
-        switch (outcome) {
-            case ClusterControl.Outcome.Ready now -> onRunning(now, ready);
-            case ClusterControl.Outcome.Failed failed -> {
+
+        @Override
+        public void prepared(List<MemberLayout> members) {
+            List<String> names = members.stream().map(MemberLayout::name).toList();
+            String ports = members.stream()
+                    .map(member -> Integer.toString(member.ports().clientPort()))
+                    .collect(Collectors.joining(" \u00b7 "));
+            background.mailbox().post(() -> progress.set(progress.get().prepared(names, ports)));
+        }
+
+        @Override
+        public void spawned() {
+            background.mailbox().post(() -> refresh(this::showOnce));
+        }
+
+        @Override
+        public void onEvent(ClusterEvent event) {
+            events.add(event);
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return isCancelled;
+        }
+
+        void cancel() {
+            isCancelled = true;
+        }
+
+        private void accept(List<ClusterEvent> batch) {
+            for (ClusterEvent event : batch) {
+                progress.set(progress.get().after(event));
+                if (event instanceof ClusterEvent.ChangeUnfinished(String member, String problem)) {
+                    failure.set(Optional.of(member + ": " + problem));
+                }
+            }
+            faults.invalidate();
+            refresh();
+        }
+
+        private void showOnce() {
+            if (!isShown && !isCancelled && state().acceptsClients()) {
+                isShown = true;
+                show.run();
+            }
+        }
+
+        void ended(Optional<String> problem) {
+            if (isCancelled) {
+                if (!state().exists()) {
+                    setRequest(ClusterRequest.ANY);
+                }
+                stopMembers();
+                return;
+            }
+            if (problem.isPresent()) {
                 progress.set(progress.get().failed());
-                failure.set(Optional.of(new Failure(failed.message(), failed.running())));
-                phase.set(Phase.STOPPED);
+                failure.set(problem);
+            } else {
+                setRequest(ClusterRequest.ANY);
+                showOnce();
             }
-            case ClusterControl.Outcome.Cancelled _ -> phase.set(Phase.STOPPED);
+            pending.set(Pending.NONE);
         }
-    }
-
-    private void onRunning(ClusterControl.Outcome.Ready now, Consumer<List<Endpoint>> ready) {
-        endpoints.set(now.endpoints());
-        keptRunning.set(now.origin() == ClusterControl.Origin.FOUND);
-        origin.set(now.origin());
-        phase.set(Phase.RUNNING);
-        releaseWhenDown();
-        refreshAddresses();
-        ready.accept(now.endpoints());
-        reportHealth();
-    }
-
-    /**
-     * Applies the keep-running preference whenever the cluster starts or the preference changes. A cluster that was
-     * already running when the app found it keeps its own setting.
-     */
-    public Subscription keepRunningWhen(ObservableValue<Boolean> isPreferred) {
-        Runnable apply = () -> {
-            if (origin.get() == ClusterControl.Origin.STARTED && keptRunning.get() != isPreferred.getValue()) {
-                toggleKeepRunning();
-            }
-        };
-        return phase.subscribe((_, _) -> apply.run()).and(isPreferred.subscribe((_, _) -> apply.run()));
     }
 }

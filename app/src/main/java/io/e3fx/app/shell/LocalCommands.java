@@ -2,8 +2,9 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.local.FlagsField;
+import io.e3fx.app.local.LocalCard;
 import io.e3fx.app.local.LocalClusters;
-import io.e3fx.app.local.LocalClustersView;
+import io.e3fx.app.local.LocalState;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.MemoryField;
 import io.e3fx.app.local.NewClusterDialog;
@@ -14,7 +15,6 @@ import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The commands for local clusters. Confined to the FX thread. */
-final class LocalCommands implements LocalClustersView.Actions {
+final class LocalCommands implements LocalCard.Actions {
 
     /** The window operations that these commands need. */
     interface Place {
@@ -58,33 +58,32 @@ final class LocalCommands implements LocalClustersView.Actions {
                 : clusters.defaultCluster();
     }
 
-    /** Opens the cluster, starting it first if necessary. */
-    void start(LocalViewModel cluster) {
-        if (cluster.phaseProperty().get() == LocalViewModel.Phase.RUNNING) {
-            show(cluster, cluster.endpointsProperty().get());
-        } else {
-            cluster.start(endpoints -> show(cluster, endpoints));
+    @Override
+    public void start(LocalViewModel cluster) {
+        cluster.start(() -> show(cluster));
+        if (cluster.isStarting()) {
             place.showStart(cluster);
         }
     }
 
-    /** Opens the cluster in its own tab, regardless of who started it. */
-    void show(LocalViewModel cluster, List<Endpoint> endpoints) {
-        place.show(title(cluster), cluster.connection(endpoints), cluster);
+    @Override
+    public void show(LocalViewModel cluster) {
+        LocalState state = cluster.state();
+        if (state.obstacle().isPresent()) {
+            host.warn(state.obstacle().get());
+        } else {
+            state.connection().ifPresent(connection -> place.show(title(cluster), connection, cluster));
+        }
     }
 
     /** Returns an action for each cluster, which opens it as its button on the welcome page does. */
     List<PaletteAction> paletteActions() {
-        return clusters.knownProperty().get().stream()
-                .filter(known -> known.state() != LocalClusters.State.CORRUPT)
-                .map(known -> new PaletteAction(
+        return clusters.listedProperty().get().stream()
+                .filter(cluster -> cluster.state() instanceof LocalState.Present)
+                .map(cluster -> new PaletteAction(
                         texts.get("localClusters.title"),
-                        texts.get(
-                                known.state() == LocalClusters.State.RUNNING
-                                        ? "palette.showLocal"
-                                        : "palette.startLocal",
-                                known.name()),
-                        () -> open(known)))
+                        texts.get(cluster.isStopped() ? "palette.startLocal" : "palette.showLocal", cluster.name()),
+                        cluster.isStopped() ? () -> start(cluster) : () -> show(cluster)))
                 .toList();
     }
 
@@ -101,39 +100,23 @@ final class LocalCommands implements LocalClustersView.Actions {
     private void create(Optional<Path> snapshot, long revision, List<String> taken) {
         new NewClusterDialog(host.window(), taken, snapshot, revision, background, texts, (name, spec, release) -> {
                     LocalViewModel cluster = clusters.named(name);
-                    cluster.start(spec, release, endpoints -> show(cluster, endpoints));
+                    cluster.start(() -> spec, () -> show(cluster));
                     place.showStart(cluster);
                 })
                 .show();
     }
 
     @Override
-    public void open(LocalClusters.Known known) {
-        LocalViewModel cluster = clusters.named(known.name());
-        boolean isOurs = cluster.phaseProperty().get() != LocalViewModel.Phase.STOPPED;
-        if (known.state() == LocalClusters.State.RUNNING && !isOurs) {
-            cluster.readLogin(problem -> problem.ifPresentOrElse(host::warn, () -> show(cluster, known.endpoints())));
-        } else {
-            start(cluster);
-        }
-    }
-
-    @Override
-    public void stop(LocalClusters.Known known) {
-        clusters.stop(known, problem -> problem.ifPresent(host::warn));
-    }
-
-    @Override
-    public void configure(LocalClusters.Known known) {
-        MemoryField memory = new MemoryField(known.settings().memory(), texts);
-        FlagsField flags = new FlagsField(known.settings().memberFlags(), texts);
-        new Form(host.window(), Icon.CLUSTER, texts, "clusterSettings", known.name())
+    public void configure(LocalViewModel cluster) {
+        MemoryField memory = new MemoryField(cluster.state().settings().memory(), texts);
+        FlagsField flags = new FlagsField(cluster.state().settings().memberFlags(), texts);
+        new Form(host.window(), Icon.CLUSTER, texts, "clusterSettings", cluster.name())
                 .add(memory)
                 .add(flags)
                 .focusing(memory.input())
                 .submit(done -> {
                     try {
-                        clusters.configure(known, memory.value(), flags.value(), done);
+                        cluster.configure(memory.value(), flags.value(), done);
                     } catch (IllegalArgumentException _) {
                         done.accept(Optional.of(texts.get("clusterMemory.invalid")));
                     }
@@ -141,13 +124,13 @@ final class LocalCommands implements LocalClustersView.Actions {
     }
 
     @Override
-    public void delete(LocalClusters.Known known) {
-        String name = known.name();
-        new Form(host.window(), Icon.DELETE, texts, "deleteCluster", name, known.folder())
+    public void delete(LocalViewModel cluster) {
+        String name = cluster.name();
+        new Form(host.window(), Icon.DELETE, texts, "deleteCluster", name, cluster.folder())
                 .destructive()
-                .submit(done -> clusters.delete(known, problem -> {
+                .submit(done -> cluster.delete(problem -> {
                     if (problem.isEmpty()) {
-                        place.close(title(clusters.named(name)));
+                        place.close(title(cluster));
                         host.toast(texts.get("deleteCluster.done", name));
                     }
                     done.accept(problem);

@@ -147,10 +147,13 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         stage.setMinWidth(MIN_WIDTH);
         stage.setMinHeight(MIN_HEIGHT);
         settingsStore.restore(stage);
-        welcome.showRecent(settingsStore.settings().clusters().recent());
+        showRecent();
         subscriptions.add(settingsStore.connectionsProperty().subscribe(welcome::showConnections));
         subscriptions.add(tabs.selectedProperty().subscribe(this::tabChanged));
-        subscriptions.add(shown.subscribe(_ -> showStatus()));
+        subscriptions.add(shown.subscribe(_ -> {
+            refreshLocalClusters();
+            showStatus();
+        }));
         // The palette offers the local clusters on every tab, and the user may have changed them in a terminal.
         subscriptions.add(stage.focusedProperty().subscribe((_, _) -> clusters.refresh()));
         subscriptions.add(
@@ -159,29 +162,32 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                         .subscribe((_, _) -> showStatus()));
         subscriptions.add(theme.appearanceProperty().subscribe(settingsStore::remember));
         subscriptions.add(theme.zoomPercentProperty().subscribe(settingsStore::rememberZoom));
-        clusters.onEach(cluster -> subscriptions.add(
-                LocalNotifications.install(cluster, this, () -> localTabs.showsFailureOf(cluster), context.texts())));
+        clusters.onEach(cluster ->
+                subscriptions.add(LocalNotifications.install(cluster, this, () -> localTabs.showsFailureOf(cluster))));
         clusters.onEach(cluster -> subscriptions.add(localTabs.follow(cluster, local.title(cluster))));
         clusters.onEach(
-                cluster -> subscriptions.add(cluster.keepRunningWhen(settingsStore.keepsClustersRunningProperty())));
+                cluster -> cluster.keepsRunningByDefaultProperty().bind(settingsStore.keepsClustersRunningProperty()));
         Ticker ticking = new Ticker(context.clock(), TICK, () -> {
+            refreshLocalClusters();
             workspace().ifPresent(Workspace::recover);
             showStatus();
         });
         subscriptions.add(ticking.playWhileOnScreen(root));
         // Notifications stop after a rollback until the page has recovered, so a minimized window recovers too.
-        Ticker recovering =
-                new Ticker(context.clock(), PollPace.HIDDEN, () -> workspace().ifPresent(Workspace::recover));
+        Ticker recovering = new Ticker(context.clock(), PollPace.HIDDEN, () -> {
+            refreshLocalClusters();
+            workspace().ifPresent(Workspace::recover);
+        });
         subscriptions.add(
                 stage.iconifiedProperty().subscribe(recovering::setPlaying).and(recovering::stop));
     }
 
-    /** Shows the window, reopens the previous tabs, and adopts local clusters that were left running. */
+    /** Shows the window, reopens the previous tabs, and opens the local clusters that are running. */
     public void show() {
         stage.show();
         connections.reopen(settingsStore.settings().clusters().open());
         subscriptions.add(tabs.onChange(() -> settingsStore.rememberOpen(tabs.connections())));
-        clusters.adopt(local::show);
+        clusters.forEachRunning(local::show);
     }
 
     /** Sets the action of Quit and of the window's close button. While a task is running, the user must confirm it. */
@@ -197,12 +203,19 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         connections.open(access);
     }
 
+    private void showRecent() {
+        welcome.showRecent(settingsStore.settings().clusters().recent(), address -> {
+            settingsStore.forgetRecent(address);
+            showRecent();
+        });
+    }
+
     private void openRemote(ConnectionSettings found, Connection from) {
         ConnectionSettings access = from.api().isPresent() ? found : settingsStore.withLastKeyspace(found);
         // Do not add a tunnelled connection to the recent addresses, which are reopened without a tunnel.
         if (from.name().isEmpty() && access.via().isEmpty()) {
             settingsStore.rememberRecent(String.join(",", access.addressTexts()));
-            welcome.showRecent(settingsStore.settings().clusters().recent());
+            showRecent();
         }
         if (access.cautions().contains(WriteCaution.PRODUCTION)) {
             settingsStore.markProduction(access.storageKeys());
@@ -428,14 +441,27 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         stage.setTitle(tabs.selected().isPresent() ? context.texts().get("app.title", tab.getText(), name) : name);
     }
 
+    /** Reads the local clusters that are displayed: all on Home, and otherwise those with a tab. */
+    private void refreshLocalClusters() {
+        if (tabs.isWelcome()) {
+            clusters.refresh();
+            return;
+        }
+        for (ClusterPages pages : tabs.all()) {
+            if (pages.shown().cluster().memberActions() instanceof LocalViewModel cluster) {
+                cluster.refresh();
+            }
+        }
+    }
+
     private void showStatus() {
-        workspace().ifPresentOrElse(Workspace::tick, clusters::refresh);
+        workspace().ifPresent(Workspace::tick);
         statusLine.show(workspace());
         tabs.showProblems();
     }
 
     private void register() {
-        commands.on(AppCommand.START_LOCAL, () -> local.start(clusters.defaultCluster()))
+        commands.on(AppCommand.START_LOCAL, this::startLocalCluster)
                 .on(AppCommand.NEW_LOCAL, local::create)
                 .on(AppCommand.STOP_LOCAL, () -> local.selected(workspace()).stop())
                 .on(AppCommand.CONNECT, connections::add)
@@ -458,9 +484,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 .enableWhen(
                         AppCommand.STOP_LOCAL,
                         tabs.workspaceProperty()
-                                .flatMap(page -> local.selected(page).phaseProperty())
-                                .map(phase -> phase == LocalViewModel.Phase.STARTING
-                                        || phase == LocalViewModel.Phase.RUNNING))
+                                .flatMap(page -> local.selected(page).observe(LocalViewModel::canStop)))
                 .enableWhen(AppCommand.ZOOM_IN, theme.zoomPercentProperty().isNotEqualTo(Theme.ZOOMS.getLast()))
                 .enableWhen(AppCommand.ZOOM_OUT, theme.zoomPercentProperty().isNotEqualTo(Theme.ZOOMS.getFirst()));
     }
@@ -520,20 +544,29 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
         /** Whether the welcome page shows the cluster's failure, or is about to. */
         boolean showsFailureOf(LocalViewModel cluster) {
-            return tabs.isWelcome() ? welcome.shows(cluster) : cluster.isStarting() && isSelected(cluster);
+            return tabs.isWelcome()
+                    || (cluster.isStarting()
+                            && isSelected(cluster)
+                            && !cluster.state().isRunning());
         }
 
         Subscription follow(LocalViewModel cluster, String title) {
-            return cluster.phaseProperty()
+            Subscription starts = cluster.pendingProperty()
                     .subscribe((before, now) -> tabs.titled(title).ifPresent(pages -> {
-                        if (now == LocalViewModel.Phase.RUNNING) {
-                            connect(cluster, pages);
-                        } else if (before == LocalViewModel.Phase.STARTING) {
-                            abandon(cluster, title, pages);
-                        } else if (cluster.isStarting()) {
+                        if (before != LocalViewModel.Pending.START) {
                             showStatus();
+                        } else if (now == LocalViewModel.Pending.NONE
+                                && cluster.state().acceptsClients()) {
+                            connect(cluster, pages);
+                        } else {
+                            abandon(cluster, title, pages);
                         }
                     }));
+            return starts.and(cluster.stateProperty()
+                    .subscribe((_, _) -> tabs.titled(title).ifPresent(pages -> {
+                        pages.all().forEach(page -> page.members().refresh());
+                        showStatus();
+                    })));
         }
 
         private void connect(LocalViewModel cluster, ClusterPages pages) {
@@ -557,7 +590,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             boolean hasFailed = cluster.failureProperty().get().isPresent();
             if (isSelected(cluster) && (isNew || hasFailed)) {
                 tabs.showWelcome();
-                if (hasFailed && !welcome.shows(cluster)) {
+                if (hasFailed) {
                     welcome.showStart(cluster);
                 }
             }

@@ -1,7 +1,6 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.cluster.health.HealthViewModel.Badge;
-import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.ui.Banner;
@@ -52,8 +51,7 @@ final class TabMark extends HBox {
         if (status.state() != ConnectionStatus.State.STALE) {
             return Optional.empty();
         }
-        if (cluster.memberActions() instanceof LocalViewModel local
-                && local.phaseProperty().get() == LocalViewModel.Phase.STOPPED) {
+        if (cluster.isStopped()) {
             return Optional.of("badge.stopped");
         }
         if (status.needsLogin()) {

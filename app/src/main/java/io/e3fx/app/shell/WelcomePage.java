@@ -8,7 +8,6 @@ import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.local.LocalCard;
 import io.e3fx.app.local.LocalClusters;
-import io.e3fx.app.local.LocalClustersView;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PageContext;
@@ -25,10 +24,10 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.AppIcon;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.launcher.cluster.spec.ClusterName;
-import io.e3fx.launcher.cluster.spec.Security;
 import io.e3fx.os.OperatingSystem;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
@@ -61,23 +60,24 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
 
     private final PageContext context;
     private final Connecting connecting;
-    private final LocalClusters clusters;
+
     private final LocalCommands local;
-    private final HBox cards = new HBox();
+    private final VBox localColumn = Nodes.column("known-clusters");
+    private final VBox remoteColumn = Nodes.column("known-clusters");
+    private final Map<LocalViewModel, LocalCard> localCards = new HashMap<>();
     private final CustomTextField address = new AddressField(this::connectTo);
     private final Button connect;
     private final Banner problem = new Banner();
     private final ConnectionsView connections;
-    private final LocalClustersView others;
+
     private final VBox recent = Nodes.column("recent");
     private final VBox firstSteps = Nodes.column("first-steps");
-    private final HBox known = new HBox();
+    private final VBox known = Nodes.column("known-clusters");
     private final VBox column = Nodes.column("welcome-column");
     private final HBox hero;
     private boolean hasConnections;
     private boolean hasRecent;
     private final Subscriptions subscriptions = new Subscriptions();
-    private LocalCard localCard;
 
     /**
      * Creates the page.
@@ -92,16 +92,16 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
             Runnable openSnapshot,
             Consumer<String> copy,
             PageContext context) {
-        this.clusters = clusters;
+
         this.local = local;
         this.context = context;
         this.connecting = connecting;
         Texts texts = context.texts();
         getStyleClass().addAll("welcome", "edge-to-edge");
-        localCard = localCard(clusters.defaultCluster());
-        connect = Nodes.button(Icon.CONNECT, texts.get("connect.action"), this::connect, Styles.ACCENT, "large-button");
+
+        connect = Nodes.button(Icon.CONNECT, texts.get("connect.action"), this::connect, Styles.ACCENT);
         connect.setId("connect");
-        cards.getChildren().setAll(localCard, connectCard());
+        HBox cards = new HBox(localColumn, remoteColumn);
         cards.getStyleClass().add("choice-cards");
         cards.setAlignment(Pos.TOP_CENTER);
         // Never shrink the cards, so that the page scrolls when an error message makes a card taller.
@@ -109,26 +109,24 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         Label promise = Nodes.label(texts.get("welcome.promise"), "promise");
         promise.setWrapText(true);
         connections = new ConnectionsView(connecting, texts);
-        others = new LocalClustersView(local, texts);
-        subscriptions.add(clusters.knownProperty().subscribe(_ -> showOthers()));
+        Button newCluster = Nodes.button(Icon.ADD, texts.get("local.choose"), local::create);
+        newCluster.setId("new-local");
         Button snapshot =
                 Nodes.button(Icon.DIRECTORY_OPEN, texts.get(AppCommand.OPEN_SNAPSHOT.textKey()), openSnapshot);
         snapshot.setId("open-snapshot");
-        known.getChildren()
-                .setAll(
-                        Nodes.column("known-clusters", others, snapshot),
-                        Nodes.column("known-clusters", connections, recent));
-        known.getStyleClass().add("choice-cards");
-        known.setMinHeight(USE_PREF_SIZE);
-        subscriptions.add(clusters.defaultCluster()
-                .addressesProperty()
-                .subscribe(now -> now.stream().findFirst().ifPresent(first -> showFirstSteps(first, copy))));
+        FlowPane more = new FlowPane(newCluster, snapshot);
+        more.getStyleClass().add("choice-buttons");
+        localColumn.getChildren().add(more);
+        subscriptions.watch(clusters.listedProperty(), this::showLocal);
+        known.getChildren().setAll(connections, recent);
+        remoteColumn.getChildren().setAll(connectCard(), known);
+        subscriptions.watch(
+                clusters.defaultCluster()
+                        .stateProperty()
+                        .map(state -> state.endpoints().getFirst()),
+                first -> showFirstSteps(first, copy));
         hero = hero();
-        column.getChildren().setAll(hero, cards, known, firstSteps, promise);
-        subscriptions.onChange(
-                this::arrange,
-                clusters.knownProperty(),
-                clusters.defaultCluster().phaseProperty());
+        column.getChildren().setAll(hero, cards, firstSteps, promise);
         column.setAlignment(Pos.TOP_LEFT);
         StackPane page = new StackPane(column);
         page.getStyleClass().add("welcome-page");
@@ -137,60 +135,47 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         setFitToHeight(true);
     }
 
-    /**
-     * Moves the lists of known clusters to the top of the page if the user has connections, or local clusters but no
-     * default one. They stay in place while the default cluster is starting, so that the Cancel button does not move.
-     */
+    /** Puts saved connections and recent addresses first, if there are any. */
     private void arrange() {
-        // The example commands have no TLS or login options, so hide them if the default cluster needs either.
-        Nodes.show(
-                firstSteps,
-                clusters.knownProperty().get().stream()
-                        .filter(cluster -> cluster.name().equals(ClusterName.DEFAULT))
-                        .allMatch(cluster -> cluster.settings().security().equals(Security.NONE)));
-        List<String> names = clusters.knownProperty().get().stream()
-                .map(LocalClusters.Known::name)
-                .toList();
-        boolean hasAny = hasConnections || hasRecent || !(names.isEmpty() || names.contains(ClusterName.DEFAULT));
-        boolean isStarting = clusters.defaultCluster().phaseProperty().get() == LocalViewModel.Phase.STARTING;
-        if (hasAny == hero.isVisible() && !isStarting) {
+        boolean hasAny = hasConnections || hasRecent;
+        if (hasAny == hero.isVisible()) {
             Nodes.show(hero, !hasAny);
-            column.getChildren().remove(known);
-            column.getChildren().add(hasAny ? 0 : column.getChildren().indexOf(firstSteps), known);
+            remoteColumn.getChildren().remove(known);
+            remoteColumn.getChildren().add(hasAny ? 0 : 1, known);
         }
     }
 
-    /** Shows the cluster's startup progress until it completes or its failure is dismissed. */
+    /** Scrolls to the cluster's card, which shows the progress or failure of its start. */
     void showStart(LocalViewModel cluster) {
-        if (cards.getBoundsInParent().getMaxY() > getHeight()) {
-            setVvalue(cluster.phaseProperty().get() == LocalViewModel.Phase.STARTING ? getVmax() : 0);
+        LocalCard card = localCards.get(cluster);
+        applyCss();
+        layout();
+        double visible = getViewportBounds().getHeight();
+        double hidden = getContent().getLayoutBounds().getHeight() - visible;
+        if (card != null && hidden > 0) {
+            double bottom = getContent()
+                    .sceneToLocal(card.localToScene(card.getLayoutBounds()))
+                    .getMaxY();
+            setVvalue(Math.clamp((bottom - visible) / hidden, 0, 1));
         }
-        if (localCard.isFor(cluster)) {
-            return;
+    }
+
+    /** Adds and removes cards. The others stay, so that they lose neither the focus nor a click in progress. */
+    private void showLocal(List<LocalViewModel> listed) {
+        Map.copyOf(localCards).forEach((cluster, card) -> {
+            if (!listed.contains(cluster)) {
+                localCards.remove(cluster);
+                localColumn.getChildren().remove(card);
+                card.close();
+            }
+        });
+        for (LocalViewModel cluster : listed) {
+            if (!localCards.containsKey(cluster)) {
+                LocalCard card = new LocalCard(cluster, local, context.texts());
+                localCards.put(cluster, card);
+                localColumn.getChildren().add(listed.indexOf(cluster), card);
+            }
         }
-        localCard.close();
-        localCard = localCard(cluster);
-        cards.getChildren().set(0, localCard);
-        showOthers();
-    }
-
-    private void showOthers() {
-        others.show(clusters.knownProperty().get(), localCard.clusterName());
-    }
-
-    /** Whether the local cluster card currently shows this cluster. */
-    boolean shows(LocalViewModel cluster) {
-        return localCard.isFor(cluster);
-    }
-
-    private LocalCard localCard(LocalViewModel cluster) {
-        return new LocalCard(
-                cluster,
-                clusters.knownProperty(),
-                local,
-                endpoints -> local.show(cluster, endpoints),
-                new LocalCard.Others(local::create, () -> showStart(clusters.defaultCluster())),
-                context.texts());
     }
 
     void showConnections(List<Connection> saved) {
@@ -200,7 +185,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     }
 
     /** Shows the recent addresses, most recent first. */
-    void showRecent(List<String> addresses) {
+    void showRecent(List<String> addresses, Consumer<String> forget) {
         recent.getChildren().setAll(Nodes.label(context.texts().get("recent.title"), "section-title"));
         hasRecent = !addresses.isEmpty();
         Nodes.show(recent, hasRecent);
@@ -209,13 +194,16 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
             Button row = Nodes.button(Icon.HISTORY, text, () -> connectTo(text), Styles.FLAT, "recent-row");
             row.setAlignment(Pos.CENTER_LEFT);
             row.setMaxWidth(Double.MAX_VALUE);
-            recent.getChildren().add(row);
+            Button remove = Nodes.iconButton(
+                    Icon.CLOSE, context.texts().get("recent.remove", text), () -> forget.accept(text), "recent-remove");
+            Nodes.ignoreDoubleClicks(remove);
+            recent.getChildren().add(Nodes.row("choice-buttons", Nodes.grow(row), remove));
         }
     }
 
     @Override
     public void close() {
-        localCard.close();
+        localCards.values().forEach(LocalCard::close);
         subscriptions.close();
     }
 
@@ -266,14 +254,11 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         VBox field = RequestDialog.field(texts.get("connect.address"), address);
         Label hint = Nodes.paragraph(texts.get("connect.hint"), "choice-fact");
         Button options = Nodes.button(
-                Icon.SETTINGS,
-                texts.get("connect.options"),
-                () -> connecting.showOptions(address.getText()),
-                "large-button");
+                Icon.SETTINGS, texts.get("connect.options"), () -> connecting.showOptions(address.getText()));
         options.setId("connect-options");
         FlowPane buttons = new FlowPane(connect, options);
         buttons.getStyleClass().add("choice-buttons");
-        VBox card = new VBox(Nodes.head(Icon.CONNECT, titles), field, hint, problem, Nodes.grow(new VBox()), buttons);
+        VBox card = new VBox(Nodes.head(Icon.CONNECT, titles), field, hint, problem, buttons);
         card.getStyleClass().addAll("choice-card", "connect-card");
         return card;
     }

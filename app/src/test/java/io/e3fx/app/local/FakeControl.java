@@ -1,18 +1,22 @@
 package io.e3fx.app.local;
 
 import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.launcher.cluster.logs.LogTail;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.ClusterSummary;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
-import io.e3fx.launcher.cluster.spec.ClusterEvent;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterListener;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.function.Consumer;
+import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A local cluster without processes. */
 public final class FakeControl implements ClusterControl {
@@ -23,17 +27,37 @@ public final class FakeControl implements ClusterControl {
     /** If present, starting fails with this message. */
     public volatile Optional<String> failure = Optional.empty();
 
-    /** Whether an earlier owner has left members running, which the app can adopt. */
-    volatile boolean isLeftRunning;
-
     /** If present, changing the keep-running setting fails with this message. */
     volatile Optional<String> problem = Optional.empty();
 
+    volatile boolean isRunning;
     volatile Lifetime lifetime = Lifetime.STOPS_WITH_APP;
-    volatile Consumer<ClusterEvent> listener = _ -> {};
+    volatile ClusterListener listener = _ -> {};
     volatile Runnable beforeStart = () -> {};
-    private volatile boolean isRunning;
-    private final CountDownLatch down = new CountDownLatch(1);
+    final List<ClusterRequest> requests = new CopyOnWriteArrayList<>();
+    private volatile Optional<Boolean> keepsRunning = Optional.empty();
+
+    public static MemberLayout member(Path folder, String name, Endpoint endpoint) {
+        int port = endpoint.uri().getPort();
+        return new MemberLayout(
+                name,
+                new MemberPorts(port, port + 1),
+                MemberLayout.Origin.INITIAL,
+                folder.resolve(name),
+                folder.resolve(name + ".log"));
+    }
+
+    public static ClusterStatus status(Path folder, List<ClusterStatus.ObservedMember> members) {
+        return new ClusterStatus(
+                new ClusterLayout(
+                        folder,
+                        members.stream()
+                                .map(ClusterStatus.ObservedMember::member)
+                                .toList()),
+                ClusterStatus.Ownership.OWNED,
+                OptionalLong.empty(),
+                members);
+    }
 
     @Override
     public Path folder() {
@@ -41,103 +65,72 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public Outcome start(
-            ClusterSpec spec,
-            Consumer<List<MemberLayout>> prepared,
-            Consumer<List<Endpoint>> spawned,
-            Consumer<ClusterEvent> events) {
+    public LocalState read() {
+        ProcessState process = isRunning ? new ProcessState.Running(0) : new ProcessState.Stopped();
+        ClusterStatus status = status(
+                folder(),
+                List.of(new ClusterStatus.ObservedMember(member(folder(), "etcd1", ENDPOINTS.getFirst()), process)));
+        ClusterSummary summary = new ClusterSummary(
+                ClusterSummary.read(status).condition(),
+                status.quorum(),
+                0,
+                OptionalLong.empty(),
+                lifetime == Lifetime.DETACHED);
+        return new LocalState.Present(
+                status,
+                summary,
+                Optional.of(ConnectionSettings.of(ENDPOINTS)),
+                Optional.empty(),
+                keepsRunning,
+                false,
+                List.of());
+    }
+
+    @Override
+    public void start(ClusterRequest request, Lifetime byDefault, StartListener events) throws ClusterException {
         beforeStart.run();
+        requests.add(request);
         listener = events;
         if (failure.isPresent()) {
-            return new Outcome.Failed(failure.get(), List.of());
+            throw new ClusterException(failure.get());
         }
-        return adopt(events).orElseGet(() -> ready(Origin.STARTED, Lifetime.STOPS_WITH_APP));
-    }
-
-    @Override
-    public Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> events) {
-        return isLeftRunning ? Optional.of(ready(Origin.FOUND, Lifetime.DETACHED)) : Optional.empty();
-    }
-
-    private Outcome.Ready ready(Origin origin, Lifetime now) {
+        lifetime = keepsRunning
+                .map(keeps -> keeps ? Lifetime.DETACHED : Lifetime.STOPS_WITH_APP)
+                .orElse(byDefault);
         isRunning = true;
-        lifetime = now;
-        return new Outcome.Ready(ENDPOINTS, origin);
     }
 
     @Override
-    public Optional<String> setLifetime(Lifetime wanted) {
-        if (problem.isEmpty()) {
-            lifetime = wanted;
+    public void execute(ClusterCommand command) {
+        if (!(command instanceof ClusterCommand.Down)) {
+            throw new UnsupportedOperationException(command.toString());
         }
-        return problem;
+        lifetime = Lifetime.STOPS_WITH_APP;
+        close();
     }
 
     @Override
-    public Optional<LogTail> log(String member) {
-        return Optional.empty();
+    public void setKeepsRunning(boolean keeps) {
+        keepsRunning = Optional.of(keeps);
     }
 
     @Override
-    public List<Endpoint> addresses() {
-        return ENDPOINTS;
-    }
-
-    @Override
-    public Optional<String> failure(String member) {
-        return Optional.empty();
-    }
-
-    @Override
-    public Optional<String> failureMessage() {
-        return Optional.empty();
-    }
-
-    @Override
-    public void stopAll() {
-        isRunning = false;
-        isLeftRunning = false;
-        down.countDown();
-    }
-
-    @Override
-    public void close() {
-        isRunning = lifetime == Lifetime.DETACHED && isRunning;
-        isLeftRunning = isRunning;
-        down.countDown();
-    }
-
-    @Override
-    public Optional<ClusterCommand.Receiver> commandReceiver() {
-        return Optional.empty();
-    }
-
-    @Override
-    public void awaitDown() {
-        try {
-            down.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    public void setLifetime(Lifetime wanted) throws ClusterException {
+        if (problem.isPresent()) {
+            throw new ClusterException(problem.get());
         }
-    }
-
-    @Override
-    public boolean isStopped() {
-        return !isRunning;
-    }
-
-    @Override
-    public List<Endpoint> endpoints() {
-        return isRunning ? ENDPOINTS : List.of();
-    }
-
-    @Override
-    public Optional<ProcessState> status(String member) {
-        return Optional.empty();
+        lifetime = wanted;
     }
 
     @Override
     public List<InjectedFault> faults() {
         return List.of();
+    }
+
+    @Override
+    public void close() {
+        if (lifetime == Lifetime.STOPS_WITH_APP) {
+            isRunning = false;
+        }
     }
 }

@@ -7,8 +7,8 @@ import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
-import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -26,13 +25,14 @@ import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 @ExtendWith(FxExtension.class)
-class LocalCardTest {
+class LocalCardTest implements LocalCard.Actions {
 
     private final FakeControl control = new FakeControl();
 
@@ -40,7 +40,7 @@ class LocalCardTest {
     private final TestKit kit = new TestKit();
 
     private final ExecutorService executor = kit.clock().executor("test");
-    private final List<List<Endpoint>> opened = new ArrayList<>();
+    private final List<LocalViewModel> opened = new ArrayList<>();
     private LocalViewModel model;
     private LocalCard card;
 
@@ -48,17 +48,16 @@ class LocalCardTest {
     void start(Stage stage) {
         model = new LocalViewModel(
                 control, new ClusterTexts(Texts.load()), new Background(executor, FxExtension.mailbox(kit.clock())));
-        card = new LocalCard(
-                model,
-                new SimpleObjectProperty<>(List.of()),
-                new LocalClustersViewTest(),
-                opened::add,
-                new LocalCard.Others(() -> {}, () -> {}),
-                Texts.load());
+        card = new LocalCard(model, this, Texts.load());
         Scene scene = new Scene(card, 420, 360);
         new Theme(Settings.Appearance.LIGHT).applyTo(scene);
         stage.setScene(scene);
         stage.show();
+    }
+
+    @BeforeEach
+    void readState() {
+        kit.clock().settle();
     }
 
     @AfterEach
@@ -84,7 +83,7 @@ class LocalCardTest {
             Bounds before = start.localToScene(start.getLayoutBounds());
             start.requestFocus();
 
-            model.start(opened::add);
+            start(model);
             card.applyCss();
             card.layout();
 
@@ -97,16 +96,16 @@ class LocalCardTest {
 
     @Test
     void togglesKeepRunningOptionWhileClusterRuns(FxRobot robot) throws Exception {
-        assertThat(keep(robot).isVisible()).isFalse();
+
         robot.clickOn("#start-local");
-        expect(() -> keep(robot).isVisible());
+        expect(() -> model.state().isRunning());
         assertThat(keep(robot).isSelected()).isFalse();
 
-        robot.clickOn("#keep-running");
+        robot.clickOn("#keep-local");
         expect(() -> keep(robot).isSelected());
         assertThat(control.lifetime).isEqualTo(ClusterControl.Lifetime.DETACHED);
 
-        robot.clickOn("#keep-running");
+        robot.clickOn("#keep-local");
         expect(() -> !keep(robot).isSelected());
         assertThat(control.lifetime).isEqualTo(ClusterControl.Lifetime.STOPS_WITH_APP);
     }
@@ -114,57 +113,74 @@ class LocalCardTest {
     @Test
     void keyboardTogglesKeepRunningOption(FxRobot robot) throws Exception {
         robot.clickOn("#start-local");
-        expect(() -> keep(robot).isVisible());
+        expect(() -> model.state().isRunning());
 
         robot.interact(() -> keep(robot).requestFocus());
         robot.push(KeyCode.SPACE);
 
         expect(() -> keep(robot).isSelected());
-        assertThat(model.keptRunningProperty().get()).isTrue();
+        assertThat(model.keepsRunning()).isTrue();
     }
 
     @Test
-    void adoptsAndReportsMembersLeftRunning(FxRobot robot) throws Exception {
-        control.isLeftRunning = true;
+    void showsClusterThatWasStartedElsewhereWithoutStartingIt(FxRobot robot) {
+        runDetached(robot);
 
-        robot.interact(() -> model.adopt(opened::add));
+        robot.clickOn("#show-local");
 
-        expect(() -> keep(robot).isVisible());
-        assertThat(keep(robot).isSelected()).isTrue();
-        assertThat(shows(robot, "left running")).isTrue();
-        assertThat(opened).containsExactly(FakeControl.ENDPOINTS);
+        assertThat(opened).containsExactly(model);
+        assertThat(control.requests).isEmpty();
     }
 
     @Test
-    void adoptsNothingIfNoMembersWereLeftRunning(FxRobot robot) throws Exception {
-        robot.interact(() -> model.adopt(opened::add));
+    void keepRunningOptionSurvivesStopAndStart(FxRobot robot) {
+        runDetached(robot);
 
+        robot.clickOn("#stop-local");
+        expect(() -> model.isStopped() && keep(robot).isSelected());
+        assertThat(control.isRunning).isFalse();
         robot.clickOn("#start-local");
-        expect(() -> keep(robot).isVisible());
-        assertThat(shows(robot, "left running")).isFalse();
-        assertThat(opened).hasSize(1);
+
+        expect(() -> model.state().isRunning() && keep(robot).isSelected());
+        assertThat(control.lifetime).isEqualTo(ClusterControl.Lifetime.DETACHED);
     }
 
     @Test
-    void stopButtonOverridesKeepRunningOption(FxRobot robot) throws Exception {
-        control.isLeftRunning = true;
-        robot.clickOn("#start-local");
-        expect(() -> keep(robot).isSelected());
+    void deleteDoesNotAppearWhereStopWas(FxRobot robot) {
+        runDetached(robot);
+        Bounds stop = robot.bounds("#stop-local").query();
 
         robot.clickOn("#stop-local");
 
-        expect(() -> model.phaseProperty().get() == LocalViewModel.Phase.STOPPED);
-        assertThat(control.isStopped()).isTrue();
-        assertThat(keep(robot).isSelected()).isFalse();
+        expect(() -> card.lookup("#delete-local").isVisible());
+        assertThat(robot.bounds("#delete-local").query().intersects(stop)).isFalse();
+    }
+
+    @Test
+    void retryRepeatsTheRequestUntilItSucceeds(FxRobot robot) {
+        ClusterRequest request = () -> ClusterSpec.of(1, 4001);
+        control.failure = Optional.of("the disk is full");
+        robot.interact(() -> model.start(request, () -> {}));
+        expect(() -> shows(robot, "Retry"));
+        control.failure = Optional.empty();
+
+        robot.clickOn("#start-local");
+        expect(() -> model.state().isRunning());
+        robot.interact(model::stop);
+        expect(model::isStopped);
+        robot.interact(() -> start(model));
+        expect(() -> model.state().isRunning());
+
+        assertThat(control.requests).containsExactly(request, request, ClusterRequest.ANY);
     }
 
     @Test
     void failureToEnableKeepRunningShowsErrorAndLeavesBoxUnchecked(FxRobot robot) throws Exception {
         robot.clickOn("#start-local");
-        expect(() -> keep(robot).isVisible());
+        expect(() -> model.state().isRunning());
         control.problem = Optional.of("cannot mark the cluster to stay: the disk is full");
 
-        robot.clickOn("#keep-running");
+        robot.clickOn("#keep-local");
 
         expect(() -> shows(robot, "the disk is full"));
         assertThat(keep(robot).isSelected()).isFalse();
@@ -173,9 +189,9 @@ class LocalCardTest {
     @Test
     void showsWhyMembershipChangeIsIncomplete(FxRobot robot) throws Exception {
         robot.clickOn("#start-local");
-        expect(() -> keep(robot).isVisible());
+        expect(() -> model.state().isRunning());
 
-        control.listener.accept(new ClusterEvent.ChangeUnfinished("etcd4", "the cluster rejected the change"));
+        control.listener.onEvent(new ClusterEvent.ChangeUnfinished("etcd4", "the cluster rejected the change"));
 
         expect(() -> shows(robot, "etcd4: the cluster rejected the change"));
     }
@@ -183,19 +199,42 @@ class LocalCardTest {
     @Test
     void stoppingDegradedClusterIsNotReportedAsFailedStart(FxRobot robot) {
         robot.clickOn("#start-local");
-        expect(() -> keep(robot).isVisible());
-        control.listener.accept(new ClusterEvent.ChangeUnfinished("etcd4", "the cluster rejected the change"));
-        expect(() -> shows(robot, "Some members are unavailable"));
-        assertThat(card.lookup("#start-steps").isVisible()).isFalse();
+        expect(() -> model.state().isRunning());
+        control.listener.onEvent(new ClusterEvent.ChangeUnfinished("etcd4", "the cluster rejected the change"));
+        expect(() -> shows(robot, "The cluster needs attention"));
+        assertThat(card.lookup(".steps").isVisible()).isFalse();
 
         robot.clickOn("#stop-local");
 
-        expect(() -> model.phaseProperty().get() == LocalViewModel.Phase.STOPPED);
+        expect(() -> model.isStopped());
         assertThat(model.failureProperty().get()).isEmpty();
     }
 
+    @Override
+    public void start(LocalViewModel cluster) {
+        cluster.start(() -> show(cluster));
+    }
+
+    @Override
+    public void show(LocalViewModel cluster) {
+        opened.add(cluster);
+    }
+
+    @Override
+    public void configure(LocalViewModel cluster) {}
+
+    @Override
+    public void delete(LocalViewModel cluster) {}
+
+    private void runDetached(FxRobot robot) {
+        control.isRunning = true;
+        control.lifetime = ClusterControl.Lifetime.DETACHED;
+        robot.interact(() -> model.refresh());
+        expect(() -> keep(robot).isSelected());
+    }
+
     private static CheckBox keep(FxRobot robot) {
-        return robot.lookup("#keep-running").queryAs(CheckBox.class);
+        return robot.lookup("#keep-local").queryAs(CheckBox.class);
     }
 
     private static boolean shows(FxRobot robot, String part) {

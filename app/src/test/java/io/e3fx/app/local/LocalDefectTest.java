@@ -25,7 +25,7 @@ class LocalDefectTest {
         Background background = new Background(tasks::add, new FxMailbox(Scheduler.SYSTEM, tasks::add));
         LocalViewModel model = new LocalViewModel(control, new ClusterTexts(Texts.load()), background);
 
-        model.start(_ -> {});
+        model.start(() -> {});
         Thread.ofPlatform()
                 .uncaughtExceptionHandler((_, defect) -> logged.add(defect))
                 .start(() -> {
@@ -35,8 +35,8 @@ class LocalDefectTest {
                 })
                 .join();
 
-        assertThat(model.phaseProperty().get()).isEqualTo(LocalViewModel.Phase.STOPPED);
-        assertThat(model.failureProperty().get().orElseThrow().message()).contains("NoClassDefFoundError");
+        assertThat(model.isStopped()).isTrue();
+        assertThat(model.failureProperty().get().orElseThrow()).contains("NoClassDefFoundError");
         assertThat(logged).hasSize(1);
     }
 }

@@ -122,7 +122,7 @@ class MainWindowTest {
             assertThat(robot.lookup("#start-local").query().isFocused()).isTrue();
             assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty();
             assertThat(bounds(robot, "#start-local").getMaxY())
-                    .isLessThan(bounds(robot, ".recent").getMinY());
+                    .isLessThan(bounds(robot, "#new-local").getMinY());
         });
     }
 
@@ -133,7 +133,7 @@ class MainWindowTest {
                         .queryAll()
                         .size()
                 == 2);
-        expect(() -> robot.lookup((Label label) -> label.getText().startsWith("Client ports 1,"))
+        expect(() -> robot.lookup((Label label) -> label.getText().equals("Client ports 1"))
                         .queryAll()
                         .size()
                 == 1);
@@ -224,11 +224,11 @@ class MainWindowTest {
             settingsStore.separatorProperty().set(':');
             robot.lookup("#start-local").queryButton().fire();
         });
-        expect(() -> local.keptRunningProperty().get() && window.workspace().isPresent());
+        expect(() -> local.keepsRunning() && window.workspace().isPresent());
         assertThat(window.workspace().orElseThrow().cluster().session().access().separator())
                 .isEqualTo(':');
         robot.interact(() -> settingsStore.keepsClustersRunningProperty().set(false));
-        expect(() -> !local.keptRunningProperty().get());
+        expect(() -> !local.keepsRunning());
     }
 
     @Test

@@ -103,6 +103,15 @@ public record KnownClusters(
         List<String> next = new ArrayList<>(recent);
         next.remove(address);
         next.addFirst(address);
+        return withRecent(next);
+    }
+
+    KnownClusters withoutRecent(String address) {
+        return withRecent(
+                recent.stream().filter(other -> !other.equals(address)).toList());
+    }
+
+    private KnownClusters withRecent(List<String> next) {
         return new KnownClusters(
                 connections,
                 open,

@@ -122,6 +122,10 @@ public final class SettingsStore {
         clusters.set(clusters.get().withRecent(address));
     }
 
+    public void forgetRecent(String address) {
+        clusters.set(clusters.get().withoutRecent(address));
+    }
+
     /** The saved connections. Changes are written to the settings file. */
     public ObjectProperty<List<Connection>> connectionsProperty() {
         return connections;

@@ -16,6 +16,7 @@ for /f "usebackq" %%I in ("%_E3FX_RUNS%\current") do call :use %%I
 
 rem Outside a subroutine, cmd reports the wrong folder if the script's name was quoted and found in the PATH.
 :locate
+for %%D in ("%~dp0.") do set "_E3FX_SCRIPT=%%~fsD\e3fx.cmd"
 for %%D in ("%~dp0.") do set "_E3FX_ROOT=%%~fD"
 exit /b 0
 

@@ -66,7 +66,7 @@ exit /b 0
 
 rem Sets the JVM options of the given program, "command" or "window".
 :options
-set _E3FX_OPTIONS="@%_E3FX_LIB%\app\%1.options" -cp "%_E3FX_LIB%\app\*" "-De3fx.node.lib=%_E3FX_LIB%\node" "-De3fx.build=%_E3FX_BUILD%" "-De3fx.cache=%_E3FX_USER_CACHES%" "-De3fx.javafx=%_E3FX_JAVAFX%"
+set _E3FX_OPTIONS="@%_E3FX_LIB%\app\%1.options" -cp "%_E3FX_LIB%\app\*" "-De3fx.node.lib=%_E3FX_LIB%\node" "-De3fx.command=%_E3FX_SCRIPT%" "-De3fx.build=%_E3FX_BUILD%" "-De3fx.cache=%_E3FX_USER_CACHES%" "-De3fx.javafx=%_E3FX_JAVAFX%"
 rem The JVM would report an outdated cache on standard output, where scripts expect the command's result.
 if exist "%_E3FX_APP_CACHES%\%1.aot" set _E3FX_OPTIONS=%_E3FX_OPTIONS% "-Xlog:aot*=off,cds*=off" "-XX:AOTCache=%_E3FX_APP_CACHES%\%1.aot"
 exit /b 0

@@ -110,6 +110,18 @@ class_path() {
     done
 }
 
+# Sets own_command to how a shell in any directory calls this script, for the commands that e3fx offers to paste.
+find_own_command() {
+    case $0 in
+        /*) own_command=$0 ;;
+        *) own_command=$PWD/${0#./} ;;
+    esac
+    in_path=$(command -v e3fx)
+    case $in_path in
+        /*) [ "$in_path" -ef "$0" ] && own_command=e3fx ;;
+    esac
+}
+
 # Runs $program, which is "command" or "window". Takes JVM options, the main class and its arguments.
 exec_java() {
     jars=$(LC_ALL=C && class_path)
@@ -117,8 +129,9 @@ exec_java() {
     # The JVM would report an outdated cache on standard output, where scripts expect the command's result.
     [ -r "$cache" ] && set -- '-Xlog:aot*=off,cds*=off' "-XX:AOTCache=$cache" "$@"
     [ "$program" = window ] && [ -n "$javafx" ] && set -- "--module-path=$javafx" "$@"
+    find_own_command
     exec "$java" "@$lib/app/$program.options" -cp "${jars%:}" "-De3fx.node.lib=$lib/node" \
-        "-De3fx.build=$built" "-De3fx.cache=$user_caches" "-De3fx.javafx=$javafx" "$@"
+        "-De3fx.command=$own_command" "-De3fx.build=$built" "-De3fx.cache=$user_caches" "-De3fx.javafx=$javafx" "$@"
 }
 
 # Runs the program that the first argument selects: the app (the default), a member or the command line.

@@ -19,6 +19,7 @@ exit /b 1
 
 rem Outside a subroutine, cmd reports the wrong folder if the script's name was quoted and found in the PATH.
 :locate
+for %%D in ("%~dp0.") do set "_E3FX_SCRIPT=%%~fsD\e3fx.cmd"
 rem The short name, because Java cannot read options that are outside the ANSI code page.
 for %%D in ("%~dp0lib") do set "_E3FX_LIB=%%~fsD"
 exit /b 0

@@ -10,5 +10,6 @@ set "_E3FX_BUILD="
 
 rem Outside a subroutine, cmd reports the wrong folder if the script's name was quoted and found in the PATH.
 :locate
+for %%D in ("%~dp0.") do set "_E3FX_SCRIPT=%%~fsD\e3fx.cmd"
 for %%D in ("%~dp0..") do set "_E3FX_LIB=%%~fD"
 exit /b 0

@@ -178,6 +178,13 @@ class SnapshotWindowTest extends KitWindow {
                 Files.writeString(home.resolve("seed.env"), "a").toString());
         driver.click("Start anyway");
         driver.expect("the error in the seed file", () -> driver.shows("Line 1: expected a key and a value."));
+        driver.enter("#new-cluster-name", "no name");
+        driver.click("Start anyway");
+        driver.expect(
+                "both errors",
+                () -> driver.isUsable("#new-cluster-name-problem") && driver.isUsable("#new-cluster-seed-problem"));
+        driver.enter("#new-cluster-name", "copy");
+        driver.expect("the corrected name", () -> !driver.isUsable("#new-cluster-name-problem"));
         driver.enter(
                 "#new-cluster-seed",
                 Files.writeString(home.resolve("seed.yml"), "a: 1\n---\na: 2").toString());

@@ -4,6 +4,7 @@ import io.e3fx.app.paste.PastedCommand;
 import io.e3fx.app.paste.UnsupportedSyntaxException;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.v3.rpc.GatewayCall;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -179,6 +180,13 @@ public final class CurlParser {
             case "--data-urlencode" -> data.add(urlencoded(value(name)));
             case "-H", "--header" -> header(value(name));
             case "-u", "--user", "--oauth2-bearer" -> ignored(name, Note.USER);
+            case "--config" -> {
+                // Any file but a local cluster's login may change the request.
+                if (!value(name).replace('\\', '/').endsWith(LocalAccess.SECRETS + "/" + LocalAccess.CURL_CONFIG)) {
+                    throw invalid(Reason.UNKNOWN_OPTION, name);
+                }
+                notes.add(Note.USER);
+            }
             case "-G", "--get" -> isGet = true;
             case "-I", "--head" -> isHead = true;
             case "-k", "--insecure" -> notes.add(Note.TLS);

@@ -7,7 +7,9 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cli.eject.Programs;
 import io.e3fx.launcher.cli.eject.Quoting;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.os.OperatingSystem;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -20,16 +22,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats requests to one cluster as shell commands. A command names the user and prompts for the password, so it
- * never contains a secret. Immutable.
+ * Formats requests to one cluster as shell commands. A command names the user and prompts for the password, or reads
+ * a generated one from its file, so it never contains a secret. Immutable.
  *
  * @param user empty for anonymous requests
  * @param tls the TLS files; empty to use the program's defaults
  * @param ssh the host that the commands must run on, named in a leading comment; empty for this machine
  * @param os this machine's system, which determines the shell
+ * @param passwordFile the file with the user's generated password; empty to prompt
  */
 public record RequestText(
-        Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls, Optional<SshHost> ssh, OperatingSystem os) {
+        Endpoint endpoint,
+        Optional<String> user,
+        Optional<TlsFiles> tls,
+        Optional<SshHost> ssh,
+        OperatingSystem os,
+        Optional<Path> passwordFile,
+        Programs programs) {
 
     /** The programs that a request can be formatted for. */
     public enum Program {
@@ -44,7 +53,7 @@ public record RequestText(
 
     /** Creates a formatter for a cluster without an SSH tunnel. */
     public RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls) {
-        this(endpoint, user, tls, Optional.empty(), OperatingSystem.current());
+        this(endpoint, user, tls, Optional.empty(), OperatingSystem.current(), Optional.empty(), Programs.current());
     }
 
     /** Creates a formatter without credentials or TLS files. */
@@ -59,12 +68,14 @@ public record RequestText(
                 access.credentials().map(Credentials::user),
                 access.tls().map(ConnectionSettings.Tls::files),
                 access.sshHost(),
-                OperatingSystem.current());
+                OperatingSystem.current(),
+                access.credentials().flatMap(Credentials::passwordFile),
+                access.sshHost().isPresent() ? Programs.UNKNOWN : Programs.current());
     }
 
     /** Returns a formatter for the shell of the given system. */
     public RequestText on(OperatingSystem system) {
-        return new RequestText(endpoint, user, tls, ssh, system);
+        return new RequestText(endpoint, user, tls, ssh, system, passwordFile, programs);
     }
 
     /** Formats the request for the program; empty if the program has no equivalent command. */
@@ -116,7 +127,11 @@ public record RequestText(
                             origin + "/v3",
                             "-H \"Authorization: ");
         }
-        user.ifPresent(name -> words.addAll(List.of("-u", name)));
+        if (passwordFile.isPresent()) {
+            addFile(words, "--config", passwordFile.map(file -> file.resolveSibling(LocalAccess.CURL_CONFIG)));
+        } else {
+            user.ifPresent(name -> words.addAll(List.of("-u", name)));
+        }
         words.addAll(files);
         return line(words);
     }
@@ -129,7 +144,7 @@ public record RequestText(
         RawRequest request = Secrets.masked(plain);
         List<String> words = new ArrayList<>(List.of("http"));
         boolean isV3 = isV3(request);
-        user.filter(_ -> !isV3).ifPresent(name -> words.addAll(List.of("-a", name)));
+        user.filter(_ -> !isV3 && passwordFile.isEmpty()).ifPresent(name -> words.addAll(List.of("-a", name)));
         if (request.path().equals("/v3/watch")) {
             words.add("--stream");
         }
@@ -161,7 +176,7 @@ public record RequestText(
                                 line(with(with(List.of("http", "-b"), files), List.of("POST"))),
                                 endpoint + "/v3",
                                 "\"Authorization:")
-                : line(words);
+                : line(words) + steps(request).storedLogin().map(" -a "::concat).orElse("");
     }
 
     /** Formats the request for etcdctl in the request's API version; empty if there is no equivalent command. */
@@ -171,16 +186,14 @@ public record RequestText(
 
     private Optional<String> etcdctlLine(RawRequest request) {
         if (isV3(request)) {
-            List<String> words = new ArrayList<>(List.of("etcdctl"));
+            // etcd's own etcdctl has no option for the server name.
+            List<String> words =
+                    new ArrayList<>(serverName().isPresent() ? programs.e3fx("etcdctl") : programs.etcdctl());
             words.addAll(List.of("--endpoints", endpoint.toString()));
             user.ifPresent(name -> words.addAll(List.of("--user", name)));
             words.addAll(tlsFiles("--cacert", "--cert", "--key"));
             words.addAll(ifUnverified("--insecure-skip-tls-verify"));
-            serverName().ifPresent(name -> {
-                // etcd's own etcdctl has no such option.
-                words.addFirst("e3fx");
-                words.addAll(List.of("--tls-server-name", name));
-            });
+            serverName().ifPresent(name -> words.addAll(List.of("--tls-server-name", name)));
             return EtcdctlV3Command.of(request)
                     .map(command -> steps(request).etcdctl("ETCDCTL_API=3 " + line(words), command));
         }
@@ -189,12 +202,17 @@ public record RequestText(
         return EtcdctlCommand.of(request)
                 .filter(command -> command.stream().noneMatch(word -> word.indexOf(NUL) >= 0))
                 .map(command -> {
-                    List<String> words = new ArrayList<>(List.of("etcdctl"));
+                    List<String> words = new ArrayList<>(programs.etcdctl());
                     words.addAll(List.of("--endpoints", endpoint.toString()));
-                    user.ifPresent(name -> words.addAll(List.of("--username", name)));
+                    user.filter(_ -> passwordFile.isEmpty())
+                            .ifPresent(name -> words.addAll(List.of("--username", name)));
                     words.addAll(tlsFiles("--ca-file", "--cert-file", "--key-file"));
                     words.addAll(command);
-                    return "ETCDCTL_API=2 " + line(words);
+                    String login = steps(request)
+                            .storedLogin()
+                            .map("ETCDCTL_USERNAME=%s "::formatted)
+                            .orElse("");
+                    return login + "ETCDCTL_API=2 " + line(words);
                 });
     }
 
@@ -213,7 +231,7 @@ public record RequestText(
     }
 
     private ShellSteps steps(RawRequest request) {
-        return new ShellSteps(request, user);
+        return new ShellSteps(request, user, passwordFile);
     }
 
     private List<String> tlsFiles(String ca, String certificate, String key) {

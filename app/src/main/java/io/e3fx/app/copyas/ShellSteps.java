@@ -3,6 +3,7 @@ package io.e3fx.app.copyas;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.eject.Quoting;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,8 +15,9 @@ import java.util.regex.Pattern;
  * @param request the v3 request. If it needs a new lease, its lease ID is a placeholder: the negated TTL in seconds
  *     (see {@code KeyCalls}). The generated commands replace it with the granted lease's ID.
  * @param user empty for anonymous requests
+ * @param passwordFile the file with the user's password; empty to prompt
  */
-public record ShellSteps(RawRequest request, Optional<String> user) {
+public record ShellSteps(RawRequest request, Optional<String> user, Optional<Path> passwordFile) {
 
     private static final Pattern NEW_LEASE = Pattern.compile("\"lease\":\"-([0-9]+)\"");
 
@@ -33,7 +35,7 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
         String asUser = user.isPresent() ? " " + header + "$TOKEN\"" : "";
         StringBuilder steps = new StringBuilder();
         user.ifPresent(name -> steps.append("TOKEN=$({ ")
-                .append(promptForPassword(name))
+                .append(printPassword().orElseGet(() -> promptForPassword(name)))
                 .append("; } | sed ")
                 .append(Quoting.sh(credentials(name)))
                 .append(" | %s %s/auth/authenticate".formatted(post, url))
@@ -52,9 +54,11 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
      * Builds an etcdctl command. Normally etcdctl prompts for the password. The shell prompts instead if data is piped
      * to etcdctl, or if another etcdctl call must first grant a lease.
      *
-     * @param program the etcdctl invocation up to the subcommand
+     * @param invocation the etcdctl invocation up to the subcommand
      */
-    String etcdctl(String program, EtcdctlV3Command command) {
+    String etcdctl(String invocation, EtcdctlV3Command command) {
+        String program =
+                printPassword().map("ETCDCTL_PASSWORD=\"$(%s)\" "::formatted).orElse("") + invocation;
         String line = program + " " + String.join(" ", command.words());
         if (!command.input().isEmpty()) {
             line = "printf '%s\\n' " + String.join(" ", command.input()) + " | " + line;
@@ -64,11 +68,21 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
         if (isGranted) {
             line = "LEASE=$(%s lease grant %s | cut -d' ' -f2); ".formatted(program, lease.group(1)) + line;
         }
-        boolean promptsForPassword =
-                user.isPresent() && (isGranted || !command.input().isEmpty());
+        boolean promptsForPassword = user.isPresent()
+                && passwordFile.isEmpty()
+                && (isGranted || !command.input().isEmpty());
         return promptsForPassword
                 ? "(ETCDCTL_PASSWORD=$(%s); export ETCDCTL_PASSWORD; %s)".formatted(promptForPassword(user.get()), line)
                 : line;
+    }
+
+    /** Returns a shell word that expands to {@code USER:PASSWORD}, if the password is in a file. */
+    Optional<String> storedLogin() {
+        return user.flatMap(name -> printPassword().map(print -> Quoting.sh(name) + ":\"$(" + print + ")\""));
+    }
+
+    private Optional<String> printPassword() {
+        return passwordFile.map(file -> "cat " + Quoting.sh(file.toString()));
     }
 
     private static String promptForPassword(String user) {

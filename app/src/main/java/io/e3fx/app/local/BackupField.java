@@ -13,7 +13,6 @@ import io.e3fx.snapshot.LaterWrites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -27,7 +26,7 @@ final class BackupField extends VBox {
     private record Opened(Backup backup, LaterWrites laterWrites) {}
 
     private final Texts texts;
-    private final Consumer<String> failed;
+    private final FieldError error;
     private final PathField path;
     private final Banner recovery = new Banner();
     private final Banner laterWrites = new Banner();
@@ -41,19 +40,13 @@ final class BackupField extends VBox {
      *
      * @param suggestedRevision applies until the user changes the path
      */
-    BackupField(
-            Window owner,
-            Optional<Path> suggested,
-            long suggestedRevision,
-            Background background,
-            Texts texts,
-            Consumer<String> failed) {
+    BackupField(Window owner, Optional<Path> suggested, long suggestedRevision, Background background, Texts texts) {
         this.texts = texts;
-        this.failed = failed;
-        revision = suggestedRevision;
-        reading = new BackupTask(background, texts, new BackupTexts(texts)::failure, failed);
-        reading.bar().managedProperty().bind(reading.runningProperty());
         path = new PathField("new-cluster-from", texts);
+        error = new FieldError(path.textField());
+        revision = suggestedRevision;
+        reading = new BackupTask(background, texts, new BackupTexts(texts)::failure, error::show);
+        reading.bar().managedProperty().bind(reading.runningProperty());
         path.textField().setText(suggested.map(Path::toString).orElse(""));
         path.addChooser("snapshot.open.file", () -> path.openFile(owner));
         path.addChooser("snapshot.open.directory", () -> path.openFolder(owner));
@@ -64,7 +57,16 @@ final class BackupField extends VBox {
         laterWrites.setId("new-cluster-later-writes");
         getStyleClass().add("dialog-body");
         getChildren()
-                .addAll(RequestDialog.field(texts.get("newCluster.from"), path), reading.bar(), recovery, laterWrites);
+                .addAll(
+                        RequestDialog.field(texts.get("newCluster.from"), path),
+                        error.node(),
+                        reading.bar(),
+                        recovery,
+                        laterWrites);
+    }
+
+    FieldError error() {
+        return error;
     }
 
     /** Whether a warning is shown. */
@@ -85,7 +87,7 @@ final class BackupField extends VBox {
                                 progress -> open(file, wanted, progress),
                                 opened -> show(opened, ifComplete),
                                 opened -> opened.backup().close()),
-                        () -> failed.accept(texts.get("snapshot.error.path")));
+                        () -> error.show(texts.get("snapshot.error.path")));
     }
 
     private static Opened open(Path file, long revision, DoubleConsumer progress)
@@ -96,6 +98,7 @@ final class BackupField extends VBox {
     }
 
     private void show(Opened opened, Runnable ifComplete) {
+        error.clear();
         backup = Optional.of(opened.backup());
         opened.backup().report().ifPresent(report -> new BackupTexts(texts).show(recovery, report));
         opened.backup().refusal().ifPresent(refusal -> new BackupTexts(texts).show(recovery, refusal));

@@ -17,6 +17,10 @@ public final class FlagsField extends VBox {
         getChildren().add(RequestDialog.field(texts.get("clusterFlags.field"), input));
     }
 
+    TextField input() {
+        return input;
+    }
+
     /**
      * Returns the flags, without validating them. The text is split only before words that start with a hyphen, so a
      * value with spaces needs no quotes.

@@ -7,6 +7,8 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cli.eject.Programs;
+import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cluster.ExtraFlags;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
@@ -14,10 +16,12 @@ import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.launcher.cluster.spec.Security;
 import io.e3fx.launcher.recovery.Backup;
+import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -26,21 +30,28 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
 /** Asks for the name and settings of a new cluster on this machine. */
 public final class NewClusterDialog extends RequestDialog {
 
-    /** Starts the new cluster. */
+    /** Settings with a snapshot that {@code release} deletes if it was recovered into a temporary file. */
+    private record Request(ClusterSpec spec, Runnable release) implements ClusterRequest {
+        @Override
+        public void discard() {
+            release.run();
+        }
+    }
+
     @FunctionalInterface
-    public interface Starter {
-        /** Must run {@code release}, which deletes a recovered snapshot, once that is no longer needed. */
-        void start(String name, ClusterSpec spec, Runnable release);
+    private interface Check {
+        void run() throws ClusterException, InterruptedException;
     }
 
     private final List<String> taken;
     private final Texts texts;
-    private final Starter start;
+    private final BiConsumer<String, ClusterRequest> start;
     private final TextField name = new TextField();
     private final Label note = Nodes.paragraph("", "dialog-sentence");
     private final MemoryField memory;
@@ -48,6 +59,10 @@ public final class NewClusterDialog extends RequestDialog {
     private final CheckBox auth;
     private final FlagsField flags;
     private List<String> validFlags = List.of();
+    private ClusterSpec restorable = ClusterSpec.ANY;
+    private final FieldError nameError;
+    private final FieldError memoryError;
+    private final FieldError flagsError;
     private final BackupField backup;
     private final SeedField seed;
     private final Latest checking;
@@ -60,6 +75,7 @@ public final class NewClusterDialog extends RequestDialog {
      * @param taken the names of existing clusters
      * @param snapshot the suggested snapshot to start from, if any
      * @param revision where the recovery of {@code snapshot} stops, or {@link Backup#NEWEST}
+     * @param start receives the name and the request, which it must discard in the end
      */
     public NewClusterDialog(
             Window owner,
@@ -68,13 +84,13 @@ public final class NewClusterDialog extends RequestDialog {
             long revision,
             Background background,
             Texts texts,
-            Starter start) {
+            BiConsumer<String, ClusterRequest> start) {
         super(owner, Icon.CLUSTER, texts.get("newCluster.title"), texts.get("local.start"), texts.get("cancel"));
         this.taken = taken;
         this.texts = texts;
         this.start = start;
         checking = new Latest(background);
-        seed = new SeedField(owner, background, texts);
+        seed = new SeedField(owner, Optional.empty(), background, texts);
         onClosed(seed::discard);
         memory = new MemoryField(Optional.empty(), texts);
         flags = new FlagsField(List.of(), texts);
@@ -82,8 +98,7 @@ public final class NewClusterDialog extends RequestDialog {
         tls = ids.id("tls", new CheckBox(texts.get("newCluster.tls")));
         auth = ids.id("auth", new CheckBox(texts.get("newCluster.auth")));
         Label access = Nodes.shownWhen(
-                Nodes.paragraph(texts.get("newCluster.access"), "dialog-sentence"),
-                tls.selectedProperty().or(auth.selectedProperty()));
+                Nodes.paragraph("", "dialog-sentence"), tls.selectedProperty().or(auth.selectedProperty()));
         name.setId("new-cluster-name");
         // A cluster created from a snapshot gets different suggestions: a name other than the default cluster's, and
         // only one member, to save memory.
@@ -95,18 +110,22 @@ public final class NewClusterDialog extends RequestDialog {
         members = new SimpleObjectProperty<>(snapshot.isEmpty() ? NewCluster.DEFAULT_SIZE : 1);
         Node sizes = Nodes.segmented(
                 NewCluster.SIZES, members, size -> ids.id(size.toString(), new ToggleButton(size.toString())));
-        backup = new BackupField(owner, snapshot, revision, background, texts, this::showError);
+        backup = new BackupField(owner, snapshot, revision, background, texts);
+        VBox nameField = field(texts.get("newCluster.name"), name);
+        nameError = addError(nameField, name);
+        memoryError = addError(memory, memory.input());
+        flagsError = addError(flags, flags.input());
+        widen();
         append(
-                field(texts.get("newCluster.name"), name),
-                field(texts.get("newCluster.members"), sizes),
-                note,
-                memory,
+                pair(nameField, Nodes.column("field", field(texts.get("newCluster.members"), sizes), note)),
+                pair(memory, flags),
                 tls,
                 auth,
                 access,
-                flags,
                 backup,
                 seed);
+        name.textProperty()
+                .subscribe(typed -> access.setText(texts.get("newCluster.access", envCommand(typed.strip()))));
         members.subscribe(size -> note.setText(texts.get("newCluster.remark", NewCluster.faultTolerance(size))));
         backup.warningProperty()
                 .subscribe(warns -> action().setText(texts.get(warns ? "newCluster.startAnyway" : "local.start")));
@@ -115,6 +134,23 @@ public final class NewClusterDialog extends RequestDialog {
         if (backup.needsReading()) {
             backup.read(() -> {});
         }
+    }
+
+    private static String envCommand(String cluster) {
+        Shell shell = OperatingSystem.current().isWindows() ? Shell.POWERSHELL : Shell.SH;
+        return shell.line(Programs.current().e3fx("env", cluster));
+    }
+
+    private static FieldError addError(VBox field, TextField input) {
+        FieldError error = new FieldError(input);
+        field.getChildren().add(error.node());
+        return error;
+    }
+
+    private static Node pair(VBox left, VBox right) {
+        left.getStyleClass().add("dialog-half");
+        right.getStyleClass().add("dialog-half");
+        return Nodes.row("dialog-pair", Nodes.grow(left), Nodes.grow(right));
     }
 
     @Override
@@ -127,8 +163,8 @@ public final class NewClusterDialog extends RequestDialog {
         String typed = name.getText().strip();
         switch (NewCluster.check(typed, taken)) {
             case VALID -> start(typed);
-            case NO_NAME -> showError(texts.get("newCluster.noName"));
-            case TAKEN -> showError(texts.get("newCluster.taken", typed));
+            case NO_NAME -> nameError.show(texts.get("newCluster.noName"));
+            case TAKEN -> nameError.show(texts.get("newCluster.taken", typed));
         }
     }
 
@@ -143,38 +179,45 @@ public final class NewClusterDialog extends RequestDialog {
                     .withSecurity(new Security(tls.isSelected(), auth.isSelected()))
                     .withMemory(memory.value());
         } catch (IllegalArgumentException _) {
-            showError(texts.get("clusterMemory.invalid"));
-            return;
-        }
-        if (backup.needsReading()) {
-            showError("");
-            backup.read(this::send);
+            memoryError.show(texts.get("clusterMemory.invalid"));
             return;
         }
         List<String> typed = flags.value();
         if (!typed.equals(validFlags)) {
-            checking.run(
-                    () -> problem(typed),
-                    problem -> problem.ifPresentOrElse(this::showError, () -> {
-                        validFlags = typed;
-                        send();
-                    }));
-            return;
+            check(() -> ExtraFlags.check(typed), flagsError, () -> validFlags = typed);
+        } else if (backup.needsReading()) {
+            backup.read(this::send);
+        } else if (seed.needsReading()) {
+            seed.read(this::send);
+        } else if (spec.snapshot().isPresent() && !spec.equals(restorable)) {
+            check(spec::checkSnapshot, backup.error(), () -> restorable = spec);
+        } else {
+            ClusterSpec flagged = typed.isEmpty() ? spec : spec.withMemberFlags(Optional.of(typed));
+            ClusterRequest request = seed.addTo(new Request(flagged, backup.take()));
+            close();
+            start.accept(cluster, request);
         }
-        if (seed.needsReading()) {
-            showError("");
-            seed.read(this::send, this::showError);
-            return;
-        }
-        ClusterSpec seeded = spec.withSeed(seed.take());
-        Runnable release = backup.take();
-        close();
-        start.start(cluster, typed.isEmpty() ? seeded : seeded.withMemberFlags(Optional.of(typed)), release);
     }
 
-    private Optional<String> problem(List<String> typed) throws InterruptedException {
+    /** Runs the check in the background. If it passes, validates the input again, which may have changed meanwhile. */
+    private void check(Check check, FieldError error, Runnable passed) {
+        action().setDisable(true);
+        checking.request(
+                () -> problem(check),
+                problem -> {
+                    action().setDisable(false);
+                    problem.ifPresentOrElse(error::show, () -> {
+                        error.clear();
+                        passed.run();
+                        send();
+                    });
+                },
+                failure -> showError(texts.get("problem.defect", failure.details())));
+    }
+
+    private Optional<String> problem(Check check) throws InterruptedException {
         try {
-            var _ = ExtraFlags.check(typed);
+            check.run();
             return Optional.empty();
         } catch (ClusterException e) {
             return Optional.of(new ClusterTexts(texts).message(e));

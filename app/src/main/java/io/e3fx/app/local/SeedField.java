@@ -12,10 +12,13 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.SpooledFile;
+import io.e3fx.launcher.cluster.Seeding;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Consumer;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
@@ -25,86 +28,123 @@ import javafx.stage.Window;
  */
 final class SeedField extends VBox {
 
+    private record Read(SpooledFile keys, SeededRequest.Source source) {}
+
+    private final Optional<Path> unfinished;
+    private final FieldError error;
     private final PathField file;
     private final ReadOptionsField options;
     private final Label note = Nodes.paragraph("", "dialog-sentence");
     private final LossesView losses;
     private final Latest reading;
     private final Texts texts;
-    private Optional<SpooledFile> keys = Optional.empty();
+    private Optional<Read> read = Optional.empty();
 
-    SeedField(Window owner, Background background, Texts texts) {
+    /**
+     * Creates the field.
+     *
+     * @param unfinished the directory of the cluster whose seed is required; empty for a new cluster
+     */
+    SeedField(Window owner, Optional<Path> unfinished, Background background, Texts texts) {
+        this.unfinished = unfinished;
         this.texts = texts;
         reading = new Latest(background);
         losses = new LossesView(texts);
         file = new PathField("new-cluster-seed", texts);
+        error = new FieldError(file.textField());
         file.addChooser("snapshot.open.file", () -> file.openFile(owner));
         file.textField().textProperty().subscribe(_ -> discard());
         options = new ReadOptionsField(file, texts);
         options.onChange(this::discard);
         file.textField().textProperty().subscribe(text -> Nodes.show(options, !text.isBlank()));
         note.setId("new-cluster-seed-note");
-        VBox field = RequestDialog.field(texts.get("newCluster.seed"), file);
-        field.getChildren().addAll(options, losses, note);
+        VBox field =
+                RequestDialog.field(texts.get(unfinished.isPresent() ? "finishSeed.field" : "newCluster.seed"), file);
+        field.getChildren().addAll(error.node(), options, losses, note);
         getChildren().add(field);
     }
 
+    TextField input() {
+        return file.textField();
+    }
+
     boolean needsReading() {
-        return keys.isEmpty() && !file.textField().getText().isBlank();
+        return read.isEmpty() && (unfinished.isPresent() || !input().getText().isBlank());
     }
 
     /**
      * Reads the file and then runs {@code proceed}. If parts of the file cannot be imported, shows them to the user
      * instead of proceeding.
      */
-    void read(Runnable proceed, Consumer<String> showError) {
+    void read(Runnable proceed) {
         Optional<Path> path = file.path();
-        if (path.isEmpty()) {
-            showError.accept(texts.get("import.missing"));
+        if (path.isEmpty() || input().getText().isBlank()) {
+            error.show(texts.get("import.missing"));
             return;
         }
         show(texts.get("newCluster.seed.reading"));
         ReadOptionsField.Input input = options.input();
+        SeededRequest.Source source = () -> new SpooledFile(path.get(), "", TreePath.SLASH, input.parse());
         reading.<Runnable>request(
-                () -> {
-                    try {
-                        SpooledFile read = new SpooledFile(path.get(), "", TreePath.SLASH, input.parse());
-                        return () -> accept(read, proceed);
-                    } catch (InvalidFileException e) {
-                        return () -> {
-                            show("");
-                            showError.accept(e.describe(texts));
-                        };
-                    }
-                },
+                () -> check(source, proceed),
                 Runnable::run,
-                failure -> {
-                    show("");
-                    showError.accept(texts.get("problem.defect", failure.details()));
-                });
+                failure -> reject(texts.get("problem.defect", failure.details())));
     }
 
-    private void accept(SpooledFile read, Runnable proceed) {
-        keys = Optional.of(read);
-        losses.show(read.losses());
-        boolean isComplete = read.losses().equals(Losses.NONE);
+    /** Reads the keys, and returns what to do on the FX thread. Blocks. */
+    private Runnable check(SeededRequest.Source source, Runnable proceed) {
+        SpooledFile keys;
+        try {
+            keys = source.read();
+        } catch (InvalidFileException e) {
+            return () -> reject(e.describe(texts));
+        }
+        try {
+            if (unfinished.isPresent()) {
+                Seeding.requireSeedOf(unfinished.get(), keys);
+            }
+            return () -> accept(new Read(keys, source), proceed);
+        } catch (ClusterException _) {
+            keys.close();
+            return () -> reject(texts.get("finishSeed.otherKeys"));
+        } catch (IOException e) {
+            keys.close();
+            return () -> reject(ClusterException.reason(e));
+        }
+    }
+
+    private void reject(String message) {
+        show("");
+        error.show(message);
+    }
+
+    private void accept(Read checked, Runnable proceed) {
+        read = Optional.of(checked);
+        error.clear();
+        losses.show(checked.keys().losses());
+        boolean isComplete = checked.keys().losses().equals(Losses.NONE);
         show(isComplete ? "" : texts.get("newCluster.seed.anyway"));
         if (isComplete) {
             proceed.run();
         }
     }
 
-    /** Hands over the keys that were read from the file, and forgets them. The caller must close the result. */
-    Optional<SpooledFile> take() {
-        Optional<SpooledFile> taken = keys;
-        keys = Optional.empty();
-        return taken;
+    /** Adds the keys that were read, if any, to the request, which then owns them. */
+    ClusterRequest addTo(ClusterRequest request) {
+        if (read.isEmpty()) {
+            return request;
+        }
+        Read taken = read.get();
+        read = Optional.empty();
+        return new SeededRequest(request, taken.keys(), taken.source(), texts);
     }
 
     void discard() {
         reading.cancel();
         losses.show(Losses.NONE);
-        take().ifPresent(SpooledFile::close);
+        read.ifPresent(unused -> unused.keys().close());
+        read = Optional.empty();
+        error.clear();
         show("");
     }
 

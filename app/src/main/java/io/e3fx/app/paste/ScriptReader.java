@@ -208,16 +208,12 @@ final class ScriptReader {
             expandAlias(words, context, expanded);
         } while (!words.isEmpty() && Wrappers.unwrap(words, context) && !words.isEmpty());
         String program = words.isEmpty() ? "sh" : words.getFirst().program();
+        boolean isE3fx = program.equals("e3fx") || program.equals("e3fx.cmd");
         if (SHELLS.contains(program)) {
             return shell(words, context, start, context.hops.size() > hops);
-        } else if (program.equals("etcdctl")
-                || program.equals("curl")
-                || program.equals("e3fx")
-                || program.equals("ctl")) {
+        } else if (program.equals("etcdctl") || program.equals("curl") || isE3fx || program.equals("ctl")) {
             words.removeFirst();
-            if (program.equals("e3fx")
-                    && !words.isEmpty()
-                    && words.getFirst().text().matches("(etcd)?ctl")) {
+            if (isE3fx && !words.isEmpty() && words.getFirst().text().matches("(etcd)?ctl")) {
                 words.removeFirst();
             }
             commands.add(command(

@@ -1,6 +1,8 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.local.ClusterRequest;
+import io.e3fx.app.local.FinishSeedDialog;
 import io.e3fx.app.local.FlagsField;
 import io.e3fx.app.local.LocalCard;
 import io.e3fx.app.local.LocalClusters;
@@ -60,10 +62,20 @@ final class LocalCommands implements LocalCard.Actions {
 
     @Override
     public void start(LocalViewModel cluster) {
+        if (cluster.needsSeed()) {
+            new FinishSeedDialog(host.window(), cluster.folder(), background, texts, request -> start(cluster, request))
+                    .show();
+            return;
+        }
         cluster.start(() -> show(cluster));
         if (cluster.isStarting()) {
             place.showStart(cluster);
         }
+    }
+
+    private void start(LocalViewModel cluster, ClusterRequest request) {
+        cluster.start(request, () -> show(cluster));
+        place.showStart(cluster);
     }
 
     @Override
@@ -98,11 +110,14 @@ final class LocalCommands implements LocalCard.Actions {
     }
 
     private void create(Optional<Path> snapshot, long revision, List<String> taken) {
-        new NewClusterDialog(host.window(), taken, snapshot, revision, background, texts, (name, spec, release) -> {
-                    LocalViewModel cluster = clusters.named(name);
-                    cluster.start(() -> spec, () -> show(cluster));
-                    place.showStart(cluster);
-                })
+        new NewClusterDialog(
+                        host.window(),
+                        taken,
+                        snapshot,
+                        revision,
+                        background,
+                        texts,
+                        (name, request) -> start(clusters.named(name), request))
                 .show();
     }
 

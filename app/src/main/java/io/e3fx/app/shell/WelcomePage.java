@@ -19,12 +19,10 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.AppIcon;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.os.OperatingSystem;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +69,6 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private final ConnectionsView connections;
 
     private final VBox recent = Nodes.column("recent");
-    private final VBox firstSteps = Nodes.column("first-steps");
     private final VBox known = Nodes.column("known-clusters");
     private final VBox column = Nodes.column("welcome-column");
     private final HBox hero;
@@ -120,11 +117,8 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         subscriptions.watch(clusters.listedProperty(), this::showLocal);
         known.getChildren().setAll(connections, recent);
         remoteColumn.getChildren().setAll(connectCard(), known);
-        subscriptions.watch(
-                clusters.defaultCluster()
-                        .stateProperty()
-                        .map(state -> state.endpoints().getFirst()),
-                first -> showFirstSteps(first, copy));
+        FirstSteps firstSteps = new FirstSteps(context.texts(), copy);
+        subscriptions.watch(clusters.defaultCluster().stateProperty().map(FirstSteps::target), firstSteps::show);
         hero = hero();
         column.getChildren().setAll(hero, cards, firstSteps, promise);
         column.setAlignment(Pos.TOP_LEFT);
@@ -217,28 +211,6 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
                 Nodes.label(context.texts().get("welcome.subtitle"), "hero-subtitle"));
         words.setAlignment(Pos.CENTER_LEFT);
         return Nodes.row("hero", mark, words);
-    }
-
-    /**
-     * Shows example commands that use the given address of the default local cluster, which need not be running yet.
-     */
-    private void showFirstSteps(Endpoint address, Consumer<String> copy) {
-        firstSteps.getChildren().setAll(Nodes.label(context.texts().get("steps.title"), "section-title"));
-        for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
-            firstSteps.getChildren().add(Nodes.label(context.texts().get("steps." + api.name()), "steps-api"));
-            for (String line : QuickStartCommands.lines(api, address, OperatingSystem.current())) {
-                firstSteps.getChildren().add(command(line, copy));
-            }
-        }
-    }
-
-    private HBox command(String line, Consumer<String> copy) {
-        Label code = Nodes.grow(Nodes.label(line, "command-text"));
-        code.setMaxWidth(Double.MAX_VALUE);
-        return Nodes.row(
-                "command",
-                code,
-                Nodes.iconButton(Icon.COPY, context.texts().get("details.curl.copy", line), () -> copy.accept(line)));
     }
 
     private VBox connectCard() {

@@ -2,6 +2,9 @@ package io.e3fx.app.copyas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.paste.PastedCommand;
+import io.e3fx.app.paste.PastedScript;
+import io.e3fx.app.paste.UnsupportedSyntaxException;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
@@ -16,6 +19,7 @@ import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
+import io.e3fx.launcher.cli.eject.Programs;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -52,12 +56,40 @@ class RequestTextTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     void loginPreservesSpecialCharactersInUserName() throws Exception {
-        String script =
-                new ShellSteps(V3.read(TreePath.of("/a")), Optional.of("r&d/\\n%s")).gateway("echo", "post", "", "\"");
+        String script = new ShellSteps(V3.read(TreePath.of("/a")), Optional.of("r&d/\\n%s"), Optional.empty())
+                .gateway("echo", "post", "", "\"");
         String stubs = "stty() { :; }; head() { echo 'p&w'; }; post() { cat >&2; }; ";
 
         assertThat(words("\"$(exec 2>&1; " + stubs + script + ")\""))
                 .containsExactly("Password of r&d/\\n%s: \n{\"name\":\"r\\u0026d/\\\\n%s\",\"password\":\"p&w\"}");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses POSIX paths")
+    void callsThisInstallationAndReadsGeneratedPasswordFromItsFile() throws Exception {
+        RequestText local = new RequestText(
+                TEXT.endpoint(),
+                Optional.of("root"),
+                Optional.empty(),
+                Optional.empty(),
+                OperatingSystem.LINUX,
+                Optional.of(Path.of("/a b/secrets/root-password")),
+                new Programs(Optional.of("/my apps/e3fx")));
+        RawRequest read = V3.read(TreePath.of("/a"));
+        String etcdctl = local.etcdctl(read).orElseThrow();
+
+        assertThat(etcdctl)
+                .startsWith(
+                        "ETCDCTL_PASSWORD=\"$(cat '/a b/secrets/root-password')\" ETCDCTL_API=3 '/my apps/e3fx' etcdctl ");
+        assertThat(local.curl(read))
+                .contains("cat '/a b/secrets/root-password'")
+                .doesNotContain("stty");
+        assertThat(pasted(etcdctl).values()).startsWith("--endpoints").endsWith("get", "/a");
+        assertThat(CurlParser.parse(pasted(local.curl(set("/a", "1"))))).isInstanceOf(CurlParser.Result.Parsed.class);
+    }
+
+    private static PastedCommand pasted(String line) throws UnsupportedSyntaxException {
+        return PastedScript.parse(line).commands().getFirst();
     }
 
     @Test

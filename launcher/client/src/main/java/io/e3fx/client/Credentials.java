@@ -1,15 +1,22 @@
 package io.e3fx.client;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Optional;
 
 /**
  * A user name and password. Immutable.
  *
  * @param user must not contain a colon, which is the delimiter in HTTP Basic authentication
  * @param password never included in the string form
+ * @param passwordFile the file that holds the password, if e3fx has generated it
  */
-public record Credentials(String user, String password) {
+public record Credentials(String user, String password, Optional<Path> passwordFile) {
+
+    public Credentials(String user, String password) {
+        this(user, password, Optional.empty());
+    }
 
     public Credentials {
         if (user.isEmpty() || user.contains(":")) {

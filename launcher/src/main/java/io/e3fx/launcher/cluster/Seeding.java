@@ -76,6 +76,11 @@ public final class Seeding {
         }
     }
 
+    /** Rejects a partially seeded cluster, unless this is its seed. */
+    public static void requireSeedOf(Path folder, SpooledFile seed) throws ClusterException, IOException {
+        requireFinishable(new ClusterFiles(folder), ClusterSpec.ANY.withSeed(Optional.of(seed)));
+    }
+
     /** Rejects a partially seeded cluster. */
     public static void requireFinished(Path folder) throws ClusterException, IOException {
         requireFinishable(new ClusterFiles(folder), ClusterSpec.ANY);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.cluster.UpReport;
+import io.e3fx.launcher.cli.eject.Programs;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.os.OperatingSystem;
@@ -92,7 +93,11 @@ class MainTest {
 
     @Test
     void examplesUseSyntaxOfGivenShell() {
-        assertThat(UpReport.examples(Endpoint.parseList("http://127.0.0.1:2379"), Shell.CMD, OperatingSystem.WINDOWS))
+        assertThat(UpReport.examples(
+                        Endpoint.parseList("http://127.0.0.1:2379"),
+                        Programs.UNKNOWN,
+                        Shell.CMD,
+                        OperatingSystem.WINDOWS))
                 .startsWith("  set \"ETCDCTL_API=3\" & etcdctl put foo \"Hello foo\"")
                 .endsWith("  curl.exe -L http://127.0.0.1:2379/v2/members")
                 .noneMatch(line -> line.contains("'"));
@@ -102,6 +107,7 @@ class MainTest {
     void usageExamplesOfUpCommandUseAllThreeMembers() {
         assertThat(UpReport.examples(
                         Endpoint.parseList("http://127.0.0.1:2379,http://127.0.0.1:2,http://127.0.0.1:3"),
+                        Programs.UNKNOWN,
                         Shell.SH,
                         OperatingSystem.LINUX))
                 .containsExactly(
@@ -110,7 +116,11 @@ class MainTest {
                         "  curl -L http://127.0.0.1:2379/v2/keys/foo -XPUT -d value=\"Hello foo\"",
                         "  curl -L http://127.0.0.1:2/v2/keys/foo",
                         "  curl -L http://127.0.0.1:3/v2/members");
-        assertThat(UpReport.examples(Endpoint.parseList("http://127.0.0.1:4001"), Shell.SH, OperatingSystem.LINUX)
+        assertThat(UpReport.examples(
+                                Endpoint.parseList("http://127.0.0.1:4001"),
+                                Programs.UNKNOWN,
+                                Shell.SH,
+                                OperatingSystem.LINUX)
                         .getFirst())
                 .isEqualTo("  ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:4001 put foo \"Hello foo\"");
     }

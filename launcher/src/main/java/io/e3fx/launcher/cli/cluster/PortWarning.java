@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli.cluster;
 
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cli.eject.Programs;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
@@ -24,7 +25,7 @@ final class PortWarning {
     }
 
     /** Returns a paragraph that ends with the command to run, or nothing if the cluster has its usual ports. */
-    List<String> lines(ClusterLayout layout, Shell shell, AnsiColours colours) {
+    List<String> lines(ClusterLayout layout, Programs programs, Shell shell, AnsiColours colours) {
         if (causes.isEmpty()) {
             return List.of();
         }
@@ -33,7 +34,8 @@ final class PortWarning {
                 ? shell.set(
                         "ETCDCTL_ENDPOINTS",
                         layout.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(",")))
-                : shell.evaluate("e3fx env " + layout.folder().getFileName() + " --api 3");
+                : shell.evaluate(
+                        shell.line(programs.e3fx("env")) + " " + layout.folder().getFileName() + " --api 3");
         return List.of(
                 colours.paint(AnsiColours.Tone.WARNING, "WARNING: " + String.join("; ", causes) + "."),
                 "Clients that connect there do not reach this cluster. To point etcdctl at it without --endpoints, run:",

@@ -4,6 +4,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.eject.Programs;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
@@ -60,6 +61,7 @@ public final class UpReport implements ClusterListener {
 
     private final Console console;
     private final Shell shell;
+    private final Programs programs;
     private final AnsiColours colours;
     private final boolean redrawsInPlace;
     private final CountDownLatch stopping = new CountDownLatch(1);
@@ -79,6 +81,8 @@ public final class UpReport implements ClusterListener {
     UpReport(CommandContext context) {
         this.console = context.console();
         this.shell = Shell.detect(context.environment(), OperatingSystem.current());
+        // Scripts may parse the output in a pipe, so it does not depend on the installation.
+        this.programs = console.isTerminal() ? Programs.current() : Programs.UNKNOWN;
         this.colours = context.colours();
         this.redrawsInPlace = AnsiColours.canMoveCursor(console, context.environment());
         this.redrawn = new RedrawnLines(console.rawOut());
@@ -195,11 +199,7 @@ public final class UpReport implements ClusterListener {
                     "The members advertise 127.0.0.1. For clients that sync their endpoints, listen on a specific address.");
         }
         lines.add("");
-        lines.add("To start a member manually:");
-        for (MemberLayout member : members) {
-            lines.add("  # " + member.name());
-            lines.add("  " + shell.line(cluster.command(member.name()).arguments()));
-        }
+        lines.addAll(manualStart(cluster));
         lines.add("");
         for (MemberLayout member : members) {
             if (cluster.status(member.name()) instanceof ProcessState.Failed failed) {
@@ -214,13 +214,13 @@ public final class UpReport implements ClusterListener {
             LocalAccess access = cluster.layout().access();
             lines.addAll(
                     access.security().equals(Security.NONE)
-                            ? examples(cluster.endpoints(), shell, OperatingSystem.current())
+                            ? examples(cluster.endpoints(), programs, shell, OperatingSystem.current())
                             : examples(cluster.endpoints().getFirst(), access, OperatingSystem.current()));
         } else {
             lines.add(quorum.get().message());
         }
         lines.add("");
-        lines.addAll(portWarning.lines(cluster.layout(), shell, colours));
+        lines.addAll(portWarning.lines(cluster.layout(), programs, shell, colours));
         lines.add(
                 switch (onExit) {
                     case STOPPED -> "Ctrl+C stops all members and keeps their data.";
@@ -233,6 +233,21 @@ public final class UpReport implements ClusterListener {
         ListenReport.warning(cluster.layout(), cluster.endpoints())
                 .ifPresent(warning -> console.err().println("e3fx: warning: " + warning));
         isServing = true;
+    }
+
+    private List<String> manualStart(LocalCluster cluster) {
+        if (console.isTerminal()) {
+            String name = String.valueOf(cluster.layout().folder().getFileName());
+            return List.of(
+                    "To print the commands that start the members manually:",
+                    "  " + shell.line(programs.e3fx("eject", "-c", name)));
+        }
+        List<String> lines = new ArrayList<>(List.of("To start a member manually:"));
+        for (MemberLayout member : cluster.layout().members()) {
+            lines.add("  # " + member.name());
+            lines.add("  " + shell.line(cluster.command(member.name()).arguments()));
+        }
+        return lines;
     }
 
     /** Reports alarms and a full disk when they appear, and when they are gone. */
@@ -305,13 +320,16 @@ public final class UpReport implements ClusterListener {
     }
 
     /** Returns example commands: v3 writes with etcdctl and curl, then v2 requests that each use a different member. */
-    public static List<String> examples(List<Endpoint> endpoints, Shell shell, OperatingSystem os) {
+    public static List<String> examples(List<Endpoint> endpoints, Programs programs, Shell shell, OperatingSystem os) {
         // In Windows PowerShell, "curl" without the extension is an alias of Invoke-WebRequest.
         String curl = os.executable("curl");
         String first = endpoints.getFirst().toString();
-        String where = first.equals(ETCDCTL_DEFAULT_ENDPOINT) ? "" : " --endpoints " + first;
+        boolean omitsEndpoint = programs.script().isEmpty() && first.equals(ETCDCTL_DEFAULT_ENDPOINT);
+        String where = omitsEndpoint ? "" : " --endpoints " + first;
         return List.of(
-                "  " + shell.withVariable("ETCDCTL_API", "3", "etcdctl" + where + " put foo \"Hello foo\""),
+                "  "
+                        + shell.withVariable(
+                                "ETCDCTL_API", "3", shell.line(programs.etcdctl()) + where + " put foo \"Hello foo\""),
                 v3Put(shell, List.of(curl), endpoints.getFirst()),
                 "  " + curl + " -L " + first + "/v2/keys/foo -XPUT -d value=\"Hello foo\"",
                 "  " + curl + " -L " + endpoints.get(1 % endpoints.size()) + "/v2/keys/foo",
@@ -320,10 +338,12 @@ public final class UpReport implements ClusterListener {
 
     /** Returns example commands for a cluster with TLS or auth. No command contains the password. */
     private List<String> examples(Endpoint member, LocalAccess access, OperatingSystem os) {
+        String name = String.valueOf(access.folder().getFileName());
         String env =
-                ClusterName.commandLine("env", String.valueOf(access.folder().getFileName()));
-        List<String> lines =
-                new ArrayList<>(List.of("  " + shell.evaluate(env + " --api 3"), "  etcdctl put foo \"Hello foo\""));
+                console.isTerminal() ? shell.line(programs.e3fx("env", name)) : ClusterName.commandLine("env", name);
+        List<String> lines = new ArrayList<>(List.of(
+                "  " + shell.evaluate(env + " --api 3"),
+                "  " + shell.line(programs.etcdctl()) + " put foo \"Hello foo\""));
         List<String> curl = new ArrayList<>(access.curlOptions());
         curl.addFirst(os.executable("curl"));
         // The curl that comes with Windows cannot read a client certificate in PEM format.

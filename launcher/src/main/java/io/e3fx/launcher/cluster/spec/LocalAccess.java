@@ -24,6 +24,9 @@ public record LocalAccess(
         Path folder, Security security, Optional<String> hostWhitelist, Optional<ListenAddress> listen) {
     public static final String SECRETS = "secrets";
 
+    /** The name of {@link #curlConfig}, which is beside {@link #passwordFile}. */
+    public static final String CURL_CONFIG = "curlrc";
+
     private static final String ROOT = "root";
 
     /** Creates the access to a cluster that has no additional names or address. */
@@ -48,7 +51,7 @@ public record LocalAccess(
      * Returns the curl config file that holds root's login. Using this file keeps the password off curl's command line.
      */
     public Path curlConfig() {
-        return secrets().resolve("curlrc");
+        return secrets().resolve(CURL_CONFIG);
     }
 
     /**
@@ -78,7 +81,7 @@ public record LocalAccess(
     public Optional<Credentials> credentials() throws IOException {
         return security.auth()
                 ? Optional.of(
-                        new Credentials(ROOT, Files.readString(passwordFile()).strip()))
+                        new Credentials(ROOT, Files.readString(passwordFile()).strip(), Optional.of(passwordFile())))
                 : Optional.empty();
     }
 

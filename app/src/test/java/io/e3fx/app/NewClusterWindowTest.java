@@ -1,0 +1,44 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.local.LocalClusterControl;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.keyspace.formats.SpooledFile;
+import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class NewClusterWindowTest extends KitWindow {
+    @Test
+    void staysOpenWhileTheSnapshotIsInvalid() throws Exception {
+        driver.choose(AppCommand.NEW_LOCAL);
+        driver.enter(
+                "#new-cluster-from",
+                Files.writeString(home.resolve("text.db"), "text").toString());
+        driver.click("#dialog-action");
+
+        driver.expect("the error", () -> driver.isUsable("#new-cluster-from-problem"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    @Test
+    void startAsksForTheUnfinishedSeedAndRejectsOtherKeys() throws Throwable {
+        Path folder = new ClusterHome(home).folder("half");
+        try (SpooledFile seed = new SpooledFile(Files.writeString(home.resolve("seed.env"), "a=1"))) {
+            LocalClusterControl.create(folder, ClusterSpec.ANY.withSeed(Optional.of(seed)));
+        }
+        restart(() -> {});
+        driver.click("#start-local-half");
+        driver.enter(
+                "#new-cluster-seed",
+                Files.writeString(home.resolve("other.env"), "a=2").toString());
+        driver.click("#dialog-action");
+
+        driver.expect("the error", () -> driver.showsPartly("These keys or values differ"));
+    }
+}

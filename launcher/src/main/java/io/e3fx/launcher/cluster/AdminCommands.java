@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.admin.ClientFault;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.FaultFile;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -25,12 +26,12 @@ record AdminCommands(ClusterStatus status, MemberAdmins admins, Consumer<Cluster
                 yield member + " is the leader";
             }
             case ClusterCommand.Isolate(var member, var duration) -> {
-                admin(member).isolate(duration);
+                target(member, command).isolate(duration);
                 events.accept(new ClusterEvent.Isolated(member, duration));
                 yield member + " is isolated for " + TimeSpan.format(duration);
             }
             case ClusterCommand.Slow(var member, var by, var duration) -> {
-                admin(member).slow(by, duration);
+                target(member, command).slow(by, duration);
                 events.accept(new ClusterEvent.Slowed(member, by, duration));
                 yield member + " is slowed by " + TimeSpan.format(by) + " for " + TimeSpan.format(duration);
             }
@@ -67,6 +68,7 @@ record AdminCommands(ClusterStatus status, MemberAdmins admins, Consumer<Cluster
 
     private String heal(String member) throws ClusterException, InterruptedException {
         admin(member).heal();
+        new FaultFile(status.layout().folder(), member).clear();
         events.accept(new ClusterEvent.Healed(member));
         return member + " is healed";
     }
@@ -89,6 +91,16 @@ record AdminCommands(ClusterStatus status, MemberAdmins admins, Consumer<Cluster
                     String.join("; ", problems) + (isAnyHealed ? "; the other members are healed" : ""));
         }
         return "all members are healed";
+    }
+
+    /** Returns the member that a fault acts on, and records the command as its last fault. */
+    private MemberAdmin target(String name, ClusterCommand fault) throws ClusterException {
+        MemberAdmin admin = admin(name);
+        status.require(name)
+                .state()
+                .processId()
+                .ifPresent(pid -> new FaultFile(status.layout().folder(), name).write(pid, fault));
+        return admin;
     }
 
     private MemberAdmin admin(String name) throws ClusterException {

@@ -4,7 +4,6 @@ import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.files.ProcessTable;
-import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.ports.PortPlan;
 import io.e3fx.launcher.cluster.ports.PortProbe;
 import io.e3fx.launcher.cluster.process.Signals;
@@ -20,11 +19,8 @@ import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.os.SystemError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -70,7 +66,8 @@ record ClusterOpening(
      * @throws ClusterException if a port or the directory cannot be used
      */
     static ClusterOpening of(Path folder, ClusterSpec spec) throws ClusterException, InterruptedException {
-        ClusterOpening opening = locked(folder, (files, lock) -> initialize(folder, files, lock, spec));
+        ClusterOpening opening =
+                locked(folder, OwnerLock::acquire, (files, lock) -> initialize(folder, files, lock, spec));
         try {
             new ClusterSetup(folder)
                     .prepare(ClusterLayout.of(folder, opening.cluster()).access());
@@ -88,7 +85,7 @@ record ClusterOpening(
      * @throws ClusterException as for {@link #of}, or if the cluster does not exist
      */
     static ClusterOpening takeOver(Path folder, Set<String> starting) throws ClusterException, InterruptedException {
-        return locked(folder, (files, lock) -> {
+        return locked(folder, OwnerLock::tryAcquire, (files, lock) -> {
             ClusterRecord stored = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
             return reopen(files, lock, stored, starting);
         });
@@ -101,12 +98,17 @@ record ClusterOpening(
                 throws IOException, ClusterException, InterruptedException;
     }
 
-    private static ClusterOpening locked(Path folder, Initializer initializer)
+    @FunctionalInterface
+    private interface Locker {
+        FileChannel lock(ClusterFiles files) throws IOException, ClusterException, InterruptedException;
+    }
+
+    private static ClusterOpening locked(Path folder, Locker locker, Initializer initializer)
             throws ClusterException, InterruptedException {
         ClusterFiles files = new ClusterFiles(folder);
         Optional<FileChannel> held = Optional.empty();
         try {
-            FileChannel lock = lock(files);
+            FileChannel lock = locker.lock(files);
             held = Optional.of(lock);
             ClusterOpening opening = initializer.initialize(files, lock);
             secrets(folder, opening.cluster()).prepare(Instant.now());
@@ -183,8 +185,7 @@ record ClusterOpening(
         }
         // A lost listen address must not prevent commands that start no member, such as 'down'.
         PortProbe probe = toCheck.isEmpty() ? PortProbe.ofLoopback() : PortProbe.of(stored.settings());
-        if (toCheck.stream().map(stored::entry).noneMatch(ClusterRecord.Entry::isPortShifted)
-                && !PortPlan.isAnyBusy(stored.ports(), toCheck, probe)) {
+        if (!PortPlan.mayMove(stored, toCheck, probe)) {
             return new ClusterOpening(files, lock, stored, List.of(), runningProcesses);
         }
         try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
@@ -300,42 +301,6 @@ record ClusterOpening(
     private static boolean hasData(Path folder, ClusterRecord cluster) {
         return ClusterLayout.of(folder, cluster).members().stream()
                 .anyMatch(member -> Files.exists(member.dataDirectory()));
-    }
-
-    /**
-     * Acquires ownership until the returned channel is closed. Creates the directory if necessary.
-     *
-     * @throws ClusterInUseException if the cluster already has an owner
-     */
-    static FileChannel lock(ClusterFiles files) throws IOException, ClusterException, InterruptedException {
-        // Check for an owner without opening the lock file. If this process already holds the lock, closing any channel
-        // to the file would release it.
-        if (OwnerLink.isOwned(files)) {
-            throw files.inUse();
-        }
-        // Lock the parent directory first, so that no other process deletes the cluster's directory before its lock
-        // file is locked. A lock on a deleted file would exclude nobody.
-        try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
-            Files.createDirectories(files.folder());
-            return lockFile(files);
-        }
-    }
-
-    private static FileChannel lockFile(ClusterFiles files) throws IOException, ClusterException {
-        FileChannel channel = FileChannel.open(files.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        try {
-            FileLock lock = channel.tryLock();
-            if (lock != null) {
-                return channel;
-            }
-        } catch (OverlappingFileLockException _) {
-            // Another object in this process owns the cluster.
-        } catch (IOException e) {
-            channel.close();
-            throw e;
-        }
-        channel.close();
-        throw files.inUse();
     }
 
     private static void closeQuietly(FileChannel channel) {

@@ -18,7 +18,7 @@ public record ClusterSummary(
         Condition condition, Quorum quorum, int paused, OptionalLong ownerPid, boolean isDetached) {
     /** The state of the cluster as a whole. The first one that applies is used. */
     public enum Condition {
-        /** No member has a process, and no owner is left with crashed members. */
+        /** No member has a process. */
         STOPPED,
         /** The members have lost their owner, and are about to exit. */
         STOPPING,
@@ -40,21 +40,18 @@ public record ClusterSummary(
                 .toList();
         int paused = (int)
                 states.stream().filter(ProcessState.Paused.class::isInstance).count();
-        boolean hasCrashed = states.stream().anyMatch(ProcessState.Failed.class::isInstance);
+
         return new ClusterSummary(
-                condition(status, hasCrashed, new ClusterSetup(folder).isPending()),
+                condition(status, new ClusterSetup(folder).isPending()),
                 status.quorum(),
                 paused,
                 status.ownerPid(),
                 new ClusterFiles(folder).isDetached());
     }
 
-    private static Condition condition(ClusterStatus status, boolean hasCrashed, boolean isInSetup) {
+    private static Condition condition(ClusterStatus status, boolean isInSetup) {
         if (!status.isRunning()) {
-            // An owner still holds the cluster, so it can be neither started nor deleted.
-            return hasCrashed && status.ownership() == ClusterStatus.Ownership.OWNED
-                    ? Condition.NO_QUORUM
-                    : Condition.STOPPED;
+            return Condition.STOPPED;
         }
         if (status.ownership() == ClusterStatus.Ownership.NONE) {
             return Condition.STOPPING;

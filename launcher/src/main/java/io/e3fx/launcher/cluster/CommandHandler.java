@@ -1,13 +1,11 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
-import io.e3fx.launcher.cluster.owner.IssuedCommand;
+import io.e3fx.launcher.cluster.owner.FaultFile;
 import io.e3fx.launcher.cluster.process.ProcessState;
-import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +29,7 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
     private final CountDownLatch down = new CountDownLatch(1);
     private final Map<String, Thread> delayedStarts = new ConcurrentHashMap<>();
 
-    private final Map<String, IssuedCommand> lastFaults = new ConcurrentHashMap<>();
+    private final CommandGate gate = new CommandGate();
 
     private final MemberAdmins admins = new MemberAdmins();
     private volatile Optional<LocalCluster.ResetAction> reset = Optional.empty();
@@ -60,8 +58,25 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
         return down.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    Optional<IssuedCommand> lastFault(String member) {
-        return Optional.ofNullable(lastFaults.get(member));
+    /** Lets the commands in flight complete within the timeout, and then rejects all further ones. */
+    void drain(Duration timeout) {
+        gate.drain(timeout);
+    }
+
+    /**
+     * Ends {@link #awaitDown} if no member is running or about to be started, and returns whether it has. A cluster that
+     * allows a reset belongs to a test suite, which may restart its members at any time.
+     */
+    boolean releaseIfIdle() {
+        boolean isReleased = gate.closeIf(() -> reset.isEmpty() && delayedStarts.isEmpty() && cluster.retireIfIdle());
+        if (isReleased) {
+            down.countDown();
+        }
+        return isReleased;
+    }
+
+    private FaultFile lastFault(String member) {
+        return new FaultFile(cluster.layout().folder(), member);
     }
 
     /**
@@ -70,9 +85,7 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
      */
     private NodeProcess target(String member, ClusterCommand fault) {
         NodeProcess process = cluster.member(member);
-        if (process.isRunning()) {
-            lastFaults.put(member, new IssuedCommand(fault, Instant.now()));
-        }
+        process.status().processId().ifPresent(pid -> lastFault(member).write(pid, fault));
         return process;
     }
 
@@ -93,6 +106,15 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
 
     @Override
     public String executeCommand(ClusterCommand command) throws ClusterException, InterruptedException {
+        gate.enter();
+        try {
+            return execute(command);
+        } finally {
+            gate.leave();
+        }
+    }
+
+    private String execute(ClusterCommand command) throws ClusterException, InterruptedException {
         return switch (command) {
             case ClusterCommand.Start(var names) -> start(names);
             case ClusterCommand.StartAfter(var member, var delay) -> {
@@ -117,10 +139,10 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
                 NodeProcess process = cluster.member(member);
                 boolean wasPaused = process.observe() instanceof ProcessState.Paused;
                 process.resume();
-                lastFaults.remove(member);
+                lastFault(member).clear();
                 yield member + (wasPaused ? " was resumed" : " is not paused");
             }
-            case ClusterCommand.Admin admin -> execute(admin);
+            case ClusterCommand.Admin admin -> new AdminCommands(status(), admins, cluster::emit).execute(admin);
             case ClusterCommand.Reset() ->
                 reset.orElseThrow(() -> new ClusterException(
                                 "only a cluster of 'e3fx run' can be reset: this one keeps its data"))
@@ -131,11 +153,10 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
             }
             case ClusterCommand.Remove(var member) -> {
                 cluster.changes().remove(member);
-                lastFaults.remove(member);
+                lastFault(member).clear();
                 yield member + " was removed and its data deleted";
             }
             case ClusterCommand.Wipe(var member) -> {
-                lastFaults.remove(member);
                 cluster.changes().wipe(member);
                 yield member + " was wiped and has rejoined as a new member";
             }
@@ -148,29 +169,13 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
         };
     }
 
-    private String execute(ClusterCommand.Admin command) throws ClusterException, InterruptedException {
-        switch (command) {
-            case ClusterCommand.Isolate isolate -> target(isolate.member(), command);
-            case ClusterCommand.Slow slow -> target(slow.member(), command);
-            case ClusterCommand.Lead _, ClusterCommand.Inject _, ClusterCommand.Heal _ -> {}
-        }
-        return new AdminCommands(status(), admins, this::emit).execute(command);
-    }
-
-    private void emit(ClusterEvent event) {
-        if (event instanceof ClusterEvent.Healed(var member)) {
-            lastFaults.remove(member);
-        }
-        cluster.emit(event);
-    }
-
     private void startAfter(String name, Duration delay) {
         // Rejects an unknown member now, while the caller can still be notified.
         var _ = cluster.member(name);
         Thread timer = Thread.ofPlatform().daemon().name("delayed-start").unstarted(() -> {
             try {
-                if (!awaitDown(delay) && delayedStarts.remove(name, Thread.currentThread())) {
-                    var _ = start(List.of(name));
+                if (!awaitDown(delay) && Thread.currentThread().equals(delayedStarts.get(name))) {
+                    var _ = executeCommand(new ClusterCommand.Start(List.of(name)));
                 }
             } catch (ClusterException e) {
                 // Report the exception only if it left a membership change incomplete. If the process failed to start,
@@ -178,6 +183,8 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
                 cluster.changes().reportIfUnfinished(name, e);
             } catch (NoSuchElementException | InterruptedException _) {
                 // The member was removed, or the cluster was closed.
+            } finally {
+                delayedStarts.remove(name, Thread.currentThread());
             }
         });
         delayedStarts.put(name, timer);
@@ -193,14 +200,14 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
         List<String> unfinished = new ArrayList<>();
         List<NodeProcess> started = new ArrayList<>();
         for (String name : names) {
-            NodeProcess process = cluster.member(name);
+            if (!cluster.member(name).isRunning()) {
+                lastFault(name).clear();
+            }
             delayedStarts.remove(name);
-            lastFaults.remove(name);
             if (cluster.changes().isUnfinished(name)) {
                 unfinished.add(name);
             } else {
-                process.start();
-                started.add(process);
+                started.add(cluster.startOnFreePort(name));
             }
         }
         for (String name : unfinished) {

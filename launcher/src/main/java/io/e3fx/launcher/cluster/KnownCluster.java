@@ -10,6 +10,7 @@ import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.files.ProcessTable;
 import io.e3fx.launcher.cluster.logs.NodeLog;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.FaultFile;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.ports.PortProbe;
 import io.e3fx.launcher.cluster.process.DetachedProcess;
@@ -26,8 +27,10 @@ import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.launcher.cluster.spec.NotRunningException;
+import io.e3fx.launcher.cluster.spec.OwnerLeavingException;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +98,15 @@ public final class KnownCluster {
      * @throws ClusterException if the cluster does not exist or its file is corrupt
      */
     public ClusterStatus readStatus() throws ClusterException {
+        ClusterStatus status = observe();
+        boolean hasUnexplainedExit = status.members().stream()
+                .anyMatch(member -> member.state() instanceof ProcessState.Failed failed
+                        && failed.exitCode().isEmpty());
+        // The exit may have been requested after the files were read. They have the request by now.
+        return hasUnexplainedExit ? observe() : status;
+    }
+
+    private ClusterStatus observe() throws ClusterException {
         ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
         ClusterLayout layout = ClusterLayout.of(folder, record);
         ClusterStatus.Ownership ownership = ownership();
@@ -105,7 +117,10 @@ public final class KnownCluster {
                     member,
                     runs.run(member.name())
                             .map(run -> state(member, run, ownership))
-                            .orElseGet(ProcessState.Stopped::new)));
+                            .orElseGet(ProcessState.Stopped::new),
+                    runs.run(member.name())
+                            .flatMap(run -> new FaultFile(folder, member.name())
+                                    .read(run.process().pid()))));
         }
         return new ClusterStatus(layout, ownership, ownerPid(ownership), members);
     }
@@ -114,14 +129,19 @@ public final class KnownCluster {
     private static ProcessState state(MemberLayout member, ProcessTable.Run run, ClusterStatus.Ownership ownership) {
         if (run.process().find().isPresent()) {
             long pid = run.process().pid();
-            return Signals.isPaused(pid) ? new ProcessState.Paused(pid) : new ProcessState.Running(pid);
+            if (Signals.isPaused(pid)) {
+                return new ProcessState.Paused(pid);
+            }
+            if (ownership != ClusterStatus.Ownership.OWNED) {
+                return new ProcessState.Running(pid);
+            }
+            if (run.exit().isPresent()) {
+                return new ProcessState.Stopping(pid);
+            }
+            return run.isStarting() ? new ProcessState.Starting(pid) : new ProcessState.Running(pid);
         }
         if (run.exit().isPresent()) {
-            ProcessTable.Exit end = run.exit().get();
-            return end.isRequested()
-                    ? new ProcessState.Stopped()
-                    : new ProcessState.Failed(
-                            end.exitCode(), end.failureMessage().stream().toList());
+            return run.exit().get().state();
         }
         // The process is gone, but no exit was recorded. If the cluster has an owner or is detached, the process should
         // still be running, so it must have crashed. Otherwise it stopped when its owner exited.
@@ -134,7 +154,7 @@ public final class KnownCluster {
 
     /**
      * Sends a command to the cluster's owner. If the cluster is detached, takes ownership temporarily and executes the
-     * command in this process.
+     * command in this process. Threads and processes may call this concurrently.
      *
      * @return a description of the result for the user
      * @throws ClusterException if the command fails or the cluster is not running
@@ -147,12 +167,28 @@ public final class KnownCluster {
 
     String execute(ClusterCommand command, NodeRuntime runtime, MemberAdmins admins)
             throws ClusterException, InterruptedException {
+        long endNanos = System.nanoTime() + OwnerLock.HANDOVER_TIMEOUT.toNanos();
+        while (true) {
+            try {
+                return attempt(command, runtime, admins);
+            } catch (ClusterInUseException | OwnerLeavingException e) {
+                // The owner is changing, and the command was not executed.
+                if (System.nanoTime() - endNanos > 0) {
+                    throw e;
+                }
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    private String attempt(ClusterCommand command, NodeRuntime runtime, MemberAdmins admins)
+            throws ClusterException, InterruptedException {
         Optional<OwnerLink> owner = OwnerLink.find(files);
         if (command instanceof ClusterCommand.Admin admin
                 && owner.filter(OwnerLink::speaksHttp).isEmpty()) {
             return executeHere(admin, admins);
         }
-        Optional<String> response = owner.isPresent() ? owner.get().send(command) : Optional.empty();
+        Optional<String> response = owner.isPresent() ? send(owner.get(), command) : Optional.empty();
         if (response.isPresent()) {
             if (command instanceof ClusterCommand.Down) {
                 awaitRelease();
@@ -167,6 +203,21 @@ public final class KnownCluster {
             throw new NotRunningException(name());
         }
         return takeOver(command, runtime);
+    }
+
+    private Optional<String> send(OwnerLink owner, ClusterCommand command) throws ClusterException {
+        try {
+            return owner.send(command);
+        } catch (ClusterException e) {
+            // A closing owner withdraws its port file, and then resets the connections that it has not accepted.
+            boolean isPublished = OwnerLink.read(files.commandPortFile())
+                    .map(OwnerLink::secret)
+                    .equals(Optional.of(owner.secret()));
+            if (e.getCause() instanceof SocketException && !isPublished) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     /** Executes a command without an owner, which would only report it. */
@@ -188,9 +239,8 @@ public final class KnownCluster {
         }
         try (LocalCluster cluster = LocalCluster.takeOver(folder, starting, runtime)) {
             if (!cluster.isDetached()) {
-                // Keep the members running after this process exits. Taking ownership cleared the detached marker,
-                // because no member was running at that time.
-                cluster.keepRunning();
+                // Another process has stopped the cluster in the meantime.
+                throw new NotRunningException(name());
             }
             return cluster.commandReceiver().executeCommand(command);
         }
@@ -260,7 +310,7 @@ public final class KnownCluster {
     public void configure(Optional<MemberMemory> memory, List<String> flags)
             throws ClusterException, InterruptedException {
         var _ = ExtraFlags.check(flags);
-        try (FileChannel _ = ClusterOpening.lock(files)) {
+        try (FileChannel _ = OwnerLock.acquire(files)) {
             ClusterOpening.requireStopped(files, name());
             ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
             files.save(record.with(record.settings()
@@ -274,7 +324,7 @@ public final class KnownCluster {
     /**
      * Deletes the cluster's data, if any.
      *
-     * @throws ClusterInUseException if the cluster has an owner
+     * @throws ClusterInUseException if the cluster has an owner that is not idle
      * @throws ClusterException if the cluster is running, or a file cannot be deleted
      */
     public void wipe(Extent extent) throws ClusterException, InterruptedException {
@@ -285,7 +335,7 @@ public final class KnownCluster {
             case DATA -> isReadable() ? files.configuration() : Set.of();
             case EVERYTHING -> Set.of();
         };
-        try (FileChannel own = ClusterOpening.lock(files)) {
+        try (FileChannel own = OwnerLock.acquire(files)) {
             ClusterOpening.requireStopped(files, name());
             for (Path child : children()) {
                 if (!preserved.contains(child) && !child.equals(files.lock())) {
@@ -430,7 +480,7 @@ public final class KnownCluster {
      * data, so it works on a full disk.
      */
     private String stopWithoutOwner() throws ClusterException, InterruptedException {
-        try (FileChannel _ = ClusterOpening.lock(files)) {
+        try (FileChannel _ = OwnerLock.tryAcquire(files)) {
             List<ProcessHandle> running = files.runningProcesses();
             files.clearDetached();
             running.forEach(member -> DetachedProcess.requestStop(member, files.detachedMarker()));

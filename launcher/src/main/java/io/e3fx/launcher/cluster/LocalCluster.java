@@ -10,7 +10,9 @@ import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.files.ProcessTableFile;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.FaultFile;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
+import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.owner.OwnerPort;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
@@ -61,6 +63,15 @@ public final class LocalCluster implements AutoCloseable {
     private static final ClientLimits HEALTH_LIMITS =
             ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));
 
+    /** How long a temporary owner waits for the commands of other callers. Those time out earlier. */
+    private static final Duration COMMANDS_TIMEOUT = Duration.ofMinutes(5);
+
+    /** Whether this owner holds a detached cluster only to execute commands. */
+    private final boolean isTemporary;
+
+    /** Held while members are started. Acquired before {@code ClustersLock} and {@code members}. */
+    private final Object starts = new Object();
+
     private final ClusterOpening opening;
     private final ClusterSetup setup;
     private final NodeRuntime runtime;
@@ -77,6 +88,7 @@ public final class LocalCluster implements AutoCloseable {
             Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicReference<CountDownLatch> nextChange = new AtomicReference<>(new CountDownLatch(1));
+    private volatile boolean hasStarted;
     private volatile boolean stopsEvenIfDetached;
     private volatile boolean followsLeader = true;
     private volatile boolean hasReportedLeader;
@@ -87,9 +99,11 @@ public final class LocalCluster implements AutoCloseable {
     private ClusterRecord record;
     private volatile ClusterLayout layout;
 
-    private LocalCluster(Path folder, ClusterOpening opening, NodeRuntime runtime, ClusterListener listener)
+    private LocalCluster(
+            Path folder, ClusterOpening opening, boolean isTemporary, NodeRuntime runtime, ClusterListener listener)
             throws IOException {
         this.opening = opening;
+        this.isTemporary = isTemporary;
         this.setup = new ClusterSetup(folder);
         this.runtime = runtime;
         this.listener = listener;
@@ -100,7 +114,7 @@ public final class LocalCluster implements AutoCloseable {
         ClientOptions options = setup.admitted(layout.access().guestOptions())
                 .withLimits(layout.access().withHandshakeTimeout(HEALTH_LIMITS));
         // Bind the port before creating the client, so that a failure to bind leaves nothing to close.
-        this.ownerPort = new OwnerPort(opening.files().commandPortFile(), handler, handler);
+        this.ownerPort = new OwnerPort(opening.files().commandPortFile(), handler, handler, this::release);
         this.client = new V2Client(layout.endpoints(), options);
         this.table = new ProcessTableFile(opening.files());
         this.housekeeping = new Housekeeping(this);
@@ -115,7 +129,7 @@ public final class LocalCluster implements AutoCloseable {
      *
      * @param folder the cluster's directory; see {@link ClusterHome#folder}
      * @param listener receives all events, beginning with the port assignments
-     * @throws ClusterInUseException if the cluster already has an owner
+     * @throws ClusterInUseException if the cluster has an owner that is neither idle nor temporary
      * @throws ClusterException if a port or the directory cannot be used
      */
     public static LocalCluster open(Path folder, NodeRuntime runtime, ClusterListener listener)
@@ -130,7 +144,7 @@ public final class LocalCluster implements AutoCloseable {
      */
     public static LocalCluster open(Path folder, ClusterSpec spec, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException, InterruptedException {
-        LocalCluster cluster = open(folder, ClusterOpening.of(folder, spec), runtime, listener);
+        LocalCluster cluster = open(folder, ClusterOpening.of(folder, spec), false, runtime, listener);
         cluster.seed = spec.seed();
         return cluster;
     }
@@ -138,13 +152,14 @@ public final class LocalCluster implements AutoCloseable {
     /** Takes ownership of a detached cluster. Assigns ports only to the members in {@code starting}. */
     static LocalCluster takeOver(Path folder, Set<String> starting, NodeRuntime runtime)
             throws ClusterException, InterruptedException {
-        return open(folder, ClusterOpening.takeOver(folder, starting), runtime, _ -> {});
+        return open(folder, ClusterOpening.takeOver(folder, starting), true, runtime, _ -> {});
     }
 
-    private static LocalCluster open(Path folder, ClusterOpening opening, NodeRuntime runtime, ClusterListener listener)
+    private static LocalCluster open(
+            Path folder, ClusterOpening opening, boolean isTemporary, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException {
         try {
-            LocalCluster cluster = new LocalCluster(folder, opening, runtime, listener);
+            LocalCluster cluster = new LocalCluster(folder, opening, isTemporary, runtime, listener);
             cluster.begin();
             return cluster;
         } catch (IOException e) {
@@ -155,7 +170,9 @@ public final class LocalCluster implements AutoCloseable {
 
     private void begin() throws IOException {
         try {
-            if (opening.runningProcesses().isEmpty()) {
+            hasStarted = !opening.runningProcesses().isEmpty();
+            if (!hasStarted && !isTemporary) {
+                table.markStopped();
                 // No member is running, perhaps because of a reboot, so the cluster is no longer detached.
                 opening.files().clearDetached();
             }
@@ -185,10 +202,13 @@ public final class LocalCluster implements AutoCloseable {
      * @throws ClusterException if the cluster is closed before or during the call
      */
     public void start() throws ClusterException {
-        for (NodeProcess process : processes()) {
-            if (changes.mayRun(process.member())) {
-                process.start();
+        synchronized (starts) {
+            for (NodeProcess process : processes()) {
+                if (changes.mayRun(process.member())) {
+                    process.start();
+                }
             }
+            hasStarted = true;
         }
     }
 
@@ -297,7 +317,40 @@ public final class LocalCluster implements AutoCloseable {
      * @throws NoSuchElementException if there is no such member
      */
     public void start(String member) throws ClusterException {
-        member(member).start();
+        synchronized (starts) {
+            member(member).start();
+        }
+    }
+
+    /** Starts the member unless it is running. Assigns its client port first, as opening the cluster does. */
+    NodeProcess startOnFreePort(String name) throws ClusterException, InterruptedException {
+        synchronized (starts) {
+            if (!member(name).isRunning()) {
+                changes.assignClientPort(name);
+            }
+            NodeProcess process = member(name);
+            process.start();
+            return process;
+        }
+    }
+
+    /** Responds to a process that asks for the cluster. */
+    private OwnerLink.Release release() {
+        if (isTemporary) {
+            return OwnerLink.Release.AFTER_COMMANDS;
+        }
+        return handler.releaseIfIdle() ? OwnerLink.Release.NOW : OwnerLink.Release.REJECTED;
+    }
+
+    /** Forbids further starts if the members were started and all have exited since. Returns whether that is so. */
+    boolean retireIfIdle() {
+        synchronized (starts) {
+            if (!hasStarted || processes().stream().anyMatch(NodeProcess::isRunning)) {
+                return false;
+            }
+            processes().forEach(NodeProcess::retire);
+            return true;
+        }
     }
 
     /**
@@ -344,12 +397,16 @@ public final class LocalCluster implements AutoCloseable {
      * empty if the member has since been started, resumed or healed.
      */
     public Optional<IssuedCommand> lastFault(String member) {
-        return handler.lastFault(member);
+        return opening.files()
+                .processTable()
+                .run(member)
+                .flatMap(run -> new FaultFile(layout.folder(), member)
+                        .read(run.process().pid()));
     }
 
     /**
-     * Waits until a {@code down} command has stopped all members, or the cluster is closed. Ownership is retained after
-     * {@code down}.
+     * Waits until a {@code down} command has stopped all members, another process has asked for the idle cluster, or
+     * the cluster is closed. Ownership is retained, so the caller should then close the cluster.
      */
     public void awaitDown() throws InterruptedException {
         handler.awaitDown();
@@ -411,6 +468,11 @@ public final class LocalCluster implements AutoCloseable {
      */
     @Override
     public void close() {
+        if (isTemporary) {
+            handler.drain(COMMANDS_TIMEOUT);
+        } else if (isDetached()) {
+            handler.drain(OwnerLock.HANDOVER_TIMEOUT);
+        }
         if (!closed.compareAndSet(false, true)) {
             return;
         }
@@ -556,7 +618,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private NodeProcess process(MemberLayout member) {
-        return new NodeProcess(member, NodeCommand.of(runtime, layout, member), client, this::emit);
+        return new NodeProcess(member, NodeCommand.of(runtime, layout, member), client, table, this::emit);
     }
 
     NodeProcess member(String name) {

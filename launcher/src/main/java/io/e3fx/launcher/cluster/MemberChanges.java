@@ -168,6 +168,28 @@ final class MemberChanges {
         }
     }
 
+    /** Moves a stopped member off a busy client port, or back to its preferred one. */
+    void assignClientPort(String name) throws ClusterException, InterruptedException {
+        PortProbe probe = PortProbe.of(cluster.record().settings());
+        if (!PortPlan.mayMove(cluster.record(), List.of(name), probe)) {
+            return;
+        }
+        Path folder = cluster.layout().folder();
+        try (ClustersLock _ = ClustersLock.acquire(OtherClusterPorts.clustersFolder(folder))) {
+            ClusterRecord record = cluster.record();
+            PortPlan plan = PortPlan.restarting(record, List.of(name), ClusterHome.portsOfOtherClusters(folder), probe);
+            Entry moved = plan.applyTo(record).entry(name);
+            if (!moved.equals(record.entry(name))) {
+                cluster.putEntry(moved);
+                cluster.client().useEndpoints(cluster.layout().endpoints());
+                plan.shifts().forEach(cluster::emit);
+                cluster.emit(new ClusterEvent.PortsAssigned(name, moved.ports()));
+            }
+        } catch (IOException e) {
+            throw new ClusterException("cannot use " + ClusterException.reason(e), e);
+        }
+    }
+
     /**
      * Removes a member, waits for its process to exit, and deletes its data.
      *
@@ -279,7 +301,15 @@ final class MemberChanges {
     private void unregister(String name, Optional<String> id)
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         if (id.isPresent()) {
-            memberListViaPeers(name).remove(id.get());
+            // The member may notice its removal and exit before the response arrives.
+            cluster.member(name).expectExit(true);
+            boolean isRemoved = false;
+            try {
+                memberListViaPeers(name).remove(id.get());
+                isRemoved = true;
+            } finally {
+                cluster.member(name).expectExit(isRemoved);
+            }
         }
         cluster.member(name).awaitExitOrStop(LEAVE_DEADLINE);
     }

@@ -2,6 +2,8 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.files.ProcessTable;
+import io.e3fx.launcher.cluster.files.ProcessTableFile;
 import io.e3fx.launcher.cluster.logs.NodeLog;
 import io.e3fx.launcher.cluster.process.DetachedProcess;
 import io.e3fx.launcher.cluster.process.PauseGuard;
@@ -44,6 +46,7 @@ final class NodeProcess {
     private final MemberLayout member;
     private final NodeCommand command;
     private final NodeLog log;
+    private final ProcessTableFile table;
     private final V2Client healthClient;
     private final Consumer<ClusterEvent> events;
 
@@ -52,6 +55,7 @@ final class NodeProcess {
     private Optional<ManagedProcess> process = Optional.empty();
     private Optional<PauseGuard> guard = Optional.empty();
     private boolean isStopRequested;
+    private boolean isKillRequested;
     private boolean retired;
 
     private volatile boolean listening;
@@ -72,12 +76,18 @@ final class NodeProcess {
         }
     }
 
-    NodeProcess(MemberLayout member, NodeCommand command, V2Client client, Consumer<ClusterEvent> events) {
+    NodeProcess(
+            MemberLayout member,
+            NodeCommand command,
+            V2Client client,
+            ProcessTableFile table,
+            Consumer<ClusterEvent> events) {
         this.member = member;
         this.command = command;
         this.log = new NodeLog(member.logFile());
         this.healthClient = client.via(member.endpoint());
         this.events = events;
+        this.table = table;
     }
 
     MemberLayout member() {
@@ -209,7 +219,7 @@ final class NodeProcess {
 
     /** Kills the process and waits for it to exit. */
     void kill() throws InterruptedException {
-        Optional<ManagedProcess> running = current();
+        Optional<ManagedProcess> running = markKillRequested();
         if (running.isPresent()) {
             running.get().handle().destroyForcibly();
             awaitExit(running.get());
@@ -296,13 +306,25 @@ final class NodeProcess {
         return status instanceof ProcessState.Paused;
     }
 
-    private synchronized Optional<ManagedProcess> current() {
+    private synchronized Optional<ManagedProcess> markKillRequested() {
+        isKillRequested = true;
+        if (process.isPresent() && !isStopRequested) {
+            table.setExit(member.name(), Optional.of(ProcessTable.Exit.KILLED));
+        }
         return process;
     }
 
     private synchronized Optional<ManagedProcess> markStopRequested() {
-        isStopRequested = true;
+        expectExit(true);
         return process;
+    }
+
+    /** Sets whether the process is about to exit on request, so that no observer takes its exit for a crash. */
+    synchronized void expectExit(boolean isExpected) {
+        isStopRequested = isExpected;
+        if (process.isPresent()) {
+            table.setExit(member.name(), isExpected ? Optional.of(ProcessTable.Exit.STOPPED) : Optional.empty());
+        }
     }
 
     /** Waits for the given process to exit, even if another thread restarts the member immediately afterwards. */
@@ -337,6 +359,7 @@ final class NodeProcess {
 
     private synchronized void track(ManagedProcess managed) {
         process = Optional.of(managed);
+        isKillRequested = false;
         setStatus(new ProcessState.Starting(managed.handle().pid()));
         startMonitoring(managed, false);
         // Prefer Process.onExit, because ProcessHandle.onExit may complete before the exit status is available.
@@ -451,11 +474,14 @@ final class NodeProcess {
             setStatus(new ProcessState.Stopped());
             events.accept(new ClusterEvent.Stopped(member.name()));
         } else {
-            fail(new ProcessState.Failed(managed.exitCode(), log.lastLines()));
+            // An adopted process has no exit status, and on Windows a killed one has an ordinary status.
+            OptionalInt exitCode = isKillRequested ? OptionalInt.of(ProcessState.Failed.KILLED) : managed.exitCode();
+            fail(new ProcessState.Failed(exitCode, log.lastLines()));
         }
     }
 
     private void fail(ProcessState.Failed failed) {
+        table.failed(member.name(), failed);
         setStatus(failed);
         events.accept(new ClusterEvent.Died(member.name(), failed.exitCode(), failed.lastLogLines()));
     }

@@ -66,7 +66,7 @@ class DetachedIT {
         assertThat(run("ls").out()).contains("detached", "3 of 3");
 
         assertThat(run("kill", "etcd2")).isEqualTo(new CommandRun(0, "etcd2 was killed\n", ""));
-        assertThat(run("ps").out()).containsPattern("etcd2 .*Dead").contains(" MiB");
+        assertThat(run("ps").out()).containsPattern("etcd2 .*Exit 137, killed").contains(" MiB");
         // Wait for an election, because etcd2 may have been the leader.
         ClusterFixture.await("a leader", TIMEOUT, () -> run("ps").out().matches("(?s).* Up +leader .*"));
         assertThat(run("status").status()).isEqualTo(4);

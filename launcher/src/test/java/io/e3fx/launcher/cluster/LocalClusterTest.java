@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ProcessTableFile;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -61,7 +63,12 @@ class LocalClusterTest {
         MemberLayout member = cluster.layout().members().getFirst();
         List<ClusterEvent> events = new ArrayList<>();
         try (V2Client client = new V2Client(cluster.layout().endpoints(), ClientLimits.defaults())) {
-            NodeProcess process = new NodeProcess(member, cluster.command(member.name()), client, events::add);
+            NodeProcess process = new NodeProcess(
+                    member,
+                    cluster.command(member.name()),
+                    client,
+                    new ProcessTableFile(new ClusterFiles(cluster.layout().folder())),
+                    events::add);
 
             process.retire();
 

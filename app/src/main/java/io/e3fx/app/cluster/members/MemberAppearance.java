@@ -30,6 +30,12 @@ public record MemberAppearance(Icon icon, String label, String styleClass) {
         if (card.isProcess(ProcessState.Paused.class)) {
             return new MemberAppearance(Icon.STALE, texts.get("role.paused"), "degraded");
         }
+        if (card.isKilled()) {
+            return new MemberAppearance(Icon.DOWN, texts.get("role.killed"), "down");
+        }
+        if (card.isProcess(ProcessState.Stopped.class) && card.member().observedState() != ObservedState.UNSTARTED) {
+            return new MemberAppearance(Icon.STOP, texts.get("badge.stopped"), "down");
+        }
         if (card.failure().isPresent()) {
             return new MemberAppearance(Icon.DOWN, texts.get("role.failed"), "down");
         }

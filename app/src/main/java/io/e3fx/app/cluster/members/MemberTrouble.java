@@ -40,7 +40,7 @@ final class MemberTrouble extends VBox {
         boolean hasFailed = card.failure().isPresent();
         failure.setText(card.failure().orElse(""));
         Nodes.show(failure, hasFailed);
-        Nodes.show(wipe, hasFailed);
+        Nodes.show(wipe, card.hasUnusableData());
         wipe.setDisable(card.rejection(MemberCommand.WIPE).isPresent());
         faults.show(injected, members, now);
         Nodes.show(this, hasFailed || !injected.isEmpty());

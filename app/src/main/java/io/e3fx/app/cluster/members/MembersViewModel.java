@@ -50,6 +50,14 @@ public final class MembersViewModel {
             return process.filter(state::isInstance).isPresent();
         }
 
+        boolean isKilled() {
+            return process.orElse(null) instanceof ProcessState.Failed failed && failed.isKilled();
+        }
+
+        boolean hasUnusableData() {
+            return process.orElse(null) instanceof ProcessState.Failed failed && failed.isCausedByData();
+        }
+
         /** Whether the local process has exited or is paused. */
         boolean isHalted() {
             return isProcess(ProcessState.Stopped.class)

@@ -17,17 +17,15 @@ final class FailedMember {
 
     /**
      * Returns the failure, the path of the log and, if any member is running, the recovery commands.
-     *
-     * @param message the description of the failure
      */
-    static List<String> lines(ClusterLayout cluster, MemberLayout member, String message, Quorum quorum) {
+    static List<String> lines(ClusterLayout cluster, MemberLayout member, ProcessState.Failed failed, Quorum quorum) {
         List<String> lines = new ArrayList<>();
-        lines.add(message);
+        lines.add(failed.message(member.name()));
         lines.add("  log: " + member.logFile());
         if (quorum.running() > 0) {
             String again = "  '" + command("start", cluster, member) + "' retries";
             lines.add(
-                    quorum.hasMajority()
+                    quorum.hasMajority() && failed.isCausedByData()
                             ? again
                                     + "; '"
                                     + command("wipe", cluster, member)
@@ -41,8 +39,10 @@ final class FailedMember {
     static List<String> lines(ClusterStatus cluster) {
         List<String> lines = new ArrayList<>();
         for (ClusterStatus.ObservedMember status : cluster.members()) {
-            message(status)
-                    .ifPresent(line -> lines.addAll(lines(cluster.layout(), status.member(), line, cluster.quorum())));
+            if (status.state() instanceof ProcessState.Failed failed
+                    && message(status).isPresent()) {
+                lines.addAll(lines(cluster.layout(), status.member(), failed, cluster.quorum()));
+            }
         }
         return lines;
     }

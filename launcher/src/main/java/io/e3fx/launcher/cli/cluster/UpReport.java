@@ -203,8 +203,8 @@ public final class UpReport implements ClusterListener {
         lines.add("");
         for (MemberLayout member : members) {
             if (cluster.status(member.name()) instanceof ProcessState.Failed failed) {
-                String message = failed.message(member.name());
-                lines.addAll(FailedMember.lines(cluster.layout(), member, message, cluster.quorum()));
+
+                lines.addAll(FailedMember.lines(cluster.layout(), member, failed, cluster.quorum()));
                 lines.add("");
             }
         }

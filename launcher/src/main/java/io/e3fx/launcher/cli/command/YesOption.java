@@ -60,8 +60,7 @@ public final class YesOption {
         try {
             ClusterStatus status = known.readStatus();
             return switch (status.ownership()) {
-                case OWNED -> true;
-                case DETACHED -> status.isRunning();
+                case OWNED, DETACHED -> status.isRunning();
                 case NONE -> false;
             };
         } catch (ClusterException _) {

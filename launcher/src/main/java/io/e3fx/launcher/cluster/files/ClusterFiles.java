@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * <li>{@code processes.json}: each member's most recent process
  * <li>{@code stay}: exists while the cluster is detached, that is, while the members outlive their owner
  * <li>{@code keep-running}: {@code true} or {@code false}, the app's setting whether the cluster outlives it
+ * <li>{@code MEMBER.fault}: the last fault command for that member
  * <li>{@code fault-counts}: written by the members, which share the counts of injected faults through it
  * <li>{@code stop-PID}: asks that member to stop; only on Windows
  * <li>{@code owner}: the PID of the owner process, and the client URLs

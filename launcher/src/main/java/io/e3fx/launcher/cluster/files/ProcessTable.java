@@ -3,6 +3,8 @@ package io.e3fx.launcher.cluster.files;
 import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
 import io.e3fx.launcher.cluster.process.ProcessIdentity;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -22,9 +24,14 @@ public record ProcessTable(SequencedMap<String, Run> runs) {
     /**
      * One process of a member.
      *
-     * @param exit how the process exited, if an owner observed that
+     * @param exit how the process exited, if an owner observed that; a requested exit is recorded before the signal
+     * @param isStarting whether the owner that started the process has not seen it ready yet
      */
-    public record Run(ProcessIdentity process, Optional<Exit> exit) {}
+    public record Run(ProcessIdentity process, Optional<Exit> exit, boolean isStarting) {
+        public Run(ProcessIdentity process, Optional<Exit> exit) {
+            this(process, exit, false);
+        }
+    }
 
     /**
      * How a process exited.
@@ -32,11 +39,25 @@ public record ProcessTable(SequencedMap<String, Run> runs) {
      * @param isRequested whether an owner requested the exit
      * @param exitCode the exit status, if an owner observed it
      * @param failureMessage the log line that explains an unexpected exit
+     * @param blocker why the process could not be started, if known
      */
-    public record Exit(boolean isRequested, OptionalInt exitCode, Optional<String> failureMessage) {
+    public record Exit(
+            boolean isRequested,
+            OptionalInt exitCode,
+            Optional<String> failureMessage,
+            Optional<ClusterRejection> blocker) {
+
+        public static final Exit STOPPED = new Exit(true, OptionalInt.empty());
+        public static final Exit KILLED = new Exit(false, OptionalInt.of(ProcessState.Failed.KILLED));
 
         Exit(boolean isRequested, OptionalInt exitCode) {
-            this(isRequested, exitCode, Optional.empty());
+            this(isRequested, exitCode, Optional.empty(), Optional.empty());
+        }
+
+        public ProcessState state() {
+            return isRequested
+                    ? new ProcessState.Stopped()
+                    : new ProcessState.Failed(exitCode, failureMessage.stream().toList(), blocker);
         }
     }
 
@@ -74,6 +95,8 @@ public record ProcessTable(SequencedMap<String, Run> runs) {
                 .with("asked", run.exit().map(Exit::isRequested))
                 .with("exitCode", run.exit().map(Exit::exitCode))
                 .with("lastWords", run.exit().flatMap(Exit::failureMessage))
+                .with("blocker", run.exit().flatMap(Exit::blocker).map(ClusterRejection::toJson))
+                .with("starting", run.isStarting() ? true : JsonObject.NULL)
                 .withoutNulls();
     }
 
@@ -99,6 +122,11 @@ public record ProcessTable(SequencedMap<String, Run> runs) {
         return new Run(
                 new ProcessIdentity(pid, startedAt, json.get("birth", String.class)),
                 json.get("asked", Boolean.class)
-                        .map(isRequested -> new Exit(isRequested, exitCode, json.get("lastWords", String.class))));
+                        .map(isRequested -> new Exit(
+                                isRequested,
+                                exitCode,
+                                json.get("lastWords", String.class),
+                                json.get("blocker", JsonObject.class).flatMap(ClusterRejection::fromJson))),
+                json.isTrue("starting"));
     }
 }

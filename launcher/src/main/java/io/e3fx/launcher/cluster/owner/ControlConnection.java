@@ -88,9 +88,13 @@ final class ControlConnection {
                 + "\r\nConnection: close\r\n\r\n" + json);
     }
 
-    /** Responds with an error, and discards the rest of the request: closing with unread input resets the connection. */
     void reject(Status status, String message) throws IOException {
-        respond(status, JsonObject.EMPTY.with("error", message));
+        reject(status, message, JsonObject.EMPTY);
+    }
+
+    /** Responds with an error, and discards the rest of the request: closing with unread input resets the connection. */
+    void reject(Status status, String message, JsonObject details) throws IOException {
+        respond(status, JsonObject.EMPTY.with("error", message).withAll(details));
         socket.shutdownOutput();
         deadlineNanos = System.nanoTime() + DISCARD_DEADLINE.toNanos();
         try {

@@ -3,6 +3,8 @@ package io.e3fx.launcher.cluster.owner;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.OwnerLeavingException;
 import io.e3fx.os.Sockets;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,6 +30,15 @@ import java.util.function.BooleanSupplier;
  * @param speaksHttp false if the owner is an earlier release, which has no control API
  */
 public record OwnerLink(int port, String secret, boolean speaksHttp) {
+
+    /** When an owner releases its cluster to a process that asks for it. The names are part of the protocol. */
+    public enum Release {
+        /** The owner has no running member, or is closing anyway. */
+        NOW,
+        /** The owner holds a detached cluster only while it executes commands. */
+        AFTER_COMMANDS,
+        REJECTED
+    }
 
     private static final Duration CONNECT_DEADLINE = Duration.ofSeconds(2);
 
@@ -106,6 +117,25 @@ public record OwnerLink(int port, String secret, boolean speaksHttp) {
         }
     }
 
+    /** Asks the owner to release the cluster if it is idle. Earlier releases and a paused owner reject that. */
+    public Release requestRelease() {
+        try (Socket socket = Sockets.direct()) {
+            connect(socket, GREETING_DEADLINE);
+            String response = exchange(socket, secret + " " + OwnerPort.RELEASE + "\n");
+            for (Release release : Release.values()) {
+                if (response.equals(OwnerPort.OK + release.name())) {
+                    return release;
+                }
+            }
+            return response.isEmpty() ? Release.NOW : Release.REJECTED;
+        } catch (SocketTimeoutException _) {
+            return Release.REJECTED;
+        } catch (IOException _) {
+            // The owner has just closed its port.
+            return Release.NOW;
+        }
+    }
+
     /**
      * Sends a command and waits for it to complete.
      *
@@ -134,7 +164,17 @@ public record OwnerLink(int port, String secret, boolean speaksHttp) {
             throw exited();
         }
         JsonObject body = JsonObject.parse(headAndBody[1]);
-        return body.get("message", String.class).orElseThrow(() -> new ClusterException(body.text("error")));
+        return body.get("message", String.class).orElseThrow(() -> failure(body));
+    }
+
+    private static ClusterException failure(JsonObject body) {
+        if (body.isTrue("retry")) {
+            return new OwnerLeavingException();
+        }
+        return body.get("rejection", JsonObject.class)
+                .flatMap(ClusterRejection::fromJson)
+                .map(ClusterException::new)
+                .orElseGet(() -> new ClusterException(body.text("error")));
     }
 
     /** Sends a command to an earlier release, for which a command without options is a line of the same words. */

@@ -4,6 +4,8 @@ import io.e3fx.files.AtomicFile;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.owner.ControlError.Status;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.OwnerLeavingException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The control API: accepts commands from the user's other processes, as HTTP requests on a loopback port. The port and
@@ -38,6 +41,9 @@ public final class OwnerPort implements AutoCloseable {
      * it, so none mistakes another's owner for no owner.
      */
     static final String GREETING = "hello";
+
+    /** The line that follows the secret to ask for the cluster. The response is an {@link OwnerLink.Release}. */
+    static final String RELEASE = "release";
 
     static final String OK = "ok ";
     static final String ERROR = "error ";
@@ -56,6 +62,7 @@ public final class OwnerPort implements AutoCloseable {
     private final Path portFile;
     private final ClusterCommand.Receiver receiver;
     private final ClusterCommand.Resolver resolver;
+    private final Supplier<OwnerLink.Release> release;
     private final OwnerLink link;
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT_COMMANDS);
     private final ServerSocket socket;
@@ -64,7 +71,18 @@ public final class OwnerPort implements AutoCloseable {
     /** Binds the port, but does not accept commands until {@link #open} is called. */
     public OwnerPort(Path portFile, ClusterCommand.Receiver receiver, ClusterCommand.Resolver resolver)
             throws IOException {
+        this(portFile, receiver, resolver, () -> OwnerLink.Release.REJECTED);
+    }
+
+    /** Binds the port of an owner that can be asked to release its cluster. */
+    public OwnerPort(
+            Path portFile,
+            ClusterCommand.Receiver receiver,
+            ClusterCommand.Resolver resolver,
+            Supplier<OwnerLink.Release> release)
+            throws IOException {
         this.portFile = portFile;
+        this.release = release;
         this.receiver = receiver;
         this.resolver = resolver;
         byte[] random = new byte[SECRET_BYTES];
@@ -144,9 +162,11 @@ public final class OwnerPort implements AutoCloseable {
             String[] words = line.split(" ", 2);
             if (words.length == 2 && isEqual(words[0], link.secret())) {
                 connection.write(
-                        words[1].equals(GREETING)
-                                ? SPEAKS_HTTP + "\n"
-                                : ERROR + "a newer release of e3fx runs this cluster: use that release\n");
+                        switch (words[1]) {
+                            case GREETING -> SPEAKS_HTTP + "\n";
+                            case RELEASE -> OK + release.get().name() + "\n";
+                            default -> ERROR + "a newer release of e3fx runs this cluster: use that release\n";
+                        });
             } else {
                 connection.respond(Status.OK, execute(connection.readRequest(line)));
             }
@@ -156,8 +176,15 @@ public final class OwnerPort implements AutoCloseable {
             connection.reject(Status.NOT_FOUND, message(e));
         } catch (IllegalArgumentException e) {
             connection.reject(Status.INVALID, message(e));
+        } catch (OwnerLeavingException e) {
+            connection.reject(Status.UNAVAILABLE, message(e), JsonObject.EMPTY.with("retry", true));
         } catch (ClusterException e) {
-            connection.reject(Status.FAILED, message(e));
+            connection.reject(
+                    Status.FAILED,
+                    message(e),
+                    JsonObject.EMPTY
+                            .with("rejection", e.rejection().map(ClusterRejection::toJson))
+                            .withoutNulls());
         } catch (RuntimeException e) {
             connection.reject(Status.DEFECT, message(e));
         } catch (InterruptedException _) {

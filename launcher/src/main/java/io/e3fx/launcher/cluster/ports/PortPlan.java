@@ -121,6 +121,12 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
                 .findFirst();
     }
 
+    /** Whether {@link #restarting} may give one of these members another port. */
+    public static boolean mayMove(ClusterRecord cluster, Collection<String> starting, PortProbe probe) {
+        return starting.stream().map(cluster::entry).anyMatch(ClusterRecord.Entry::isPortShifted)
+                || isAnyBusy(cluster.ports(), starting, probe);
+    }
+
     /** Whether a port of these members is busy. */
     public static boolean isAnyBusy(Map<String, MemberPorts> ports, Collection<String> members, PortProbe probe) {
         return members.stream()

@@ -11,6 +11,10 @@ import java.util.Optional;
  */
 public record ProcessIdentity(long pid, Instant startedAt, Optional<String> startTime) {
 
+    /** Matches no process. It is recorded for a member that could not be started, because all releases require a PID. */
+    public static final ProcessIdentity NONE =
+            new ProcessIdentity(Integer.MAX_VALUE, Instant.EPOCH, Optional.of("never"));
+
     public ProcessIdentity {
         startedAt = Instant.ofEpochMilli(startedAt.toEpochMilli());
     }
@@ -23,7 +27,9 @@ public record ProcessIdentity(long pid, Instant startedAt, Optional<String> star
 
     /** The process, if it still runs. */
     public Optional<ProcessHandle> find() {
-        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> matches(of(process)));
+        return ProcessHandle.of(pid)
+                .filter(ProcessHandle::isAlive)
+                .filter(process -> matches(of(process)) && !Signals.isZombie(pid));
     }
 
     private boolean matches(ProcessIdentity now) {

@@ -2,9 +2,11 @@ package io.e3fx.launcher.cluster.process;
 
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.os.SystemError;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /** The state of a local member's process. Immutable. */
 public sealed interface ProcessState {
@@ -21,10 +23,7 @@ public sealed interface ProcessState {
     /** The process was never started, was stopped on request, or exited together with the cluster's owner. */
     record Stopped() implements ProcessState {}
 
-    /**
-     * The process exists and is not paused. Only the cluster's owner knows whether the member is starting or stopping;
-     * other programs always see {@link Running}.
-     */
+    /** The process exists and is not paused. In a cluster without an owner, it is always {@link Running}. */
     sealed interface Up extends ProcessState {
         long pid();
     }
@@ -38,7 +37,7 @@ public sealed interface ProcessState {
      */
     record Running(long pid) implements Up {}
 
-    /** The app has asked to stop or kill the process, but that request has not completed yet. */
+    /** The process is being stopped, killed or removed on request. */
     record Stopping(long pid) implements Up {}
 
     /** The process is suspended (SIGSTOP). */
@@ -56,7 +55,17 @@ public sealed interface ProcessState {
         /** The exit status that shells use for a process that could not be started. */
         public static final int NOT_STARTED = 127;
 
-        private static final int KILLED = 137;
+        /** The exit status after SIGKILL. */
+        public static final int KILLED = 137;
+
+        /** Identifies the lines with which a member or its JVM announces a fatal error. */
+        private static final Pattern FATAL =
+                Pattern.compile("^e3fx node: |this member is exiting: |^Terminating due to ");
+
+        /** Identifies a member's reports of unusable data. As in etcd, the exit status is the same for all failures. */
+        private static final Pattern UNUSABLE_DATA =
+                Pattern.compile("add it again| is corrupt|has already been bootstrapped|permanently removed"
+                        + "|cannot use data directory .*[Nn]ot a directory");
 
         /** Identifies routine log lines, which do not explain a failure. */
         private static final String INFO_LEVEL = " INFO ";
@@ -85,9 +94,22 @@ public sealed interface ProcessState {
 
         /** Returns the log line that explains the exit. Empty if the process was killed or logged no cause. */
         public Optional<String> failureMessage() {
-            return isKilled() || lastLogLines.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(lastLogLines.getLast()).filter(line -> !line.contains(INFO_LEVEL));
+            if (isKilled() || lastLogLines.isEmpty()) {
+                return Optional.empty();
+            }
+            String line = lastLogLines.getLast();
+            if (exitCode.orElse(0) != 0) {
+                return line.contains(INFO_LEVEL) ? Optional.empty() : Optional.of(line);
+            }
+            // A signal may have ended the process after any line.
+            boolean isFatal =
+                    FATAL.matcher(line).find() || SystemError.fullDiskIn(line).isPresent();
+            return isFatal ? Optional.of(line) : Optional.empty();
+        }
+
+        /** Whether the member's data is the cause. Only then may a wipe be suggested. */
+        public boolean isCausedByData() {
+            return failureMessage().filter(UNUSABLE_DATA.asPredicate()).isPresent();
         }
 
         /** Describes how a process exited, as a phrase that follows the member's name, such as "was killed". */

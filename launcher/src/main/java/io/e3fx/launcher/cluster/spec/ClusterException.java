@@ -9,7 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 
 /** Thrown when an operation on a local cluster fails. The one-line message gives the user the cause and a fix. */
-public sealed class ClusterException extends Exception permits ClusterInUseException, NotRunningException {
+public sealed class ClusterException extends Exception
+        permits ClusterInUseException, NotRunningException, OwnerLeavingException {
 
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,8 @@
 package io.e3fx.launcher.cluster.spec;
 
+import io.e3fx.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The reason why an operation on a local cluster was rejected, as data from which a caller can build its own message.
@@ -49,6 +51,22 @@ public record ClusterRejection(Reason reason, List<String> values) {
     public static ClusterRejection of(Reason reason, Object... values) {
         return new ClusterRejection(
                 reason, List.of(values).stream().map(Object::toString).toList());
+    }
+
+    public JsonObject toJson() {
+        return JsonObject.EMPTY.with("reason", reason.name()).with("values", values);
+    }
+
+    /** Reads the output of {@link #toJson}. Empty if it is malformed, or only another release knows the reason. */
+    public static Optional<ClusterRejection> fromJson(JsonObject json) {
+        try {
+            ClusterRejection rejection =
+                    new ClusterRejection(Reason.valueOf(json.text("reason")), json.texts("values"));
+            var _ = rejection.message();
+            return Optional.of(rejection);
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the one-line message for the command line. */

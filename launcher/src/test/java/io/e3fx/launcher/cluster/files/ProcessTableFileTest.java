@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.files.ProcessTable.Exit;
 import io.e3fx.launcher.cluster.files.ProcessTable.Run;
+import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,7 @@ class ProcessTableFileTest {
                 new ClusterEvent.ProcessFound("etcd1", ProcessHandle.current().pid()));
 
         next.onEvent(new ClusterEvent.Stopped("etcd1"));
-        first.onEvent(new ClusterEvent.Died("etcd1", OptionalInt.empty(), List.of()));
+        first.failed("etcd1", new ProcessState.Failed(OptionalInt.empty(), List.of()));
 
         assertThat(files.processTable().run("etcd1").flatMap(Run::exit)).contains(new Exit(true, OptionalInt.empty()));
     }

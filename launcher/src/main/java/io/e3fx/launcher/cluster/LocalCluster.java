@@ -10,8 +10,6 @@ import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.files.ProcessTableFile;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
-import io.e3fx.launcher.cluster.owner.FaultFile;
-import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.owner.OwnerPort;
 import io.e3fx.launcher.cluster.process.ProcessState;
@@ -390,18 +388,6 @@ public final class LocalCluster implements AutoCloseable {
     /** Makes the cluster accept {@link ClusterCommand.Reset}, which it otherwise rejects. */
     void allowReset(ResetAction action) {
         handler.allowReset(action);
-    }
-
-    /**
-     * Returns the last fault command (Stop, Kill, Pause, Isolate or Slow) that was issued for the member. The result is
-     * empty if the member has since been started, resumed or healed.
-     */
-    public Optional<IssuedCommand> lastFault(String member) {
-        return opening.files()
-                .processTable()
-                .run(member)
-                .flatMap(run -> new FaultFile(layout.folder(), member)
-                        .read(run.process().pid()));
     }
 
     /**

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the command behind a member's Start button, on a member whose addition was interrupted. */
+/** Tests a scheduled start of a member whose addition was interrupted. */
 @Timeout(300)
 class MemberStartIT {
 

@@ -4,6 +4,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -34,9 +35,7 @@ final class MemberCommandRunner {
 
     void run(MemberCommand command, String member) {
         switch (command) {
-            // Use StartAfter, because Start would wait until the member is ready. Waiting is unnecessary: the member's
-            // row shows the progress.
-            case START -> send(new ClusterCommand.StartAfter(member, Duration.ZERO));
+            case START -> send(new ClusterCommand.Start(List.of(member)));
             case LEAD -> model.actions().process(member).ifPresent(_ -> send(new ClusterCommand.Lead(member)));
             case STOP -> send(new ClusterCommand.Stop(member));
             case KILL -> send(new ClusterCommand.Kill(member));

@@ -13,6 +13,8 @@ import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
 import java.nio.file.Path;
@@ -35,7 +37,8 @@ final class KitClusterControl implements ClusterControl {
     private static final long NO_PID = 0;
 
     private final Path folder;
-    private final TestCluster cluster;
+    private volatile TestCluster cluster;
+    private volatile ClusterSettings settings = ClusterSettings.NONE.withNewToken();
     private final InstantSource clock;
     private final Map<String, ProcessState> statuses = new ConcurrentHashMap<>();
     private final Map<String, InjectedFault> faults = new ConcurrentHashMap<>();
@@ -57,8 +60,13 @@ final class KitClusterControl implements ClusterControl {
 
     @Override
     public LocalState read() {
-        ClusterStatus status = FakeControl.status(
+        ClusterStatus members = FakeControl.status(
                 folder, cluster.members().stream().map(this::observe).toList());
+        ClusterStatus status = new ClusterStatus(
+                new ClusterLayout(folder, members.layout().members(), settings),
+                members.ownership(),
+                members.ownerPid(),
+                members.members());
         return new LocalState.Present(
                 status,
                 ClusterSummary.read(status),
@@ -67,6 +75,17 @@ final class KitClusterControl implements ClusterControl {
                 Optional.empty(),
                 false,
                 List.of());
+    }
+
+    /** Replaces the stopped cluster with another at the same ports, as a reset or restore does. */
+    void reset(TestCluster next) {
+        for (TestMember member : next.members()) {
+            member.listenAt(cluster.member(member.name()).endpoint());
+            member.advertise(member.endpoint().toString());
+        }
+        cluster = next;
+        settings = settings.withNewToken();
+        stopAll();
     }
 
     private ClusterStatus.ObservedMember observe(TestMember member) {

@@ -80,7 +80,8 @@ class LocalFaultsTest extends KitWindow {
             other.putV2("/k", "theirs");
         }
         driver.advance(Duration.ofSeconds(5));
-        driver.expect("the banner", () -> driver.showsPartly("A different cluster is responding"));
+        driver.expect("the banner", () -> driver.showsPartly("local cluster is stopped"));
+        assertThat(driver.shows("Switch to that cluster")).isFalse();
         assertThat(driver.isUsable("#save")).isFalse();
         driver.robot().interact(driver.workspace().editor()::save);
         driver.expect("rejected", () -> driver.shows("Not saved"));

@@ -2,7 +2,7 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
-import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -15,7 +15,6 @@ import io.e3fx.icons.IconView;
 import io.e3fx.launcher.recovery.Backup;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
@@ -73,8 +72,9 @@ final class ClusterTabs implements AutoCloseable {
         return pages(pane.getSelectionModel().getSelectedItem());
     }
 
-    Optional<ClusterPages> titled(String title) {
-        return find(title).flatMap(ClusterTabs::pages);
+    /** The pages of the tab that {@link #openLocal} has opened for this cluster. */
+    Optional<ClusterPages> mainOf(LocalViewModel cluster) {
+        return withKey(cluster).flatMap(ClusterTabs::pages);
     }
 
     /** The clusters that are open, in the order of their tabs. */
@@ -157,26 +157,32 @@ final class ClusterTabs implements AutoCloseable {
      * @param connection if present, the app uses it to reopen the tab on the next launch
      */
     void open(String title, ConnectionSettings access, Supplier<ClusterPages> pages, Optional<Connection> connection) {
-        Optional<Tab> open =
-                pane.getTabs().stream().filter(tab -> isFor(tab, access)).findFirst();
-        Tab tab = open.orElseGet(() -> new Tab(title));
-        if (open.isEmpty()) {
-            tab.setGraphic(connection
-                    .map(Connection::colour)
-                    .filter(colour -> colour != Connection.Colour.NONE)
-                    .<Node>map(ConnectionsView::mark)
-                    .orElseGet(() -> new IconView(Icon.CLUSTER)));
-            tab.setOnCloseRequest(request -> {
-                request.consume();
-                requestClose(tab);
-            });
-            tab.setUserData(new Place(access.identity(), connection));
-            tab.setContent(pages.get());
-            showTotal(tab);
-            pane.getTabs().add(tab);
-        }
+        Tab tab = withKey(access.identity())
+                .orElseGet(() -> add(title, new Place(access.identity(), connection), pages.get()));
         pages(tab).orElseThrow().show(access.api());
         pane.getSelectionModel().select(tab);
+    }
+
+    /** Shows a local cluster in a new tab, which no address or title can be mistaken for. */
+    void openLocal(String title, LocalViewModel cluster, ClusterPages pages) {
+        pane.getSelectionModel().select(add(title, new Place(cluster, Optional.empty()), pages));
+    }
+
+    private Tab add(String title, Place place, ClusterPages pages) {
+        Tab tab = new Tab(title, pages);
+        tab.setGraphic(place.connection()
+                .map(Connection::colour)
+                .filter(colour -> colour != Connection.Colour.NONE)
+                .<Node>map(ConnectionsView::mark)
+                .orElseGet(() -> new IconView(Icon.CLUSTER)));
+        tab.setOnCloseRequest(request -> {
+            request.consume();
+            requestClose(tab);
+        });
+        tab.setUserData(place);
+        showTotal(tab);
+        pane.getTabs().add(tab);
+        return tab;
     }
 
     /**
@@ -205,26 +211,12 @@ final class ClusterTabs implements AutoCloseable {
                 : texts.get("recovered.tab", name, String.valueOf(snapshot.requestedRevision()));
     }
 
-    /**
-     * Selects the tab with this title. A disconnected tab is also rebuilt if its cluster has moved to other endpoints
-     * or has been replaced, or if its login was rejected: a session never sends a rejected password again.
-     *
-     * @return false if there is no such tab
-     */
-    boolean reopen(String title, ConnectionSettings access, Function<ConnectionSettings, ClusterPages> pages) {
-        Optional<Tab> open = find(title);
-        open.ifPresent(tab -> {
-            ClusterPages old = pages(tab).orElseThrow();
-            ConnectionStatus now = old.shown().cluster().statusProperty().get();
-            boolean isSameCluster = isFor(tab, access) && !now.isDifferentCluster();
-            if ((!isSameCluster || now.needsLogin()) && !now.isConnected()) {
-                old.close();
-                tab.setUserData(new Place(access.identity(), Optional.empty()));
-                tab.setContent(pages.apply(access.with(old.access().api())));
-            }
-            pane.getSelectionModel().select(tab);
+    /** Closes these pages, and then shows new ones in their tab. */
+    void replace(ClusterPages old, Supplier<ClusterPages> pages) {
+        withContent(old).ifPresent(tab -> {
+            old.close();
+            tab.setContent(pages.get());
         });
-        return open.isPresent();
     }
 
     /** Replaces all pages of the tab that is shown. A tab that is named after its first address is renamed. */
@@ -233,7 +225,9 @@ final class ClusterTabs implements AutoCloseable {
         if (tab.getText().equals(pages(tab).orElseThrow().access().title())) {
             tab.setText(access.title());
         }
-        tab.setUserData(new Place(access.identity(), ((Place) tab.getUserData()).connection()));
+        if (access.localId().isEmpty()) {
+            tab.setUserData(new Place(access.identity(), ((Place) tab.getUserData()).connection()));
+        }
         closeContent(tab);
         tab.setContent(pages.get());
     }
@@ -247,9 +241,8 @@ final class ClusterTabs implements AutoCloseable {
         pages(tab).ifPresent(pages -> runningTasks.beforeClosing(pages, () -> close(tab)));
     }
 
-    /** Closes the tab of this title, if there is one. */
-    void close(String title) {
-        find(title).ifPresent(this::close);
+    void close(ClusterPages pages) {
+        withContent(pages).ifPresent(this::close);
     }
 
     @Override
@@ -276,8 +269,17 @@ final class ClusterTabs implements AutoCloseable {
                 .findFirst();
     }
 
-    private static boolean isFor(Tab tab, ConnectionSettings access) {
-        return tab.getUserData() instanceof Place place && place.key().equals(access.identity());
+    private Optional<Tab> withKey(Object key) {
+        return pane.getTabs().stream()
+                .filter(tab ->
+                        tab.getUserData() instanceof Place place && place.key().equals(key))
+                .findFirst();
+    }
+
+    private Optional<Tab> withContent(ClusterPages pages) {
+        return pane.getTabs().stream()
+                .filter(tab -> pages.equals(tab.getContent()))
+                .findFirst();
     }
 
     private static Optional<Connection> connection(Tab tab) {

@@ -12,16 +12,18 @@ import io.e3fx.app.local.MemoryField;
 import io.e3fx.app.local.NewClusterDialog;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.PaletteAction;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The commands for local clusters. Confined to the FX thread. */
 final class LocalCommands implements LocalCard.Actions {
@@ -31,12 +33,17 @@ final class LocalCommands implements LocalCard.Actions {
         /** Shows the cluster's startup progress on the welcome page, unless the cluster's tab is selected. */
         void showStart(LocalViewModel cluster);
 
-        /** Shows a cluster in the tab with this title. */
-        void show(String title, ConnectionSettings connection, MemberActions actions);
+        /** Selects the cluster's tab, or opens one with this title. */
+        void show(String title, LocalViewModel cluster);
 
-        /** Closes the tab with this title, if there is one. */
-        void close(String title);
+        /** Reports the key of each v2 and v3 draft of the cluster. */
+        void readDrafts(LocalViewModel cluster, Consumer<List<TreePath>> done);
+
+        /** Closes the tabs of a deleted cluster, and deletes its drafts and settings. */
+        void forget(LocalViewModel cluster);
     }
+
+    private static final int MAX_NAMED_DRAFTS = 10;
 
     private final LocalClusters clusters;
     private final Place place;
@@ -84,7 +91,7 @@ final class LocalCommands implements LocalCard.Actions {
         if (state.obstacle().isPresent()) {
             host.warn(state.obstacle().get());
         } else {
-            state.connection().ifPresent(connection -> place.show(title(cluster), connection, cluster));
+            place.show(title(cluster), cluster);
         }
     }
 
@@ -140,19 +147,31 @@ final class LocalCommands implements LocalCard.Actions {
 
     @Override
     public void delete(LocalViewModel cluster) {
+        place.readDrafts(cluster, drafts -> delete(cluster, drafts));
+    }
+
+    private void delete(LocalViewModel cluster, List<TreePath> drafts) {
         String name = cluster.name();
-        new Form(host.window(), Icon.DELETE, texts, "deleteCluster", name, cluster.folder())
-                .destructive()
+        Form form = new Form(host.window(), Icon.DELETE, texts, "deleteCluster", name, cluster.folder());
+        if (!drafts.isEmpty()) {
+            List<String> keys =
+                    drafts.stream().map(TreePath::toString).distinct().toList();
+            String named = keys.stream()
+                    .limit(MAX_NAMED_DRAFTS)
+                    .collect(Collectors.joining(", ", "", keys.size() > MAX_NAMED_DRAFTS ? ", \u2026" : ""));
+            form.paragraph(texts.get("deleteCluster.drafts", drafts.size(), named));
+        }
+        form.destructive()
                 .submit(done -> cluster.delete(problem -> {
                     if (problem.isEmpty()) {
-                        place.close(title(cluster));
+                        place.forget(cluster);
                         host.toast(texts.get("deleteCluster.done", name));
                     }
                     done.accept(problem);
                 }));
     }
 
-    String title(LocalViewModel cluster) {
+    private String title(LocalViewModel cluster) {
         return texts.get("local.tab", cluster.name());
     }
 }

@@ -15,7 +15,6 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
-import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.session.members.PollPace;
@@ -62,7 +61,6 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
-import javafx.util.Subscription;
 
 /** The main window: the menu, a tab for the welcome page and for each cluster, and the status bar. */
 public final class MainWindow implements PagesHost, AutoCloseable {
@@ -99,7 +97,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         this.stage = stage;
         this.toasts = new Toasts(context.clock());
         this.clusters = clusters;
-        LocalTabs localTabs = new LocalTabs();
+        LocalTabs localTabs = new LocalTabs(this, settingsStore, context);
+        subscriptions.add(localTabs::close);
         this.local = new LocalCommands(clusters, localTabs, this, context.background(), context.texts());
         this.theme = theme;
         this.settingsStore = settingsStore;
@@ -164,7 +163,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         subscriptions.add(theme.zoomPercentProperty().subscribe(settingsStore::rememberZoom));
         clusters.onEach(cluster ->
                 subscriptions.add(LocalNotifications.install(cluster, this, () -> localTabs.showsFailureOf(cluster))));
-        clusters.onEach(cluster -> subscriptions.add(localTabs.follow(cluster, local.title(cluster))));
+        clusters.onEach(localTabs::follow);
         clusters.onEach(
                 cluster -> cluster.keepsRunningByDefaultProperty().bind(settingsStore.keepsClustersRunningProperty()));
         Ticker ticking = new Ticker(context.clock(), TICK, () -> {
@@ -428,11 +427,21 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     /** Focuses the page on the next pulse, because a page cannot take the focus until it has been laid out. */
-    private void focusPage() {
+    void focusPage() {
         context.background().mailbox().post(() -> workspace().ifPresent(Workspace::focus));
     }
 
-    private ClusterPages pages(ConnectionSettings access, MemberActions actions) {
+    ClusterTabs tabs() {
+        return tabs;
+    }
+
+    /** Shows the cluster's progress or failure on the welcome page. */
+    void showStart(LocalViewModel cluster) {
+        tabs.showWelcome();
+        welcome.showStart(cluster);
+    }
+
+    ClusterPages pages(ConnectionSettings access, MemberActions actions) {
         return new ClusterPages(access, actions, settingsStore, context, this);
     }
 
@@ -454,7 +463,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         }
     }
 
-    private void showStatus() {
+    void showStatus() {
         workspace().ifPresent(Workspace::tick);
         statusLine.show(workspace());
         tabs.showProblems();
@@ -499,123 +508,6 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private void closeTab() {
         if (workspace().filter(Workspace::closeShownTab).isEmpty()) {
             tabs.closeSelected();
-        }
-    }
-
-    /**
-     * Manages the tabs of local clusters. A tab opens while the members are still starting. It connects if the start
-     * succeeds, and closes if the start fails.
-     */
-    private final class LocalTabs implements LocalCommands.Place {
-
-        @Override
-        public void showStart(LocalViewModel cluster) {
-            if (!isSelected(cluster)) {
-                tabs.showWelcome();
-                welcome.showStart(cluster);
-            }
-        }
-
-        @Override
-        public void show(String title, ConnectionSettings connection, MemberActions actions) {
-            ConnectionSettings access =
-                    connection.withEnvironment(context.environment()).withSeparator(settingsStore.separator());
-            Consumer<ApiVersion> open = api -> {
-                ConnectionSettings found = settingsStore.withLastKeyspace(access.with(api));
-                tabs.open(title, found, () -> pages(found, actions), Optional.empty());
-                focusPage();
-            };
-            if (tabs.reopen(title, access, again -> pages(again, actions))) {
-                focusPage();
-            } else if (actions.isStarting()) {
-                open.accept(ApiVersion.V3);
-                // Focus the tab bar explicitly. The page is disabled while the cluster starts, so JavaFX might focus
-                // the Cancel button instead.
-                tabs.pane().requestFocus();
-            } else {
-                searchApi(access, open);
-            }
-        }
-
-        @Override
-        public void close(String title) {
-            tabs.close(title);
-        }
-
-        /** Whether the welcome page shows the cluster's failure, or is about to. */
-        boolean showsFailureOf(LocalViewModel cluster) {
-            return tabs.isWelcome()
-                    || (cluster.isStarting()
-                            && isSelected(cluster)
-                            && !cluster.state().isRunning());
-        }
-
-        Subscription follow(LocalViewModel cluster, String title) {
-            Subscription starts = cluster.pendingProperty()
-                    .subscribe((before, now) -> tabs.titled(title).ifPresent(pages -> {
-                        if (before != LocalViewModel.Pending.START) {
-                            showStatus();
-                        } else if (now == LocalViewModel.Pending.NONE
-                                && cluster.state().acceptsClients()) {
-                            connect(cluster, pages);
-                        } else {
-                            abandon(cluster, title, pages);
-                        }
-                    }));
-            return starts.and(cluster.stateProperty()
-                    .subscribe((_, _) -> tabs.titled(title).ifPresent(pages -> {
-                        pages.all().forEach(page -> page.members().refresh());
-                        showStatus();
-                    })));
-        }
-
-        private void connect(LocalViewModel cluster, ClusterPages pages) {
-            boolean isNew = pages.shown().isWaiting();
-            pages.connect();
-            if (!isNew) {
-                return;
-            }
-            showStatus();
-            focusIfSelected(cluster);
-            searchApi(pages.access(), api -> {
-                if (api == ApiVersion.V2 && tabs.all().contains(pages)) {
-                    pages.show(api);
-                    focusIfSelected(cluster);
-                }
-            });
-        }
-
-        private void abandon(LocalViewModel cluster, String title, ClusterPages pages) {
-            boolean isNew = pages.all().stream().anyMatch(Workspace::isWaiting);
-            boolean hasFailed = cluster.failureProperty().get().isPresent();
-            if (isSelected(cluster) && (isNew || hasFailed)) {
-                tabs.showWelcome();
-                if (hasFailed) {
-                    welcome.showStart(cluster);
-                }
-            }
-            if (isNew) {
-                tabs.close(title);
-            }
-            showStatus();
-        }
-
-        private void searchApi(ConnectionSettings access, Consumer<ApiVersion> found) {
-            subscriptions.add(context.background()
-                    .request(
-                            () -> ApiSearch.of(access).orElse(ApiVersion.V3), found, _ -> found.accept(ApiVersion.V3)));
-        }
-
-        private void focusIfSelected(LocalViewModel cluster) {
-            if (isSelected(cluster)) {
-                focusPage();
-            }
-        }
-
-        private boolean isSelected(LocalViewModel cluster) {
-            return workspace()
-                    .filter(page -> page.cluster().memberActions().equals(cluster))
-                    .isPresent();
         }
     }
 }

@@ -133,9 +133,17 @@ public final class TestCluster {
     }
 
     public TestMember addLearner() {
-        String name = "m" + (members.size() + 1);
+        String name = "m" + (members.size() + state().membership().removed().size() + 1);
         log.commit(new Command.AddLearner(MemberId.initial(peerUrls(name), token), peerUrls(name), now()));
         return start(name);
+    }
+
+    /** Removes a member from the membership, and stops it. */
+    public void remove(TestMember member) {
+        log.commit(new Command.RemoveMember(member.id(), now()));
+        member.kill();
+        members.remove(member);
+        member.server().close();
     }
 
     /** Starts a separate, empty cluster with the same cluster and member IDs. */

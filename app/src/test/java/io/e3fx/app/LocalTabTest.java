@@ -1,0 +1,179 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.local.ClusterControl;
+import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestMember;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a tab follows its local cluster through changes that the app has not made. */
+class LocalTabTest extends KitWindow {
+
+    private static final TreePath KEY = TreePath.of("/k");
+
+    private KitClusterControl control;
+
+    @Override
+    ClusterControl localCluster(Path folder, ClusterTexts texts) {
+        cluster = kit.cluster(3);
+        control = new KitClusterControl(folder, cluster, kit.clock());
+        return control;
+    }
+
+    @BeforeEach
+    void startWithADraft() {
+        driver.click("#start-local");
+        driver.requireLive(ApiVersion.V3);
+        put("/k", "old");
+        draft("mine");
+    }
+
+    @Test
+    void followsAddedAndRemovedMembersOnTheSamePage() {
+        Workspace page = driver.workspace();
+        cluster.remove(cluster.member("m2"));
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(15));
+        driver.expect("two healthy members", () -> driver.shows("Healthy") && driver.showsPartly("2 of 2 up"));
+
+        control.execute(new ClusterCommand.Start(List.of(cluster.addLearner().name())));
+        driver.advance(Duration.ofSeconds(5));
+
+        assertThat(driver.workspace()).isSameAs(page);
+        assertThat(page.members().clusterProperty().get().upCount()).isEqualTo(3);
+        assertThat(page.cluster().session().access().endpoints()).isEqualTo(cluster.endpoints());
+    }
+
+    @Test
+    void followsMovedPortsAndIgnoresATwinAtTheOldOnes() {
+        Workspace page = driver.workspace();
+        stop();
+        TestCluster twin = cluster.twin();
+        twin.put("/k", "old");
+        for (TestMember member : cluster.members()) {
+            twin.member(member.name()).listenAt(member.endpoint());
+            member.listenAt(kit.freeEndpoint());
+            member.advertise(member.endpoint().toString());
+        }
+        driver.advance(Duration.ofSeconds(10));
+        assertThat(driver.shows("Live")).isFalse();
+
+        start();
+        driver.click("#save");
+
+        assertThat(driver.workspace()).isSameAs(page);
+        assertThat(get("/k")).isEqualTo("mine");
+        assertThat(twin.value("/k")).contains("old");
+    }
+
+    @Test
+    void reloadsAfterAResetAndKeepsTheDraftsOfBothApis() {
+        driver.robot().interact(() -> driver.workspace().cluster().bookmarks().toggle(KEY));
+        draftInV2();
+        reset();
+        start();
+
+        assertThat(driver.workspace().editor().draftKeys()).containsExactly(KEY);
+        driver.switchTo(ApiVersion.V3);
+        assertThat(driver.workspace().cluster().bookmarks().pathsProperty().get())
+                .containsExactly(KEY);
+        put("/new", "1");
+        driver.expect("the new cluster's key", () -> driver.shows("/new"));
+        driver.robot().interact(() -> driver.workspace().editor().select(Optional.of(KEY)));
+        driver.expect("the draft of the missing key", () -> driver.shows("The key no longer exists"));
+        driver.click("Recreate key");
+        assertThat(get("/k")).isEqualTo("mine");
+    }
+
+    @Test
+    void draftDoesNotOverwriteARestoredValueOfTheSameRevision() {
+        reset();
+        put("/k", "restored");
+        driver.click("Start cluster");
+        driver.requireLive(ApiVersion.V3);
+        driver.reveal("/k");
+
+        driver.robot().interact(driver.workspace().editor()::save);
+        driver.settle();
+
+        assertThat(get("/k")).isEqualTo("restored");
+        assertThat(driver.workspace().editor().draftKeys()).containsExactly(KEY);
+    }
+
+    @Test
+    void remoteTabAtTheSameAddressesIsSeparate() {
+        open(ConnectionSettings.of(cluster.endpoints()).with(ApiVersion.V3));
+        assertThat(driver.workspace().cluster().memberActions().isLocal()).isFalse();
+        assertThat(wiring.window().clusters()).hasSize(2);
+    }
+
+    @Test
+    void deletingTheClusterNamesAndDeletesItsDrafts() throws IOException {
+        draftInV2();
+        stop();
+        assertThat(draftFileCount()).isEqualTo(2);
+        driver.click("Home");
+        driver.click("Delete\u2026");
+        driver.expect("the drafts", () -> driver.shows("Its 2 unsaved drafts are deleted too: /k"));
+
+        driver.click("Delete default");
+        driver.advance(Duration.ofSeconds(2));
+
+        assertThat(wiring.window().clusters()).isEmpty();
+        assertThat(draftFileCount()).isZero();
+    }
+
+    private long draftFileCount() throws IOException {
+        try (Stream<Path> files = Files.walk(home)) {
+            return files.filter(file -> file.toString().endsWith(".draft")).count();
+        }
+    }
+
+    private void draftInV2() {
+        cluster.putV2("/k", "old");
+        driver.switchTo(ApiVersion.V2);
+        draft("mine in v2");
+    }
+
+    private void draft(String text) {
+        driver.reveal("/k");
+        driver.expect("the value", () -> driver.value().equals("old"));
+        driver.robot().interact(() -> {
+            driver.workspace().editor().edit();
+            driver.workspace().editor().type(Bytes.of(text));
+        });
+    }
+
+    private void stop() {
+        control.execute(new ClusterCommand.Down());
+        driver.advance(Duration.ofSeconds(2));
+    }
+
+    private void reset() {
+        stop();
+        cluster = kit.cluster(3);
+        control.reset(cluster);
+    }
+
+    private void start() {
+        control.execute(new ClusterCommand.Start(List.of("m1", "m2", "m3")));
+        driver.advance(Duration.ofSeconds(3));
+        driver.expect("live", () -> driver.shows("Live"));
+    }
+}

@@ -148,12 +148,12 @@ class LocalCardTest implements LocalCard.Actions {
     @Test
     void deleteDoesNotAppearWhereStopWas(FxRobot robot) {
         runDetached(robot);
-        Bounds stop = robot.bounds("#stop-local").query();
+        Bounds stop = bounds("#stop-local");
 
         robot.clickOn("#stop-local");
 
         expect(() -> card.lookup("#delete-local").isVisible());
-        assertThat(robot.bounds("#delete-local").query().intersects(stop)).isFalse();
+        assertThat(bounds("#delete-local").intersects(stop)).isFalse();
     }
 
     @Test
@@ -225,6 +225,15 @@ class LocalCardTest implements LocalCard.Actions {
 
     @Override
     public void delete(LocalViewModel cluster) {}
+
+    private Bounds bounds(String id) {
+        return FxExtension.onFx(() -> {
+            card.applyCss();
+            card.layout();
+            Node button = card.lookup(id);
+            return button.localToScene(button.getLayoutBounds());
+        });
+    }
 
     private void runDetached(FxRobot robot) {
         control.isRunning = true;

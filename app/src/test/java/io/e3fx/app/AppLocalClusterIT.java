@@ -150,9 +150,7 @@ class AppLocalClusterIT {
             driver.await("live", START, () -> driver.shows("Live"));
         }
         driver.await("the cluster is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));
-        Path broken = data.resolve("etcd2.etcd");
-        Files.move(broken, folder.resolve("aside"));
-        Files.writeString(broken, "a file where a folder should be");
+        Files.writeString(data.resolve("etcd2.etcd/member/identity"), "not an identity");
 
         driver.click("Start cluster");
         driver.awaitRestart();

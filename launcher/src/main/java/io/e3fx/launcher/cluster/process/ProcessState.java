@@ -64,8 +64,7 @@ public sealed interface ProcessState {
 
         /** Identifies a member's reports of unusable data. As in etcd, the exit status is the same for all failures. */
         private static final Pattern UNUSABLE_DATA =
-                Pattern.compile("add it again| is corrupt|has already been bootstrapped|permanently removed"
-                        + "|cannot use data directory .*[Nn]ot a directory");
+                Pattern.compile("add it again| is corrupt|has already been bootstrapped|permanently removed");
 
         /** Identifies routine log lines, which do not explain a failure. */
         private static final String INFO_LEVEL = " INFO ";

@@ -16,15 +16,11 @@ public final class RestoredDrafts implements Drafts.Listener {
         this.page = page;
     }
 
-    /** Restores the drafts stored under this ID, and persists further edits under it. */
-    public void open(String storageId) {
+    /** Restores the drafts and persists further edits. See {@link Drafts#join}. */
+    public void open(String storageId, String clusterId) {
         joined = page.context()
                 .drafts()
-                .join(
-                        storageId,
-                        page.session().clusterId().orElse(storageId),
-                        page.cluster().editor(),
-                        this);
+                .join(storageId, clusterId, page.cluster().editor(), this);
     }
 
     /**

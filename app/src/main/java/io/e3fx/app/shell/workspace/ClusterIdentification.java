@@ -38,7 +38,7 @@ final class ClusterIdentification {
         ClusterIdentification identification = new ClusterIdentification(
                 cluster,
                 List.of(
-                        drafts::open,
+                        id -> drafts.open(id, cluster.session().clusterId().orElse(id)),
                         id -> cluster.session().clusterId().ifPresent(former -> settingsStore.move(former, id)),
                         id -> openMarks(id, cluster, settingsStore),
                         id -> page.scope().add(openBrowsing(id, cluster, settingsStore)),

@@ -217,7 +217,13 @@ public final class StatusCommand implements Callable<Integer> {
                 "process " + (status.ownerPid().isPresent() ? status.ownerPid().getAsLong() : "?") + " (the cluster "
                         + (new ClusterFiles(status.layout().folder()).isDetached() ? "keeps running" : "stops")
                         + " when it exits)";
-            case DETACHED -> "none (detached, runs until 'down')";
+            case DETACHED ->
+                "none (detached, runs until 'down')"
+                        + (new KnownCluster(status.layout().folder())
+                                        .keepsRunning()
+                                        .orElse(false)
+                                ? "; it keeps running when the app quits"
+                                : "");
             case NONE -> "none";
         };
     }

@@ -99,6 +99,24 @@ class HomeClustersTest extends KitWindow {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs cat")
+    void offersCommandsOnlyForARunningCluster() throws Exception {
+        create("default");
+        ClusterFiles demo = create("demo");
+        assertThat(textsAfterRefresh(".first-steps .command-text")).isEmpty();
+
+        demo.markDetached();
+        runMembers(demo);
+        assertThat(textsAfterRefresh(".first-steps .section-title")).containsExactly("Get started in a terminal: demo");
+        assertThat(textsAfterRefresh(".first-steps .command-text")).hasSize(5);
+
+        for (Process member : members) {
+            member.destroyForcibly().waitFor();
+        }
+        assertThat(textsAfterRefresh(".first-steps .command-text")).isEmpty();
+    }
+
+    @Test
     void corruptDefaultClusterCanOnlyBeDeleted() throws Exception {
         Path folder = Files.createDirectories(new ClusterHome(home).folder("default"));
         Files.writeString(folder.resolve("cluster.json"), "{");

@@ -118,7 +118,8 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         known.getChildren().setAll(connections, recent);
         remoteColumn.getChildren().setAll(connectCard(), known);
         FirstSteps firstSteps = new FirstSteps(context.texts(), copy);
-        subscriptions.watch(clusters.defaultCluster().stateProperty().map(FirstSteps::target), firstSteps::show);
+        subscriptions.watch(clusters.listedProperty(), firstSteps::follow);
+        subscriptions.add(firstSteps::close);
         hero = hero();
         column.getChildren().setAll(hero, cards, firstSteps, promise);
         column.setAlignment(Pos.TOP_LEFT);

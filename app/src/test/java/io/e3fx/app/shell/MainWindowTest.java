@@ -127,7 +127,8 @@ class MainWindowTest {
     }
 
     @Test
-    void welcomePageShowsCommandsAndPortsOfExistingCluster(FxRobot robot) throws Exception {
+    void welcomePageShowsCommandsAndPortsOfRunningCluster(FxRobot robot) throws Exception {
+        robot.interact(() -> local.start(() -> {}));
         String address = FakeControl.ENDPOINTS.getFirst().toString();
         expect(() -> robot.lookup((Label label) -> label.getText().contains(address + "/v2/keys/hello"))
                         .queryAll()

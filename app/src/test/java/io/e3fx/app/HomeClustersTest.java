@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
@@ -114,6 +116,33 @@ class HomeClustersTest extends KitWindow {
             member.destroyForcibly().waitFor();
         }
         assertThat(textsAfterRefresh(".first-steps .command-text")).isEmpty();
+    }
+
+    @Test
+    void stoppedClusterMentionsItsUnfinishedSeed() throws Exception {
+        Files.writeString(create("default").seedingMarker(), "");
+
+        assertThat(states()).containsExactly("Stopped, 3 members; Start finishes the seed");
+    }
+
+    @Test
+    void scrollsToTheFailureOfTheLastCluster() throws Exception {
+        for (String name : List.of("a", "b", "c", "d")) {
+            create(name);
+        }
+        Path lock = create("z").lock();
+        Files.delete(lock);
+        Files.createDirectory(lock);
+        assertThat(names()).hasSize(6);
+        Button start = driver.robot().lookup("#start-local-z").queryButton();
+
+        driver.robot().interact(start::fire);
+
+        driver.expect("the failure", () -> driver.shows("Retry"));
+        driver.expect("Retry is in view", () -> {
+            Node page = driver.robot().lookup(".welcome").query();
+            return page.localToScene(page.getLayoutBounds()).contains(start.localToScene(start.getLayoutBounds()));
+        });
     }
 
     @Test

@@ -49,7 +49,7 @@ final class ClusterStateLabel extends Label {
                 summary.quorum().running(),
                 summary.quorum().members());
         if (condition == ClusterSummary.Condition.STOPPED || condition == ClusterSummary.Condition.STOPPING) {
-            return text;
+            return state.needsSeed() ? texts.get("localClusters.needsSeed", text) : text;
         }
         if (summary.paused() > 0 && condition != ClusterSummary.Condition.PAUSED) {
             text = texts.get("localClusters.somePaused", text, summary.paused());

@@ -184,8 +184,10 @@ public final class LocalCard extends VBox implements AutoCloseable {
 
     private void showFacts(boolean isInvitation) {
         LocalState now = model.state();
-        portsText.setText(
-                texts.get(now.exists() ? "local.fact.ports.assigned" : "local.fact.ports", ports(now.endpoints())));
+        portsText.setText(texts.get(
+                now.exists() ? "local.fact.ports.assigned" : "local.fact.ports",
+                ports(now.endpoints()),
+                now.endpoints().size()));
         Optional<ListenAddress> exposed = now.settings().exposedAddress();
         reach.setText(exposed.map(address -> texts.get("local.fact.exposed", address.toString()))
                 .orElseGet(() -> texts.get("local.fact.loopback")));

@@ -167,6 +167,12 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         for (LocalViewModel cluster : listed) {
             if (!localCards.containsKey(cluster)) {
                 LocalCard card = new LocalCard(cluster, local, context.texts());
+                // The steps and the failure of a start make the card taller.
+                card.heightProperty().subscribe((_, _) -> {
+                    if (cluster.isStarting() || cluster.failureProperty().get().isPresent()) {
+                        context.background().mailbox().post(() -> showStart(cluster));
+                    }
+                });
                 localCards.put(cluster, card);
                 localColumn.getChildren().add(listed.indexOf(cluster), card);
             }

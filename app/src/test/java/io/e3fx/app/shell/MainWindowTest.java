@@ -134,7 +134,7 @@ class MainWindowTest {
                         .queryAll()
                         .size()
                 == 2);
-        expect(() -> robot.lookup((Label label) -> label.getText().equals("Client ports 1"))
+        expect(() -> robot.lookup((Label label) -> label.getText().equals("Client port 1"))
                         .queryAll()
                         .size()
                 == 1);

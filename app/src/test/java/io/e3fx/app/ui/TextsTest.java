@@ -7,6 +7,8 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.text.MessageFormat;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
@@ -15,10 +17,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 class TextsTest {
 
+    private static final List<String> BUNDLES = List.of(
+            "app/messages", "launcher/health/findings", "launcher/transfer/transfer", "launcher/recovery/recovery");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d+");
 
     @Test
@@ -47,13 +51,7 @@ class TextsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "app/messages",
-                "launcher/health/findings",
-                "launcher/transfer/transfer",
-                "launcher/recovery/recovery"
-            })
+    @FieldSource("BUNDLES")
     void chineseBundleHasSameKeysAndPlaceholders(String bundle) throws IOException {
         Properties english = read(bundle + ".properties");
         Properties chinese = read(bundle + "_zh_Hans.properties");
@@ -67,6 +65,28 @@ class TextsTest {
             if (!placeholders(text).isEmpty()) {
                 assertThat(new MessageFormat(translated).getFormatsByArgumentIndex())
                         .hasSameSizeAs(new MessageFormat(text).getFormatsByArgumentIndex());
+            }
+        });
+    }
+
+    /** Undo is 撤销, revoke 吊销, stopped 已停止, down 宕机, quorum 法定人数, lag 落后, and watcher 监听者. */
+    @ParameterizedTest
+    @FieldSource("BUNDLES")
+    void chineseHasOneTermPerConcept(String bundle) throws IOException {
+        Properties english = read(bundle + ".properties");
+        Properties chinese = read(bundle + "_zh_Hans.properties");
+        assertThat(chinese.stringPropertyNames()).allSatisfy(name -> {
+            String text = english.getProperty(name).toLowerCase(Locale.ROOT);
+            String translated = chinese.getProperty(name);
+            assertThat(translated).doesNotContain("法定多数", "仲裁", "滞后", "监听方", "监听器");
+            if (text.contains("revok")) {
+                assertThat(translated).contains("吊销");
+            }
+            if (translated.contains("撤销")) {
+                assertThat(text).containsAnyOf("undo", "undid");
+            }
+            if (text.matches("(?s).*\\bdown\\b.*") && !text.contains("stop")) {
+                assertThat(translated).doesNotContain("已停止");
             }
         });
     }

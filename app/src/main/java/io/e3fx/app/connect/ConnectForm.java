@@ -9,6 +9,7 @@ import io.e3fx.app.ssh.Route;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.TunnelException;
 import io.e3fx.app.ssh.Tunnels;
+import io.e3fx.app.ui.HomeDirectory;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tls.TlsFiles;
@@ -383,7 +384,7 @@ public record ConnectForm(
     }
 
     private Optional<Path> path(String text) {
-        String path = files.location() == Location.LOCAL ? TunnelCommand.expandHome(text.strip()) : text.strip();
+        String path = files.location() == Location.LOCAL ? HomeDirectory.expand(text.strip()) : text.strip();
         return path.isEmpty() ? Optional.empty() : Optional.of(Path.of(path));
     }
 }

@@ -5,12 +5,12 @@ import io.e3fx.app.connect.ConnectForm.InvalidFieldException;
 import io.e3fx.app.paste.ShellWords;
 import io.e3fx.app.paste.UnsupportedSyntaxException;
 import io.e3fx.app.ssh.Route;
+import io.e3fx.app.ui.HomeDirectory;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.os.OperatingSystem;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /** Parses a tunnel command. It runs without a shell, but leading variable assignments and {@code ~/} are supported. */
@@ -41,15 +41,11 @@ final class TunnelCommand {
             Stream<String> env = words.getFirst().matches("\\w+=.*") ? Stream.of("env") : Stream.empty();
             return new Route.Command(
                     line,
-                    Stream.concat(env, words.stream().map(TunnelCommand::expandHome))
+                    Stream.concat(env, words.stream().map(HomeDirectory::expand))
                             .toList(),
                     addresses);
         } catch (UnsupportedSyntaxException e) {
             throw new InvalidFieldException(Field.COMMAND, String.valueOf(e.getMessage()));
         }
-    }
-
-    static String expandHome(String word) {
-        return word.replaceFirst("(?<=^|=)~(?=/)", Matcher.quoteReplacement(System.getProperty("user.home")));
     }
 }

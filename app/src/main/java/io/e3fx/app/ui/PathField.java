@@ -51,10 +51,10 @@ public final class PathField extends HBox {
         }
     }
 
-    /** The entered path, if it is valid, absolute and not a root. */
+    /** The entered path, if it is valid, absolute and not a root. A leading {@code ~/} is the home directory. */
     public Optional<Path> path() {
         try {
-            Path path = Path.of(textField.getText().strip());
+            Path path = Path.of(HomeDirectory.expand(textField.getText().strip()));
             return path.isAbsolute() && path.getFileName() != null ? Optional.of(path) : Optional.empty();
         } catch (InvalidPathException _) {
             return Optional.empty();

@@ -1,5 +1,6 @@
 package io.e3fx.app.ui;
 
+import java.text.Normalizer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -11,16 +12,16 @@ public final class TtlText {
     /** The longest TTL accepted, about 31 years. A longer TTL would be equivalent to no expiry. */
     private static final long MAX_SECONDS = 999_999_999;
 
-    private static final Pattern PART = Pattern.compile("(\\d{1,9})(?!\\d)\\s*(s|min|m|h|d)?\\s*");
+    private static final Pattern PART = Pattern.compile("(\\d{1,9})(?!\\d)\\s*(s|min|m|h|d|秒钟?|分钟?|小?时|天)?\\s*");
 
     private TtlText() {}
 
     /**
-     * Parses {@code 90}, {@code 90 s}, {@code 5 min}, {@code 1 h 30 min} or {@code 2d}. Returns empty if the text is
-     * invalid.
+     * Parses {@code 90}, {@code 90 s}, {@code 5 min}, {@code 1 h 30 min} or {@code 2d}, also with Chinese
+     * units or full-width characters. Returns empty if the text is invalid.
      */
     public static Optional<Duration> parse(String typed) {
-        String text = typed.strip();
+        String text = Normalizer.normalize(typed, Normalizer.Form.NFKC).strip();
         Matcher part = PART.matcher(text);
         long seconds = 0;
         int end = 0;
@@ -36,9 +37,9 @@ public final class TtlText {
 
     private static long unitSeconds(String unit) {
         return switch (unit) {
-            case "min", "m" -> 60;
-            case "h" -> 3600;
-            case "d" -> 86_400;
+            case "min", "m", "分", "分钟" -> 60;
+            case "h", "时", "小时" -> 3600;
+            case "d", "天" -> 86_400;
             case null, default -> 1;
         };
     }

@@ -14,6 +14,10 @@ class TtlTextTest {
     @ParameterizedTest
     @CsvSource({
         "1, 1",
+        "20秒, 20",
+        "２０, 20",
+        "５　ｍｉｎ, 300",
+        "1天1小时30分钟, 91800",
         "90, 90",
         "90 s, 90",
         "5 min, 300",

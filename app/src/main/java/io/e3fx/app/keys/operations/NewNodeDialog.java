@@ -99,7 +99,9 @@ public final class NewNodeDialog extends RequestDialog {
         scope().add(value::close);
         askBeforeDropping(value::hasTypedValue, context.texts());
 
-        append(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
+        append(
+                field(text(isInOrder ? "new.inOrder.path" : "new.path"), path),
+                KeyPathInput.install(path, connection, context.texts()));
         boolean mayLackSlash = !connection.has(Trait.TEXT_PATHS) && connection.separator() == TreePath.SLASH;
         if (isInOrder || mayLackSlash) {
             append(message(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark")));

@@ -354,17 +354,14 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void duplicate() {
-        if (selected().size() > 1) {
-            askDestination(Activity.COPY);
-            return;
+        List<TreePath> sources = selected();
+        if (!sources.isEmpty()) {
+            TreePath first = sources.getFirst();
+            TreePath place = sources.size() == 1
+                    ? TreePath.of(first.bytes().concat(Bytes.of(text("transfer.copy.suffix"))), first.separator())
+                    : first.asPlainPath().parent();
+            showTransferDialog(TransferDialog.Request.duplicate(sources, place));
         }
-        selected().stream()
-                .findFirst()
-                .ifPresent(path -> showTransferDialog(new TransferDialog.Request(
-                        Activity.COPY,
-                        List.of(path),
-                        TreePath.of(path.bytes().concat(Bytes.of(text("transfer.copy.suffix"))), path.separator()),
-                        false)));
     }
 
     private void askDestination(Activity activity) {
@@ -445,7 +442,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                                 ? first.movedInto(first.parent(), connection().separator())
                                 : first.parent(),
                         true,
-                        Optional.of(host.title(cluster))),
+                        Optional.of(host.title(cluster)),
+                        false),
                 (transfer, progress) -> planner.withProgress(progress).plan(source, transfer));
     }
 

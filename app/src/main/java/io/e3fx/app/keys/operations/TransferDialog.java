@@ -46,6 +46,7 @@ final class TransferDialog extends RequestDialog {
      * @param destination the initial destination: the new path for one source, or the directory for several
      * @param isComplete whether the destination is already known, so that the plan is shown immediately
      * @param targetCluster the name of the destination cluster, if it differs from the source
+     * @param isDuplicate whether the copy was started with Duplicate, after which the dialog is named
      */
     record Request(
             Activity activity,
@@ -53,7 +54,8 @@ final class TransferDialog extends RequestDialog {
             List<TreePath> sources,
             TreePath destination,
             boolean isComplete,
-            Optional<String> targetCluster) {
+            Optional<String> targetCluster,
+            boolean isDuplicate) {
         Request {
             sources = List.copyOf(sources);
         }
@@ -69,7 +71,12 @@ final class TransferDialog extends RequestDialog {
                     sources,
                     destination,
                     isComplete,
-                    Optional.empty());
+                    Optional.empty(),
+                    false);
+        }
+
+        static Request duplicate(List<TreePath> sources, TreePath destination) {
+            return new Request(Activity.COPY, Plan.Kind.COPY, sources, destination, false, Optional.empty(), true);
         }
 
         /** Whether the destination is the full new path, rather than a directory to put the keys in. */
@@ -146,6 +153,7 @@ final class TransferDialog extends RequestDialog {
                 field(
                         context.texts().get(request.isDestinationFullPath() ? "transfer.path" : "transfer.directory"),
                         destination),
+                KeyPathInput.install(destination, targetSettings, context.texts()),
                 shown);
         onClosed(planning::cancel);
         onClosed(this::release);
@@ -161,7 +169,7 @@ final class TransferDialog extends RequestDialog {
             case MOVE -> texts.get("transfer.move.title", count);
             case FILES -> texts.get("transfer.files.title", count);
             case COPY, COMPARE, WRITE, REQUEST, DELETE, TTL, RESTORE, UNDO, REDO ->
-                texts.get("transfer.copy.title", count);
+                texts.get(request.isDuplicate() ? "transfer.duplicate.title" : "transfer.copy.title", count);
         };
     }
 

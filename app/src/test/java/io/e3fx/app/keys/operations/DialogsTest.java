@@ -12,6 +12,7 @@ import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.ApiVersion;
@@ -41,13 +42,19 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.VBox;
+import javafx.scene.paint.Color;
+import javafx.scene.shape.Shape;
+import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
@@ -112,6 +119,78 @@ class DialogsTest {
         });
         robot.clickOn("#dialog-action");
         assertThat(keys.node("/file").flatMap(KeyNode::value)).contains(Bytes.of(bytes));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/, /shop/port, false, /shop/port",
+        "/app, /shop/port, false, /shop/port",
+        "/app, /shop/port, true, /shop/port",
+        "app, app/port, true, app/port",
+        "/app, db/port, false, /app/db/port",
+        "/app, /app//port, false, /app//port",
+        "/, //port, false, //port"
+    })
+    void fullPathReplacesSuggestedDirectory(
+            String directory, String input, boolean isPasted, String key, FxRobot robot) {
+        var place = new NewNodeDialog.Place(TreePath.of(directory), access());
+        robot.interact(() -> {
+            new NewNodeDialog(stage, NewNodeDialog.Kind.KEY, place, keys, context, _ -> {}).show();
+            var path = robot.lookup("#new-path").queryTextInputControl();
+            path.end();
+            if (isPasted) {
+                path.replaceSelection(input);
+            } else {
+                input.chars().mapToObj(Character::toString).forEach(path::replaceSelection);
+            }
+        });
+        assertThat(robot.lookup("#path-note").query().isVisible()).isEqualTo(key.contains("//"));
+        robot.interact(robot.lookup("#dialog-action").queryButton()::fire);
+        assertThat(keys.value(key)).contains("");
+    }
+
+    @Test
+    void duplicateHasItsOwnTitleAndAcceptsFullPath(FxRobot robot) {
+        var request = TransferDialog.Request.duplicate(List.of(TreePath.of("/a/b")), TreePath.of("/a/b-copy"));
+        TreePlanner planner = new TreePlanner(keys, OperationLimits.defaults(), kit.clock());
+        robot.interact(() -> new TransferDialog(
+                        stage,
+                        request,
+                        access(),
+                        _ -> false,
+                        (transfer, _) -> planner.plan(keys, transfer),
+                        RestoreHazards.Check.NONE,
+                        context,
+                        (_, _) -> {})
+                .show());
+        var path = robot.lookup("#transfer-place").queryTextInputControl();
+        robot.clickOn(path);
+        robot.interact(() -> path.selectRange("/a/".length(), path.getLength()));
+        robot.write("/c/d");
+        assertThat(path.getText()).isEqualTo("/c/d");
+        assertThat(((Stage) path.getScene().getWindow()).getTitle()).isEqualTo("Duplicate");
+    }
+
+    @Test
+    void selectedTextIsWhiteOnTheAccentColour(FxRobot robot) {
+        robot.interact(() -> {
+            TextField field = new TextField("name");
+            stage.getScene().setRoot(new VBox(field));
+            field.requestFocus();
+            field.selectAll();
+            stage.getScene().snapshot(null);
+            assertThat(((Text) field.lookup("Text")).getSelectionFill()).isEqualTo(Color.WHITE);
+            assertThat(field.lookupAll("Path"))
+                    .extracting(path -> ((Shape) path).getFill())
+                    .contains(Color.web("#0b7a74"));
+        });
+    }
+
+    @Test
+    void fileFieldExpandsHomeDirectory() {
+        PathField file = new PathField("file", texts);
+        file.textField().setText("~/keys.json");
+        assertThat(file.path()).contains(Path.of(System.getProperty("user.home"), "keys.json"));
     }
 
     @Test

@@ -31,20 +31,18 @@ import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
-import javafx.stage.Window;
-import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.Test;
 
 /** Runs every command of the menu bar with each kind of selection, and cancels what it opens. */
 class EveryCommandTest extends KitWindow {
 
     /** The only commands that may write without a dialog. */
-    private static final List<String> WRITE_AT_ONCE =
-            labels(AppCommand.SAVE, ChangesTool.UNDO, ChangesTool.REDO, AppCommand.LOAD_SAMPLES);
+    private static final AppCommand[] WRITE_AT_ONCE = {
+        AppCommand.SAVE, ChangesTool.UNDO, ChangesTool.REDO, AppCommand.LOAD_SAMPLES
+    };
 
     /** These open a native file chooser or another program, which the test could not close. */
-    private static final List<String> LEAVE_THE_APP =
-            labels(AppCommand.FILES, Diagnostics.MANUAL, Diagnostics.OPEN_LOG);
+    private static final AppCommand[] LEAVE_THE_APP = {AppCommand.FILES, Diagnostics.MANUAL, Diagnostics.OPEN_LOG};
 
     private final TestCluster other = kit.cluster();
     private final List<Throwable> errors = new CopyOnWriteArrayList<>();
@@ -95,8 +93,8 @@ class EveryCommandTest extends KitWindow {
         List<?> before = storedData();
 
         driver.robot().interact(command);
-        for (Stage dialog : dialogs().reversed()) {
-            driver.robot().interact(() -> dialog.fireEvent(new WindowEvent(dialog, WindowEvent.WINDOW_CLOSE_REQUEST)));
+        for (Stage dialog : driver.dialogs().reversed()) {
+            driver.cancel(dialog);
             cancelled.add(label);
         }
         if (FxExtension.onFx(() -> wiring.window().window().getScene().getFocusOwner() instanceof TextField)) {
@@ -105,8 +103,8 @@ class EveryCommandTest extends KitWindow {
 
         String what = label + " with " + selection;
         assertThat(errors).as(what).isEmpty();
-        assertThat(dialogs()).as(what).isEmpty();
-        if (!WRITE_AT_ONCE.contains(label)) {
+        assertThat(driver.dialogs()).as(what).isEmpty();
+        if (!labels(WRITE_AT_ONCE).contains(label)) {
             assertThat(storedData()).as(what).isEqualTo(before);
         }
     }
@@ -160,16 +158,11 @@ class EveryCommandTest extends KitWindow {
                 .toList();
     }
 
-    private List<Stage> dialogs() {
-        return FxExtension.onFx(() -> Window.getWindows().stream()
-                .filter(window -> window instanceof Stage stage && stage.getOwner() != null)
-                .map(Stage.class::cast)
-                .toList());
-    }
-
-    private static boolean isTested(MenuItem item) {
+    static boolean isTested(MenuItem item) {
         boolean isPreference = item instanceof RadioMenuItem || item instanceof KeepRunningItem;
-        return !isPreference && !(item instanceof SeparatorMenuItem) && !LEAVE_THE_APP.contains(item.getText());
+        return !isPreference
+                && !(item instanceof SeparatorMenuItem)
+                && !labels(LEAVE_THE_APP).contains(item.getText());
     }
 
     private static List<String> labels(AppCommand... commands) {

@@ -5,7 +5,11 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.testkit.VirtualScheduler;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 import org.testfx.api.FxRobot;
 
 /**
@@ -50,6 +54,17 @@ final class KitDriver extends Driver {
     @Override
     void requireLive(ApiVersion api) {
         expect(api + " is live", () -> isLive(api));
+    }
+
+    List<Stage> dialogs() {
+        return FxExtension.onFx(() -> Window.getWindows().stream()
+                .filter(window -> window instanceof Stage stage && stage.getOwner() != null)
+                .map(Stage.class::cast)
+                .toList());
+    }
+
+    void cancel(Stage dialog) {
+        robot().interact(() -> dialog.fireEvent(new WindowEvent(dialog, WindowEvent.WINDOW_CLOSE_REQUEST)));
     }
 
     boolean showsToast(String text) {

@@ -4,16 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Cell;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.TitledPane;
+import javafx.scene.control.skin.TableHeaderRow;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.layout.BackgroundFill;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
@@ -82,21 +87,70 @@ public final class LayoutCheck {
 
     /** Reports truncated text, unless it is a path or a tooltip shows it in full. */
     private void checkTruncation(Labeled labeled) {
+        if (!mayBeTruncated(labeled)) {
+            truncation(labeled).ifPresent(problems::add);
+        }
+    }
+
+    /** Describes how the text is shortened or hidden by an edge, even if it is in a cell or has a tooltip. */
+    static Optional<String> cut(Labeled labeled) {
+        return truncation(labeled).or(() -> overflow(labeled));
+    }
+
+    private static Optional<String> truncation(Labeled labeled) {
+        if (labeled.getWidth() <= 0 || !isOnScreen(labeled)) {
+            return Optional.empty();
+        }
         String whole = labeled.getText();
-        if (whole == null || whole.isEmpty() || labeled.getWidth() <= 0 || !isOnScreen(labeled)) {
-            return;
+        return drawnText(labeled)
+                .map(Text::getText)
+                .filter(drawn -> !drawn.replace("_", "").equals(whole.replace("_", "")))
+                .map(drawn -> "cut: \"%s\" is shown as \"%s\"".formatted(whole, drawn));
+    }
+
+    /** Finds text that crosses the edge of the window or of a clipped pane, where no scrolling can reveal it. */
+    private static Optional<String> overflow(Labeled labeled) {
+        Optional<Text> drawn = drawnText(labeled);
+        if (drawn.isEmpty()) {
+            return Optional.empty();
+        }
+        Bounds text = drawn.get().localToScene(drawn.get().getLayoutBounds());
+        boolean fits = contains(
+                new BoundingBox(
+                        0, 0, labeled.getScene().getWidth(), labeled.getScene().getHeight()),
+                text);
+        for (Node above = labeled; above != null; above = above.getParent()) {
+            if (above instanceof ScrollPane || above instanceof VirtualFlow<?> || above instanceof TableHeaderRow) {
+                return Optional.empty();
+            }
+            if (above.getClip() != null) {
+                fits &= contains(above.localToScene(above.getClip().getBoundsInParent()), text);
+            }
+        }
+        return fits ? Optional.empty() : Optional.of("beyond an edge: \"%s\"".formatted(labeled.getText()));
+    }
+
+    private static boolean contains(Bounds outer, Bounds inner) {
+        return outer.contains(inner.getMinX() + TOLERANCE, inner.getMinY() + TOLERANCE)
+                && outer.contains(inner.getMaxX() - TOLERANCE, inner.getMaxY() - TOLERANCE);
+    }
+
+    private static Optional<Text> drawnText(Labeled labeled) {
+        if (labeled.getText() == null
+                || labeled.getText().isEmpty()
+                || labeled.getContentDisplay() == ContentDisplay.GRAPHIC_ONLY) {
+            return Optional.empty();
         }
         // Prefer the label's direct Text child, because a lookup could find text in the label's graphic instead.
-        Optional<Node> own = labeled.getChildrenUnmodifiable().stream()
+        Node node = labeled.getChildrenUnmodifiable().stream()
                 .filter(Text.class::isInstance)
-                .findFirst();
-        if (own.orElseGet(() -> labeled.lookup(".text")) instanceof Text drawn
-                && drawn.isVisible()
-                && !drawn.getText().isEmpty()
-                && !mayBeTruncated(labeled)
-                && !drawn.getText().replace("_", "").equals(whole.replace("_", ""))) {
-            problems.add("cut: \"%s\" is shown as \"%s\"".formatted(whole, drawn.getText()));
-        }
+                .findFirst()
+                .orElseGet(() -> labeled.lookup(".text"));
+        return node instanceof Text drawn
+                        && drawn.isVisible()
+                        && !drawn.getText().isEmpty()
+                ? Optional.of(drawn)
+                : Optional.empty();
     }
 
     private static boolean mayBeTruncated(Labeled labeled) {

@@ -6,6 +6,7 @@ import io.e3fx.client.Retries;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Scheduler;
+import java.lang.ref.WeakReference;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
@@ -131,9 +132,14 @@ public final class Background {
                     }
                 };
         execute(task);
+        // The handle may outlive the page that the callbacks refer to. The executor holds an unfinished task.
+        WeakReference<FutureTask<Boolean>> unfinished = new WeakReference<>(task);
         return () -> {
             isWanted.set(false);
-            task.cancel(true);
+            FutureTask<Boolean> running = unfinished.get();
+            if (running != null) {
+                running.cancel(true);
+            }
         };
     }
 

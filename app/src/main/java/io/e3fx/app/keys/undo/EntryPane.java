@@ -221,6 +221,8 @@ public final class EntryPane extends VBox implements AutoCloseable {
                     texts.get("changes.copy", texts.get(name)),
                     () -> actions.copyValue(fullValue),
                     Styles.SMALL);
+            // Without a value, the note that explains its absence needs the room.
+            Nodes.shownWhen(copy, copy.disableProperty().not());
             Label title = Nodes.unshrinkable(Nodes.label(texts.get(name), "section-title"));
             HBox head = Nodes.row("entry-head", title, metadata, Nodes.spacer(), copy);
             setMinWidth(120);

@@ -47,7 +47,12 @@ class MembershipWindowTest extends KitWindow {
         assertThat(driver.isUsable("Remove…")).isEqualTo(canRemove);
         assertThat(List.of("Wipe…", "Remove…")).allMatch(driver::shows);
         assertThat(driver.showsPartly("m1 is the last member")).isEqualTo(members == 1);
-        assertThat(driver.showsPartly("the maximum of 9 members")).isEqualTo(members == 9);
+        assertThat(driver.robot()
+                        .lookup("#add-member")
+                        .query()
+                        .getAccessibleHelp()
+                        .contains("the maximum of 9 members"))
+                .isEqualTo(members == 9);
     }
 
     @Tag("long")

@@ -180,7 +180,7 @@ public record ConnectForm(
     }
 
     /** Returns a copy with the given passwords for the user and the private key. */
-    ConnectForm withPasswords(String userPassword, String keyPassword) {
+    public ConnectForm withPasswords(String userPassword, String keyPassword) {
         return new ConnectForm(
                 addresses,
                 user,

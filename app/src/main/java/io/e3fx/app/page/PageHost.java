@@ -4,6 +4,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 import javafx.stage.Window;
 
 /** The services that the window provides to its pages. Confined to the FX thread. */
@@ -12,8 +13,8 @@ public interface PageHost {
     /** Shows a message for a few seconds. */
     void toast(String message);
 
-    /** Shows a message with a button, for longer than a plain toast. */
-    void toastWithAction(String message, String action, Runnable run);
+    /** Shows a message with a button, for longer than a plain toast. It closes when {@code isDone} becomes true. */
+    void toastWithAction(String message, String action, Runnable run, ObservableValue<Boolean> isDone);
 
     /** Shows a warning toast. */
     void warn(String message);
@@ -35,6 +36,9 @@ public interface PageHost {
 
     /** Replaces all pages of the selected tab with pages for whichever cluster responds at these addresses. */
     void showOtherCluster(ConnectionSettings access);
+
+    /** Opens the connection settings of the selected tab, and applies them in that tab. A local cluster has none. */
+    void editConnection();
 
     /** All clusters that are open, in the order of their tabs. */
     List<ShownCluster> clusters();

@@ -68,6 +68,9 @@ public interface ShownCluster {
     /** Adds a listener that receives the sent requests in batches. */
     void onRequests(Consumer<List<LoggedRequest>> listener);
 
+    /** Adds a listener that runs after each outage or election, to repeat the reads that have failed. */
+    void onRecovery(Runnable listener);
+
     /** The name of the member at this endpoint, or its host and port if the name is unknown. */
     String memberName(Endpoint endpoint);
 

@@ -133,6 +133,15 @@ final class ClusterTabs implements AutoCloseable {
         return connection(pane.getSelectionModel().getSelectedItem());
     }
 
+    /** Replaces the selected tab's connection, and names the tab after it. */
+    void setConnection(Connection connection) {
+        Tab tab = pane.getSelectionModel().getSelectedItem();
+        tab.setUserData(new Place(((Place) tab.getUserData()).key(), Optional.of(connection)));
+        if (!connection.name().isEmpty()) {
+            tab.setText(connection.name());
+        }
+    }
+
     /** Runs the action when a tab is opened or closed, or another page is shown. */
     Subscription onChange(Runnable action) {
         return pane.getTabs().subscribe(action).and(workspaceProperty().subscribe((_, _) -> action.run()));

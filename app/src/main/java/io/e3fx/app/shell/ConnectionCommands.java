@@ -16,6 +16,7 @@ import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ssh.TunnelException;
 import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.SavePrompt;
+import io.e3fx.client.Credentials;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.SaveTarget;
 import io.e3fx.keyspace.formats.InvalidFileException;
@@ -93,10 +94,14 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     @Override
     public void open(Connection connection) {
+        open(connection, show);
+    }
+
+    private void open(Connection connection, BiConsumer<ConnectionSettings, Connection> target) {
         loadPasswords(
                 connection,
-                filled -> filled.ifPresent(ready ->
-                        context.background().runInterruptibly(() -> connectAndDetectApi(ready), Runnable::run)));
+                filled -> filled.ifPresent(ready -> context.background()
+                        .runInterruptibly(() -> connectAndDetectApi(ready, target), Runnable::run)));
     }
 
     /** Reopens the tabs of the previous run in order, even if their clusters do not respond. */
@@ -124,6 +129,23 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         dialog(nameOf(connection)).showExpanded(connection);
     }
 
+    /** Edits the connection of an open tab. Both Connect and Save pass the new settings to {@code apply}. */
+    void editOpen(Connection ofTab, ConnectionSettings current, BiConsumer<ConnectionSettings, Connection> apply) {
+        // The saved connection may have been edited since. A tab of another user must not overwrite it.
+        Connection edited = all().stream()
+                .filter(saved -> saved.name().equals(ofTab.name()))
+                .filter(saved -> saved.form().user().equals(ofTab.form().user()))
+                .findFirst()
+                .orElseGet(() -> ofTab.named(""));
+        ConnectForm form = edited.form()
+                .withPasswords(current.credentials().map(Credentials::password).orElse(""), "");
+        context.background()
+                .run(
+                        () -> withKeychain(edited.with(form)),
+                        filled -> dialog(nameOf(filled), apply, saved -> open(saved, apply))
+                                .showExpanded(filled));
+    }
+
     @Override
     public void duplicate(Connection connection) {
         List<Connection> all = all();
@@ -142,10 +164,14 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         // Only the toast's undo action retains the deleted passwords.
         Map<String, String> deleted = new HashMap<>();
         keychain.submit(connection.name(), () -> edit, deleted::putAll);
-        host.toastWithAction(text("connection.deleted", connection.name()), text("changes.undo"), () -> {
-            store(Optional.empty(), connection);
-            keychain.submit(connection.name(), () -> KeychainEdit.restoring(deleted), _ -> {});
-        });
+        host.toastWithAction(
+                text("connection.deleted", connection.name()),
+                text("changes.undo"),
+                () -> {
+                    store(Optional.empty(), connection);
+                    keychain.submit(connection.name(), () -> KeychainEdit.restoring(deleted), _ -> {});
+                },
+                settingsStore.connectionsProperty().map(saved -> saved.contains(connection)));
     }
 
     @Override
@@ -227,8 +253,9 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     /** Connects and detects whether to use v2 or v3. Returns the action to run next on the FX thread. */
-    private Runnable connectAndDetectApi(Connection connection) throws InterruptedException {
-        Runnable check = () -> dialog(nameOf(connection)).showAndCheck(connection);
+    private Runnable connectAndDetectApi(Connection connection, BiConsumer<ConnectionSettings, Connection> target)
+            throws InterruptedException {
+        Runnable check = () -> dialog(nameOf(connection), target, _ -> {}).showAndCheck(connection);
         try {
             ConnectionSettings access = access(connection);
             try (var _ = access.hold()) {
@@ -237,7 +264,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 }
                 return ApiSearch.of(access)
                         .map(api -> access.with(connection.api().orElse(api)))
-                        .<Runnable>map(found -> () -> show.accept(found, connection))
+                        .<Runnable>map(found -> () -> target.accept(found, connection))
                         .orElse(check);
             }
         } catch (ConnectForm.InvalidFieldException _) {
@@ -289,6 +316,11 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     private ConnectDialog dialog(Optional<String> oldName) {
+        return dialog(oldName, show, _ -> {});
+    }
+
+    private ConnectDialog dialog(
+            Optional<String> oldName, BiConsumer<ConnectionSettings, Connection> target, Consumer<Connection> onSaved) {
         ConnectDialog dialog = new ConnectDialog(
                 host.window(),
                 context.background(),
@@ -302,13 +334,14 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                         if (!connection.name().isEmpty()) {
                             store(oldName, connection);
                         }
-                        show.accept(access, connection);
+                        target.accept(access, connection);
                     }
 
                     @Override
                     public void save(Connection connection) {
                         store(oldName, connection);
                         host.toast(text("connection.saved", connection.name()));
+                        onSaved.accept(connection);
                     }
                 });
         dialog.offer(all(), selected -> context.background().run(() -> withKeychain(selected), dialog::fill));

@@ -211,6 +211,16 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     private void openRemote(ConnectionSettings found, Connection from) {
         ConnectionSettings access = from.api().isPresent() ? found : settingsStore.withLastKeyspace(found);
+        remember(access, from);
+        tabs.open(
+                from.name().isEmpty() ? access.title() : from.name(),
+                access,
+                () -> pages(access, MemberActions.none()),
+                Optional.of(from));
+        focusPage();
+    }
+
+    private void remember(ConnectionSettings access, Connection from) {
         // Do not add a tunnelled connection to the recent addresses, which are reopened without a tunnel.
         if (from.name().isEmpty() && access.via().isEmpty()) {
             settingsStore.rememberRecent(String.join(",", access.addressTexts()));
@@ -219,12 +229,29 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         if (access.cautions().contains(WriteCaution.PRODUCTION)) {
             settingsStore.markProduction(access.storageKeys());
         }
-        tabs.open(
-                from.name().isEmpty() ? access.title() : from.name(),
-                access,
-                () -> pages(access, MemberActions.none()),
-                Optional.of(from));
-        focusPage();
+    }
+
+    @Override
+    public void editConnection() {
+        ClusterPages old = tabs.selected().orElseThrow();
+        tabs.connection()
+                .ifPresent(connection -> connections.editOpen(
+                        connection,
+                        old.access(),
+                        (access, edited) -> runningTasks.beforeClosing(old, () -> reconnect(old, access, edited))));
+    }
+
+    private void reconnect(ClusterPages old, ConnectionSettings found, Connection edited) {
+        if (!tabs.all().contains(old)) {
+            return;
+        }
+        ConnectionSettings access =
+                edited.api().isPresent() ? found : found.with(old.access().api());
+        remember(access, edited);
+        tabs.show(old.shown().cluster());
+        tabs.setConnection(edited);
+        showOtherCluster(access);
+        run(AppCommand.CLUSTER_PAGE);
     }
 
     /** Opens the cluster at these endpoints without credentials. */
@@ -267,8 +294,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     @Override
-    public void toastWithAction(String message, String action, Runnable run) {
-        toasts.showSuccess(message, action, run);
+    public void toastWithAction(String message, String action, Runnable run, ObservableValue<Boolean> isDone) {
+        toasts.showSuccess(message, action, run, isDone);
     }
 
     @Override

@@ -6,10 +6,12 @@ import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
 
 /** Shows up to three transient messages in the lower right corner. */
 final class Toasts extends VBox {
@@ -35,8 +37,15 @@ final class Toasts extends VBox {
         show(message, Icon.CHECK, Styles.SUCCESS, SHORT);
     }
 
-    void showSuccess(String message, String action, Runnable run) {
-        addAction(show(message, Icon.CHECK, Styles.SUCCESS, DURATION_WITH_ACTION), action, run);
+    void showSuccess(String message, String action, Runnable run, ObservableValue<Boolean> isDone) {
+        Notification toast = show(message, Icon.CHECK, Styles.SUCCESS, DURATION_WITH_ACTION);
+        addAction(toast, action, run);
+        Subscription closing = isDone.subscribe((_, done) -> {
+            if (done) {
+                getChildren().remove(toast);
+            }
+        });
+        toast.parentProperty().subscribe((_, _) -> closing.unsubscribe());
     }
 
     void warn(String message) {

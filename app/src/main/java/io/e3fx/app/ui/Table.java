@@ -63,7 +63,7 @@ public final class Table<T> extends TableView<T> {
         return column(name, width, text, (_, _) -> {});
     }
 
-    /** Adds a column. {@code decorate} can add a graphic or a style to each cell. */
+    /** Adds a column. {@code decorate} can add a graphic or a style to each cell. The column's user data is its name. */
     public Table<T> column(String name, double width, Function<T, String> text, BiConsumer<Labeled, T> decorate) {
         TableColumn<T, String> column = new TableColumn<>(ui.text("column." + name));
         column.setCellValueFactory(row -> redraws.map(_ -> text.apply(row.getValue())));
@@ -84,6 +84,7 @@ public final class Table<T> extends TableView<T> {
                 }
             }
         });
+        column.setUserData(name);
         column.setPrefWidth(width);
         column.setMinWidth(Math.min(width, MIN_COLUMN_WIDTH));
         column.setSortable(false);

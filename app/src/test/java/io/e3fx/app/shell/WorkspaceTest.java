@@ -204,7 +204,10 @@ class WorkspaceTest {
         public void toast(String message) {}
 
         @Override
-        public void toastWithAction(String message, String action, Runnable run) {}
+        public void editConnection() {}
+
+        @Override
+        public void toastWithAction(String message, String action, Runnable run, ObservableValue<Boolean> isDone) {}
 
         @Override
         public void warn(String message) {}

@@ -22,6 +22,7 @@ import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.KnownCause;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -34,6 +35,14 @@ import javafx.scene.control.Button;
 public final class OverviewTool implements Tool {
 
     private static final String ID = "overview";
+
+    /** The checks that other connection settings can make possible. */
+    private static final Set<Finding.Check> SETTINGS_CHECKS = Set.of(
+            Finding.Check.ADDRESSES,
+            Finding.Check.PROXIED,
+            Finding.Check.PROXIED_HASHES,
+            Finding.Check.GRPC_PROXY,
+            Finding.Check.METRICS);
 
     private final Page page;
     private final MembersViewModel members;
@@ -115,7 +124,17 @@ public final class OverviewTool implements Tool {
         if (text.finding() instanceof Finding.DifferentClusters) {
             return List.of(button(Icon.CONNECT, "chooseCluster", "choose-cluster", () -> ClusterChoice.ask(page)));
         }
+        if (isAboutSettings(text.finding()) && !members.actions().isLocal()) {
+            return List.of(button(Icon.CONNECT, "editConnection", "edit-connection", page.host()::editConnection));
+        }
         return text.offersReclaim() ? List.of(reclaim(commands)) : List.of();
+    }
+
+    private static boolean isAboutSettings(Finding finding) {
+        if (finding instanceof Finding.Unchecked unchecked) {
+            return SETTINGS_CHECKS.contains(unchecked.check());
+        }
+        return finding instanceof Finding.Unreachable || finding instanceof Finding.HandshakeFails;
     }
 
     private Node reclaim(CommandTable commands) {

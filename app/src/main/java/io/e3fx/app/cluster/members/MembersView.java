@@ -24,6 +24,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TableColumn;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
@@ -34,7 +35,6 @@ public final class MembersView extends VBox {
 
     private static final int MAX_VISIBLE_ROWS = 7;
     private static final double HEADER_HEIGHT = 32;
-    private static final double MIN_COLUMN_WIDTH = 120;
 
     private final Page page;
     private final MembersViewModel model;
@@ -44,7 +44,11 @@ public final class MembersView extends VBox {
     private final TableColumn<MemberRow, ?> idColumn;
     private final BooleanProperty showsDetails = new SimpleBooleanProperty();
     private final Button add;
-    private final Label addDenial = Nodes.truncating(Nodes.label("", "remark"));
+
+    /** Holds the Add button and its tooltip, which a disabled button cannot show itself. */
+    private final Label addHolder = new Label();
+
+    private final Tooltip addDenial = new Tooltip();
     private final Button stopAll;
 
     /**
@@ -65,6 +69,9 @@ public final class MembersView extends VBox {
         runner = new MemberCommandRunner(model, showLog, page);
         add = ui.button("add", Icon.ADD, runner::add);
         add.setId("add-member");
+        addHolder.setGraphic(add);
+        addHolder.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
+        addDenial.setShowDelay(javafx.util.Duration.ZERO);
         stopAll = ui.button("stopAll", Icon.STOP, runner::stopAll);
         stopAll.setId("stop-all");
         table = ui.<MemberRow>table("table", "title")
@@ -78,12 +85,9 @@ public final class MembersView extends VBox {
                 .column("version", 85, MemberRow::version)
                 .column("id", 152, row -> row.member().id());
         idColumn = table.getColumns().getLast();
-        table.column("clientUrls", 185, MemberRow::clientUrls)
+        table.keyColumn("clientUrls", 185, MemberRow::clientUrls)
                 .identifiedBy(row -> row.member().id());
-        // Only the wide columns shrink in a narrow window, so that the numbers and their headers stay whole.
-        table.getColumns()
-                .forEach(column ->
-                        column.setMinWidth(Math.clamp(MIN_COLUMN_WIDTH, column.getMinWidth(), column.getPrefWidth())));
+
         table.setPlaceholder(Nodes.label(page.text("health.unchecked.MEMBERS.remedy"), "remark"));
         table.setFixedCellSize(28);
         table.setMinSize(0, USE_PREF_SIZE);
@@ -96,15 +100,14 @@ public final class MembersView extends VBox {
                                 ui.toggle("details", showsDetails),
                                 Nodes.spacer(),
                                 membership.buttons(table.selectedProperty().map(row -> row.map(MemberRow::member))),
-                                addDenial,
-                                Nodes.unshrinkable(add),
+                                Nodes.unshrinkable(addHolder),
                                 Nodes.unshrinkable(stopAll)),
                         new HBox(Nodes.grow(table), Nodes.unshrinkable(buttonRows)));
         Ticker ticker = new Ticker(page.context().clock(), Duration.ofSeconds(1), this::show);
         page.scope().add(ticker::stop);
         page.scope().watch(Nodes.onScreen(this), ticker::setPlaying);
         page.scope().watch(sceneProperty().isNotNull(), model.tableShownProperty()::set);
-        page.scope().onChange(this::show, model.cardsProperty(), sceneProperty());
+        page.scope().onChange(this::show, model.cardsProperty(), sceneProperty(), table.widthProperty());
     }
 
     /** Returns the panel with the failures and injected faults of local members. It is hidden while there are none. */
@@ -158,16 +161,22 @@ public final class MembersView extends VBox {
         int rows = model.isLocal() ? cards.size() : Math.clamp(cards.size(), 1, MAX_VISIBLE_ROWS);
         table.setPrefHeight(HEADER_HEIGHT + table.getFixedCellSize() * rows);
         idColumn.setVisible(!model.isLocal());
+        MemberColumns.fit(table);
         if (table.selected().isEmpty()) {
             table.getSelectionModel().selectFirst();
         }
         showLocalControls(model.isLocal() ? cards : List.of(), now);
-        List.of(buttonRows, add, stopAll).forEach(node -> Nodes.show(node, model.isLocal()));
+        List.of(buttonRows, addHolder, stopAll).forEach(node -> Nodes.show(node, model.isLocal()));
+        if (!model.canAdd() && add.equals(getScene().getFocusOwner())) {
+            // JavaFX would focus the next button, which stops the cluster.
+            table.requestFocus();
+        }
         add.setDisable(!model.canAdd());
         addDenial.setText(model.rejection(MembershipChange.ADD, "")
                 .filter(_ -> !model.actions().isBusy())
                 .map(rejection -> MemberMenu.reason(rejection, ui.texts()))
                 .orElse(""));
+        addHolder.setTooltip(addDenial.getText().isEmpty() ? null : addDenial);
         add.setAccessibleHelp(addDenial.getText());
         add.setText(ui.text(model.actions().isBusy() ? "busy" : "add"));
     }

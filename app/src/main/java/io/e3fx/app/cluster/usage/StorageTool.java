@@ -70,6 +70,7 @@ public final class StorageTool implements Tool {
         boolean isSnapshot = page.session().snapshot().isPresent();
         StorageViewModel model = new StorageViewModel(source, page.context().background());
         page.scope().add(model::cancel);
+        page.cluster().onRecovery(model::recover);
         if (isSnapshot) {
             model.start();
         }

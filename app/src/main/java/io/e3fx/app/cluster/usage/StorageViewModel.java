@@ -94,6 +94,13 @@ final class StorageViewModel {
         state.set(new State.Idle());
     }
 
+    /** Clears the error of an outage. A scan reads every value, so only the user repeats it. */
+    void recover() {
+        if (state.get() instanceof State.Failed(var failure) && failure.isTransient()) {
+            state.set(new State.Idle());
+        }
+    }
+
     private void finish(Usage measured, Instant startedAt) {
         measuredAt = startedAt;
         usage.set(Optional.of(measured));

@@ -83,6 +83,11 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         ttl.setDenied(isDenied);
     }
 
+    /** Reloads the history if it could not be read. */
+    public void recover() {
+        history.ifPresent(RecentHistoryPane::recover);
+    }
+
     @Override
     public void close() {
         subscriptions.close();

@@ -179,6 +179,9 @@ public sealed interface EditState {
         /** The save was definitely not applied. */
         record Failed(EtcdException failure) implements Note {}
 
+        /** The save was not applied because of an outage, which has ended. */
+        record Recovered() implements Note {}
+
         /** The save's condition failed, and the conflict is shown as an error message. */
         record GuardFailed(ConflictText text) implements Note {}
 
@@ -213,6 +216,9 @@ public sealed interface EditState {
 
         /** The key could not be read. */
         record NotRead(TreePath key, EtcdException failure) implements Input {}
+
+        /** An outage has ended. */
+        record Recovered() implements Input {}
 
         record Begin() implements Input {}
 

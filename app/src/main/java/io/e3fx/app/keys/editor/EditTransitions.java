@@ -66,6 +66,7 @@ final class EditTransitions {
                         : read(state, node);
             case Input.NotFound notFound -> isAbout(state, notFound.key()) ? notFound(state, notFound.key()) : state;
             case Input.NotRead notRead -> isAbout(state, notRead.key()) ? notRead(state, notRead) : state;
+            case Input.Recovered _ -> recovered(state);
             case Input.Begin _ -> begin(state);
             case Input.Hold hold -> hold(state, hold.reason());
             case Input.Typed typed -> typed(state, typed.draft());
@@ -191,6 +192,14 @@ final class EditTransitions {
             when notRead.failure() instanceof RejectedException -> new Unreadable(notRead.key(), notRead.failure());
             case Nothing _, Viewing _, Editing _, Saving _ -> state;
         };
+    }
+
+    private static EditState recovered(EditState state) {
+        if (state instanceof Editing(KeyRow base, Bytes draft, Theirs theirs, Note.Failed(var failure))
+                && failure.isTransient()) {
+            return new Editing(base, draft, theirs, new Note.Recovered());
+        }
+        return state;
     }
 
     private static EditState hold(EditState state, ViewNote reason) {

@@ -238,6 +238,12 @@ final class EditorBanner {
                         Banner.Tone.WARNING,
                         "renewed",
                         disableWhenSavingDenied(smallButton("editor.save", model::save, Styles.ACCENT)));
+            case Note.Recovered _ ->
+                banner.display(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.failed.title"),
+                        texts.get("banner.failed.recovered"),
+                        disableWhenSavingDenied(smallButton("retry", model::save)));
             case Note.Failed failed -> showFailure(failureMessages.apply(failed.failure()));
             case Note.GuardFailed(var text) -> showFailure(text.describe(texts));
             case Note.Unknown _ ->

@@ -454,6 +454,15 @@ public final class EditorViewModel {
                 : Optional.of(new WriteOutcome.Conflict(base.path().key(), current));
     }
 
+    /** Clears the errors of an outage that has ended, and repeats a failed read. It never repeats a save. */
+    public void recover() {
+        retained.replaceAll((_, left) -> left.next(new Input.Recovered()));
+        state.set(state.get().next(new Input.Recovered()));
+        if (state.get() instanceof EditState.Unreadable) {
+            reload();
+        }
+    }
+
     /** Applies watch updates. */
     public void accept(List<WatchUpdate> updates) {
         for (WatchUpdate update : updates) {

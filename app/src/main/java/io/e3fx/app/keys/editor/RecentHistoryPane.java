@@ -95,6 +95,13 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
         }
     }
 
+    void recover() {
+        shown.filter(known -> known.end() == RecentVersions.End.FAILED).ifPresent(known -> {
+            show(new RecentVersions(known.versions(), RecentVersions.End.PENDING));
+            read(SELECTION_DEBOUNCE);
+        });
+    }
+
     @Override
     public void close() {
         following.unsubscribe();

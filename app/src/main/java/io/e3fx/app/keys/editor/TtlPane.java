@@ -3,7 +3,6 @@ package io.e3fx.app.keys.editor;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.editor.TtlViewModel.State;
 import io.e3fx.app.session.ClusterLeases;
-import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
@@ -28,6 +27,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -52,7 +52,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
 
     private final TtlViewModel model;
     private final Texts texts;
-    private final FailureMessages failureMessages;
+    private final Function<EtcdException, String> failureMessages;
     private final InstantSource clock;
     private final Label timeLeft = Nodes.label("", "property-value");
     private final Label expires = Nodes.label("", "property-value");
@@ -74,7 +74,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
     public TtlPane(
             TtlViewModel model,
             Texts texts,
-            FailureMessages failureMessages,
+            Function<EtcdException, String> failureMessages,
             InstantSource clock,
             Scheduler scheduler) {
         this.model = model;

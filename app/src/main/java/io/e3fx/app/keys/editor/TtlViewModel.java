@@ -151,6 +151,13 @@ public final class TtlViewModel {
                 failure -> finish(new State.Failed(WriteOutcome.of(failure), Optional.empty())));
     }
 
+    /** Clears the error of a change that an outage has prevented. An unknown outcome stays. */
+    public void recover() {
+        if (state.get() instanceof State.Failed(WriteOutcome.Rejected(var failure), var _) && failure.isTransient()) {
+            state.set(new State.Idle());
+        }
+    }
+
     private void finish(State result) {
         state.set(result);
         if (result instanceof State.Failed) {

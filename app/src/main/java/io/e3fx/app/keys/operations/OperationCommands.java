@@ -336,7 +336,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Shows a success message, with an undo action if the given journal entry can be undone. */
     public void done(String message, long number) {
         if (access.isUndoable(number) && undo.allows(number, Direction.UNDO)) {
-            host.toastWithAction(message, text("changes.undo"), () -> undo.undoOrRedo(number, Direction.UNDO));
+            host.toastWithAction(
+                    message, text("changes.undo"), () -> undo.undoOrRedo(number, Direction.UNDO), undo.undone(number));
         } else {
             host.toast(message);
         }

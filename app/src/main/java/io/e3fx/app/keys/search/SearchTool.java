@@ -89,6 +89,12 @@ public final class SearchTool {
                         .ifPresent(keys::reveal));
         model.resultsProperty().subscribe((_, _) -> openIfPending());
         cluster.onWatchUpdates(model::accept);
+        cluster.onRecovery(() -> {
+            if (model.state() instanceof State.Failed(var failure) && failure.isTransient()) {
+                // As after typing, a search that reads values waits for the user.
+                search(Trigger.TYPING);
+            }
+        });
         page.scope().add(cluster.sourceProperty().subscribe((_, _) -> {
             model.forgetNames();
             search(Trigger.TYPING);

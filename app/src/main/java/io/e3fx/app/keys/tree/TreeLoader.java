@@ -82,6 +82,15 @@ public final class TreeLoader {
         }
     }
 
+    /** Retries the loads that have failed, but not those that the user has cancelled. */
+    public void retryFailed() {
+        for (TreeRow placeholder : List.copyOf(placeholders.values())) {
+            if (placeholder instanceof TreeRow.Unreadable) {
+                retry(placeholder);
+            }
+        }
+    }
+
     /** Loads a directory if necessary, without expanding it. */
     public void ensureLoaded(TreePath directory) {
         boolean isKnown = tree.get().directory(directory).isPresent()

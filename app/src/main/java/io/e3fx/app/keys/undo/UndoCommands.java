@@ -17,6 +17,7 @@ import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.LoggedEntry;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 
 /** Runs undo and redo for one cluster, with their confirmations and notifications. Confined to the FX thread. */
 public final class UndoCommands implements UndoViewModel.Prompts {
@@ -37,6 +38,14 @@ public final class UndoCommands implements UndoViewModel.Prompts {
     /** Undoes or redoes the journal entry with the given number. */
     public void undoOrRedo(long number, Direction direction) {
         changes.undoOrRedo(number, direction, this);
+    }
+
+    /** Whether the journal entry with the given number has been undone, at least in part. */
+    public ObservableValue<Boolean> undone(long number) {
+        return changes.journalProperty()
+                .map(journal -> journal.entry(number)
+                        .filter(entry -> entry.hasAny(JournalEntry.State.UNDONE))
+                        .isPresent());
     }
 
     /** Continues an interrupted or cancelled run, after the same checks as for any change. */

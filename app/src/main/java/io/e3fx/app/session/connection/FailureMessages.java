@@ -27,6 +27,13 @@ public final class FailureMessages implements Function<EtcdException, String> {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
+    /** What is known about the members when a request gets no response. */
+    public enum Members {
+        SILENT,
+        SOME_UP,
+        STOPPED
+    }
+
     private final Messages texts;
 
     public FailureMessages(Messages texts) {
@@ -35,11 +42,15 @@ public final class FailureMessages implements Function<EtcdException, String> {
 
     @Override
     public String apply(EtcdException failure) {
+        return describe(failure, Members.SILENT);
+    }
+
+    public String describe(EtcdException failure, Members members) {
         return switch (failure.reason()) {
             case NOT_FOUND, COMPACTED, PERMISSION_DENIED, LEASE_NOT_FOUND, NO_SPACE, REJECTED, TOO_LARGE ->
                 failure instanceof RejectedException rejected ? explain(rejected.error()) : failure.details();
             case READ_ONLY -> texts.get("problem.readOnly");
-            case UNREACHABLE -> badCertificate(failure).orElseGet(() -> unreachable(failure));
+            case UNREACHABLE -> badCertificate(failure).orElseGet(() -> unreachable(failure, members));
             case NO_QUORUM -> texts.get("problem.noQuorum");
             case OTHER_CLUSTER -> texts.get("problem.otherCluster");
             case ROLLED_BACK -> texts.get("problem.rolledBack");
@@ -90,7 +101,7 @@ public final class FailureMessages implements Function<EtcdException, String> {
      * with gRPC status UNAVAILABLE also counts as unreachable, so an attempt may have an error message from
      * etcd.
      */
-    private String unreachable(EtcdException failure) {
+    private String unreachable(EtcdException failure, Members members) {
         if (failure.is(FailureCause.NO_HTTP2)) {
             return texts.get("problem.noHttp2");
         }
@@ -115,7 +126,12 @@ public final class FailureMessages implements Function<EtcdException, String> {
                         texts.get(step.get().messageKey()));
             }
         }
-        return texts.get("problem.unreachable");
+        return texts.get(
+                switch (members) {
+                    case SILENT -> "problem.unreachable";
+                    case SOME_UP -> "problem.memberLost";
+                    case STOPPED -> "problem.clusterStopped";
+                });
     }
 
     private String rejected(EtcdError error) {

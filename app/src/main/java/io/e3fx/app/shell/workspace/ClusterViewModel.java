@@ -19,6 +19,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
@@ -26,6 +27,8 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
@@ -73,6 +76,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final TimelineViewModel timeline;
     private final HealthViewModel health;
     private final List<Consumer<List<LoggedRequest>>> requestListeners = new ArrayList<>();
+    private final List<Runnable> recoveryListeners = new ArrayList<>();
+    private final Texts texts;
     private final InstantSource leaseClock;
 
     private final List<Consumer<? super List<WatchUpdate>>> listeners = new ArrayList<>();
@@ -89,6 +94,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
             PageContext context) {
         this.timeline = timeline;
         this.memberActions = memberActions;
+        texts = context.texts();
         members = new MembersViewModel(memberActions);
 
         FxMailbox mailbox = context.background().mailbox();
@@ -125,11 +131,19 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 context.failureMessages());
         editor = new EditorViewModel(access(), context.background(), context.clock(), keys::knownDirectory);
         onWatchUpdates(editor::accept);
+        onRecovery(editor::recover);
+        onRecovery(keys.loader()::retryFailed);
         tabs = new KeyTabsViewModel(editor::draftKeys);
         subscriptions.add(new TabsSync(keys, tabs, editor).follow());
         subscriptions.add(members.clusterProperty()
                 .map(cluster -> cluster.leader().map(ObservedMember::raftTerm))
-                .subscribe((_, _) -> keys.leaderChanged()));
+                .subscribe((_, term) -> {
+                    keys.leaderChanged();
+                    // A short election can fail a read without ending the watch.
+                    if (term.isPresent() && watch.isConnected()) {
+                        recoveryListeners.forEach(Runnable::run);
+                    }
+                }));
         subscriptions.add(keys.loader().freshnessProperty().subscribe(tree -> status.set(watch.with(tree))));
         subscriptions.add(tabs.tabsProperty().subscribe(this::keepWatching));
         subscriptions.add(watched.pathsProperty().subscribe(this::keepWatching));
@@ -252,6 +266,22 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         requestListeners.add(listener);
     }
 
+    @Override
+    public void onRecovery(Runnable listener) {
+        recoveryListeners.add(listener);
+    }
+
+    /** Describes a failure in the light of what is known about the members. */
+    String describe(EtcdException failure) {
+        FailureMessages.Members known = FailureMessages.Members.SILENT;
+        if (memberActions.isStopped()) {
+            known = FailureMessages.Members.STOPPED;
+        } else if (members.clusterProperty().get().upCount() > 0) {
+            known = FailureMessages.Members.SOME_UP;
+        }
+        return new FailureMessages(texts).describe(failure, known);
+    }
+
     /**
      * Returns the clock that schedules lease polls. For a snapshot file the clock stands still, so each lease is read
      * only once.
@@ -331,7 +361,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
             keys.accept(updates);
         }
         listeners.forEach(listener -> listener.accept(updates));
+        boolean hadOutage = false;
         for (WatchUpdate update : updates) {
+            hadOutage |= watch.since().isPresent();
             boolean wasNarrowed = watch.state() == ConnectionStatus.State.NARROWED;
             watch = watch.after(update);
             if (update instanceof WatchUpdate.Changed(Event event)) {
@@ -353,6 +385,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
             }
         }
         status.set(watch.with(keys.loader().freshnessProperty().get()));
+        if (hadOutage && watch.since().isEmpty()) {
+            recoveryListeners.forEach(Runnable::run);
+        }
     }
 
     /**

@@ -32,10 +32,15 @@ record SaveFeedback(Page page, Runnable focusValue) implements EditorViewModel.L
 
     @Override
     public void discarded(TreePath key, Runnable undo) {
-        page.host().toastWithAction(page.text("editor.discarded", key), page.text("editor.discarded.undo"), () -> {
-            undo.run();
-            page.cluster().keys().reveal(key);
-            focusValue.run();
-        });
+        page.host()
+                .toastWithAction(
+                        page.text("editor.discarded", key),
+                        page.text("editor.discarded.undo"),
+                        () -> {
+                            undo.run();
+                            page.cluster().keys().reveal(key);
+                            focusValue.run();
+                        },
+                        page.cluster().editor().draftKeysProperty().map(keys -> keys.contains(key)));
     }
 }

@@ -126,6 +126,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.session().access().via(),
                 cluster.memberActions(),
                 cluster::loginAdvice,
+                cluster::describe,
                 memberData,
                 host::startLocalCluster,
                 cluster.session()::reconnect,
@@ -157,6 +158,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.session().access(),
                 copyItems(),
                 context.background().mailbox());
+        cluster.onRecovery(detailsView::recover);
         membersView = new MemberStrip(
                 cluster.members(),
                 () -> cluster.statusProperty().get().etcdIndex(),
@@ -378,8 +380,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 context.clock(),
                 editor()::reload,
                 (key, change) -> safeguard.beforeDetaching(List.of(key), change));
-        TtlPane pane =
-                new TtlPane(model, context.texts(), context.failureMessages(), cluster.leaseClock(), context.clock());
+        cluster.onRecovery(model::recover);
+        TtlPane pane = new TtlPane(model, context.texts(), cluster::describe, cluster.leaseClock(), context.clock());
         cluster.session()
                 .leases()
                 .ifPresent(leases -> pane.showLeases(leases, context.background(), id -> follow(new Link.Lease(id))));

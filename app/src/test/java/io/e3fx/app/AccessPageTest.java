@@ -121,6 +121,19 @@ class AccessPageTest extends KitWindow {
     }
 
     @Test
+    void saysThatV2KeysStayOpenAndAreNotInASnapshot() {
+        cluster.putV2("/motto", "plums");
+        open(access(ApiVersion.V3));
+        driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT4);
+        driver.click("#accounts-ENABLE");
+        assertThat(driver.showsPartly("The v2 keys stay open")).isTrue();
+        driver.press(KeyCode.ESCAPE);
+        driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT2);
+        driver.click("#maintenance-SNAPSHOT");
+        assertThat(driver.showsPartly("will not contain the v2 keys")).isTrue();
+    }
+
+    @Test
     void enterDoesNotDisableAuth() {
         openAsRoot(access(ApiVersion.V3));
         var before = cluster.state().v3Auth();

@@ -6,19 +6,23 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.OmittedKeys;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.testkit.DefaultPorts;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -172,6 +176,48 @@ class AppLocalClusterIT {
 
         driver.await(
                 "all are ready", START, () -> driver.count(".member-chip.follower") == 2 && !driver.shows("Failed"));
+    }
+
+    @Test
+    void savesAndProtectsBothKeyspaces() throws Exception {
+        driver.click("#start-local");
+        driver.await("the cluster is ready", START, () -> driver.count(".member-chip.follower") == 2);
+        driver.requireLive(ApiVersion.V3);
+        List<Endpoint> endpoints = known().endpoints();
+        Map<String, String> environment = Map.of("E3FX_HOME", folder.toString());
+        assertThat(OmittedKeys.warning(environment, endpoints)).isEmpty();
+        String key = endpoints.getFirst() + "/v2/keys/motto";
+        driver.put(key, "fresh-plums");
+        assertThat(OmittedKeys.warning(environment, endpoints)).isPresent();
+        driver.switchTo(ApiVersion.V2);
+        driver.switchTo(ApiVersion.V3);
+
+        driver.open("overview");
+        driver.await("maintenance", () -> driver.isUsable("#maintenance-SNAPSHOT"));
+        driver.click("#maintenance-SNAPSHOT");
+        driver.enter("#maintenance-typed", folder.resolve("both.db").toString());
+        driver.click("#maintenance-withV2");
+        driver.click("#dialog-action");
+        driver.await("saved", START, () -> driver.showsPartly("Saved with v2 and v3 keys"));
+        assertThat(folder.resolve("both.e3fx"))
+                .content(StandardCharsets.ISO_8859_1)
+                .contains("fresh-plums");
+
+        driver.open("access");
+        driver.await("the accounts", () -> driver.isUsable("#accounts-ENABLE"));
+        driver.click("#accounts-ENABLE");
+        driver.type("pw\tpw\n");
+        driver.await("root's view", START, () -> driver.showsPartly("signed in as root"));
+        assertThat(driver.get(key)).contains("Insufficient credentials");
+        driver.switchTo(ApiVersion.V2);
+        driver.await(
+                "root's view of v2",
+                () -> driver.showsPartly("signed in as root") && driver.isUsable("#accounts-DISABLE"));
+        driver.click("#accounts-DISABLE");
+        driver.click("#dialog-action");
+        driver.await("v2 is open", () -> driver.showsPartly("Authentication is disabled"));
+        driver.switchTo(ApiVersion.V3);
+        driver.await("v3 is open", START, () -> driver.showsPartly("Authentication is disabled"));
     }
 
     private void send(ClusterCommand command) throws Exception {

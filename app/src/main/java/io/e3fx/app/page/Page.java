@@ -1,5 +1,6 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
@@ -11,6 +12,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.icons.Icon;
 import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
 
 /**
  * The parts of a cluster's page that its tools can use.
@@ -18,8 +20,15 @@ import java.util.function.Consumer;
  * @param safeguard the check that a tool must consult before it changes the cluster
  * @param host the enclosing window
  * @param scope holds subscriptions, which are closed with the page
+ * @param counts the keyspaces that the cluster serves
  */
-public record Page(ShownCluster cluster, Safeguard safeguard, PageContext context, PageHost host, Subscriptions scope) {
+public record Page(
+        ShownCluster cluster,
+        Safeguard safeguard,
+        PageContext context,
+        PageHost host,
+        Subscriptions scope,
+        ObservableValue<KeyCounts> counts) {
 
     /** A text in the user's language. */
     public String text(String name, Object... arguments) {

@@ -1,6 +1,7 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.client.Credentials;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,9 @@ public interface PageHost {
 
     /** Reconnects the page's tab with the credentials of the user who has just signed in, then runs the command. */
     void reopen(ConnectionSettings access, AppCommand then);
+
+    /** Reconnects the selected tab's hidden keyspace with these credentials, if it is open. */
+    void signInToOtherApi(Credentials login);
 
     /** Replaces all pages of the selected tab with pages for whichever cluster responds at these addresses. */
     void showOtherCluster(ConnectionSettings access);

@@ -12,6 +12,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
+import io.e3fx.launcher.cluster.KnownCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,6 +22,11 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 public interface ShownCluster {
 
     KeyspaceSession session();
+
+    /** The local cluster that this tab was opened for, if any. */
+    default Optional<KnownCluster> localCluster() {
+        return Optional.empty();
+    }
 
     /** Returns the object that reads and writes the cluster's keys. It records each write for undo. */
     KeyAccess access();

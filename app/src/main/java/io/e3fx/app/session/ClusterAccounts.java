@@ -67,6 +67,16 @@ public final class ClusterAccounts {
         }
     }
 
+    /** Disables authentication in the keyspace that the connection does not use, unless it is disabled already. */
+    public static void disableInOtherKeyspace(ConnectionSettings own) throws EtcdException, InterruptedException {
+        ConnectionSettings access = own.current().with(own.api().other());
+        try (ClusterClient client = Clients.open(access, access.options())) {
+            if (client.accounts().read().isEnabled()) {
+                client.accounts().apply(new AccountChange.Disable());
+            }
+        }
+    }
+
     public Accounts read() throws EtcdException, InterruptedException {
         return polls.read();
     }

@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.kv.KeyCount;
 import java.util.HashMap;
@@ -27,6 +28,28 @@ public record KeyCounts(Map<ApiVersion, Optional<KeyCount>> served) {
     /** The number of keys of this API, if it is known. */
     public Optional<KeyCount> of(ApiVersion api) {
         return served.getOrDefault(api, Optional.empty());
+    }
+
+    /** The name of the keyspace that the connection does not use, if the cluster serves it. */
+    public Optional<String> otherKeyspace(ConnectionSettings access) {
+        return Optional.of(access.api().other()).filter(this::serves).map(ApiVersion::toString);
+    }
+
+    /** Like {@link #otherKeyspace}, unless that is known to be empty. */
+    public Optional<String> otherKeyspaceInUse(ConnectionSettings access) {
+        return otherKeyspace(access).filter(_ -> mayHaveKeys(access.api().other(), access));
+    }
+
+    /** Whether the cluster has, or may have, keys that etcd's snapshot format cannot hold. */
+    public boolean snapshotOmitsKeys(ConnectionSettings access) {
+        return mayHaveKeys(ApiVersion.V2, access);
+    }
+
+    private boolean mayHaveKeys(ApiVersion api, ConnectionSettings access) {
+        // A count covers only the connection's start directory.
+        boolean isEmpty =
+                access.start().isRoot() && of(api).equals(Optional.of(new KeyCount(0, KeyCount.Precision.EXACT)));
+        return serves(api) && !isEmpty;
     }
 
     KeyCounts without(ApiVersion api) {

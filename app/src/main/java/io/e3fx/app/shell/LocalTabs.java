@@ -171,8 +171,10 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         }
         focusIfSelected(cluster);
         searchApi(pages.access(), api -> {
-            if (api == ApiVersion.V2 && pagesOf(cluster).contains(pages)) {
-                pages.show(api);
+            ApiVersion wanted =
+                    settingsStore.withLastKeyspace(pages.access().with(api)).api();
+            if (api == ApiVersion.V2 && wanted == api && pagesOf(cluster).contains(pages)) {
+                pages.show(wanted);
                 focusIfSelected(cluster);
             }
         });

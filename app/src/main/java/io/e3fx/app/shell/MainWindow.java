@@ -35,6 +35,7 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.TextInput;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.AppIcon;
 import io.e3fx.icons.Icon;
@@ -336,7 +337,13 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     @Override
     public void reopen(ConnectionSettings access, AppCommand then) {
         tabs.selected().orElseThrow().renew(access);
+        settingsStore.rememberKeyspace(access);
         run(then);
+    }
+
+    @Override
+    public void signInToOtherApi(Credentials login) {
+        tabs.selected().orElseThrow().renewHidden(login);
     }
 
     @Override

@@ -33,6 +33,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.keyspace.run.JournalFolder;
 import io.e3fx.testkit.TestKit;
@@ -226,6 +227,9 @@ class WorkspaceTest {
 
         @Override
         public void reopen(ConnectionSettings access, AppCommand then) {}
+
+        @Override
+        public void signInToOtherApi(Credentials login) {}
 
         @Override
         public void startLocalCluster() {}

@@ -5,9 +5,11 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.admin.AdminClient;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
+import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.NotRunningException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -50,6 +52,22 @@ public final class AuthSetup {
                 Thread.sleep(PAUSE);
             }
         }
+    }
+
+    /** Sets root's password, and makes both keyspaces of a running cluster require a login. Idempotent. */
+    public static void enable(KnownCluster cluster, String password) throws ClusterException, InterruptedException {
+        ClusterException problem = new NotRunningException(cluster.name());
+        for (ClusterStatus.ObservedMember observed : cluster.readStatus().members()) {
+            if (observed.state() instanceof ProcessState.Up) {
+                try {
+                    enable(List.of(observed.member()), password);
+                    return;
+                } catch (IOException | EtcdException e) {
+                    problem = new ClusterException(String.valueOf(e.getMessage()), e);
+                }
+            }
+        }
+        throw problem;
     }
 
     private static List<MemberLayout> serving(LocalCluster cluster) throws ClusterException {

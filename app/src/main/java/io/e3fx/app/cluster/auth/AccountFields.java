@@ -53,6 +53,7 @@ final class AccountFields {
     private final TextField keyField;
     private final TextField end;
     private final CheckBox replaces;
+    private final CheckBox bothKeyspaces;
 
     /** Adds the fields that the action needs to the form. */
     AccountFields(Page page, Form form, Action action, AccountSelection selection) {
@@ -66,12 +67,14 @@ final class AccountFields {
         keyField = Nodes.grow(ui.input("first", ""));
         end = Nodes.grow(ui.input("end", ui.text("end")));
         replaces = ui.id("replaces", new CheckBox(ui.text("replaces")));
+        bothKeyspaces = ui.checkBox("both", false);
         ui.id("name", name);
         switch (action) {
             case ENABLE -> {
                 form.paragraph(ui.text(
                         selection.accountsOrUnknown().user(Role.ROOT).isPresent() ? "ENABLE.root" : "ENABLE.noRoot"));
                 addNewPassword();
+                addKeyspaces(action);
             }
             case SET_PASSWORD -> addNewPassword();
             case SIGN_IN -> addSignIn();
@@ -98,10 +101,40 @@ final class AccountFields {
                 List<String> users = selection.usersOf(action.targetName(selection));
                 form.paragraph(ui.text("REMOVE_ROLE.users", users.size(), String.join(", ", users)));
             }
-            case DISABLE, REMOVE_USER -> {}
+            case DISABLE -> addKeyspaces(action);
+            case REMOVE_USER -> {}
         }
         form.check(() ->
                 read().validate(action, selection.accountsOrUnknown()).map(violation -> ui.text("wrong." + violation)));
+    }
+
+    /** Whether the change is for both keyspaces, which only a local cluster offers. */
+    boolean coversBothKeyspaces() {
+        return bothKeyspaces.isSelected();
+    }
+
+    /** Says what happens to the other keyspace, which has its own authentication. */
+    private void addKeyspaces(Action action) {
+        Optional<String> other =
+                page.counts().getValue().otherKeyspace(page.session().access());
+        boolean isLocal = page.cluster().localCluster().isPresent();
+
+        String alone = ui.texts()
+                .join(
+                        action == Action.ENABLE ? ui.text("ENABLE.anonymous") : "",
+                        other.map(keyspace -> ui.text(action + ".other", keyspace))
+                                .orElse(""));
+        // Enabling needs no request to the other API, so it need not have responded yet.
+        if (isLocal && (other.isPresent() || action == Action.ENABLE)) {
+            Label effect = Nodes.paragraph("", "dialog-sentence");
+            bothKeyspaces.setSelected(true);
+            bothKeyspaces
+                    .selectedProperty()
+                    .subscribe(both -> effect.setText(both ? ui.text(action + ".both") : alone));
+            form.add(bothKeyspaces).add(effect);
+        } else {
+            form.paragraph(alone);
+        }
     }
 
     AccountForm read() {

@@ -21,9 +21,13 @@ import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.PasswordCheck;
 import io.e3fx.client.auth.Role;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.AuthSetup;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -103,8 +107,19 @@ public final class AccountsTool implements Tool {
         Background background = page.context().background();
         form.submit(result -> {
             AccountForm input = fields.read();
+            boolean coversBoth = fields.coversBothKeyspaces();
+            if (coversBoth && action == Action.ENABLE) {
+                enableBoth(new Credentials(Role.ROOT, input.password()), selection, result);
+                return;
+            }
             background.change(
-                    () -> send(action, selection, input),
+                    () -> {
+                        if (coversBoth) {
+                            ClusterAccounts.disableInOtherKeyspace(
+                                    page.session().access());
+                        }
+                        return send(action, selection, input);
+                    },
                     password -> {
                         if (password.equals(Optional.of(PasswordCheck.IGNORED))) {
                             result.accept(Optional.of(
@@ -127,6 +142,32 @@ public final class AccountsTool implements Tool {
                         }
                     });
         });
+    }
+
+    private void enableBoth(Credentials root, AccountSelection selection, Consumer<Optional<String>> result) {
+        KnownCluster local = page.cluster().localCluster().orElseThrow();
+        page.context()
+                .background()
+                .<Optional<String>>change(
+                        () -> {
+                            try {
+                                AuthSetup.enable(local, root.password());
+                                return Optional.empty();
+                            } catch (ClusterException e) {
+                                return Optional.of(
+                                        page.text("accounts.ENABLE.unconfirmed", String.valueOf(e.getMessage())));
+                            }
+                        },
+                        problem -> {
+                            result.accept(problem);
+                            if (problem.isEmpty()) {
+                                page.host().reopen(connectionAs(root, selection), OPEN);
+                                page.host().signInToOtherApi(root);
+                            } else {
+                                poll.refresh();
+                            }
+                        },
+                        failure -> result.accept(Optional.of(page.describe(failure))));
     }
 
     /** Applies the action. If it changes a password, returns whether that works. */

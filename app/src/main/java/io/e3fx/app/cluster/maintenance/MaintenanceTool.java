@@ -11,12 +11,14 @@ import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
+import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.health.Finding;
 import java.io.File;
 import java.time.LocalDateTime;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextField;
 
@@ -182,12 +185,28 @@ public final class MaintenanceTool {
                 .focusing(file.textField())
                 .require(file.textField(), () -> file.path().isPresent(), ui.text("SNAPSHOT.wrong"))
                 .onClosed(prompt::close);
+        Optional<KnownCluster> local = page.cluster().localCluster();
+        CheckBox withV2 = ui.checkBox("withV2", false);
+        if (page.counts().getValue().snapshotOmitsKeys(page.session().access())) {
+            form.paragraph(ui.text(local.isPresent() ? "SNAPSHOT.omitsLocal" : "SNAPSHOT.omits"));
+        }
+        if (local.isPresent()) {
+            form.add(Nodes.column("field", withV2, Nodes.paragraph(ui.text("withV2.remark"), "remark")));
+            TextField path = file.textField();
+            withV2.selectedProperty()
+                    .subscribe((_, isSelected) ->
+                            path.setText(path.getText().replaceFirst("\\.(db|e3fx)$", isSelected ? ".e3fx" : ".db")));
+        }
         return () -> form.submit(done -> prompt.confirm(
                 file.path().orElseThrow(),
                 false,
                 target -> {
                     form.close();
-                    start(() -> model.snapshot(target));
+                    if (withV2.isSelected()) {
+                        start(() -> model.saveBothKeyspaces(local.orElseThrow(), target));
+                    } else {
+                        start(() -> model.snapshot(target));
+                    }
                 },
                 problem -> done.accept(Optional.of(problem))));
     }

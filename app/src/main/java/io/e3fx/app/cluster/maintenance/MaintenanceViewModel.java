@@ -16,13 +16,18 @@ import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.files.SaveTarget;
+import io.e3fx.files.TemporaryPath;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
 import io.e3fx.text.Sizes;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -66,7 +71,7 @@ final class MaintenanceViewModel {
     record Progress(Action action, String member, double fraction, boolean isCancelling) {}
 
     private interface Operation {
-        Outcome run(ClusterMaintenance.Monitor monitor) throws EtcdException;
+        Outcome run(ClusterMaintenance.Monitor monitor) throws EtcdException, InterruptedException;
     }
 
     private static final int NOT_IMPLEMENTED = 501;
@@ -226,6 +231,32 @@ final class MaintenanceViewModel {
                     return result;
                 },
                 renamed::get);
+    }
+
+    /** Writes the file of {@code e3fx save}. */
+    void saveBothKeyspaces(KnownCluster local, SaveTarget file) {
+        AtomicReference<Path> saved = new AtomicReference<>(file.path());
+        start(
+                Action.SNAPSHOT,
+                monitor -> {
+                    try (TemporaryPath temporary = file.temporary()) {
+                        local.save(temporary.path());
+                        if (monitor.isCancelled()) {
+                            return new Outcome.Cancelled();
+                        }
+                        saved.set(file.moveFrom(temporary.path()));
+                        return new Outcome.Done();
+                    } catch (ClusterException e) {
+                        return new Outcome.NotWritten(String.valueOf(e.getMessage()));
+                    } catch (IOException e) {
+                        return new Outcome.NotWritten(ClusterException.reason(e));
+                    }
+                },
+                () -> {
+                    Path path = Objects.requireNonNull(saved.get());
+                    return texts.join(
+                            texts.get("maintenance.withV2.done", path), SavePrompt.renamed(file, path, texts));
+                });
     }
 
     void moveLeader(ObservedMember next) {

@@ -41,6 +41,7 @@ final class ExportDialog extends RequestDialog {
     private final Texts texts;
     private final PageHost host;
     private final String name;
+    private final String omitted;
     private final ComboBox<FileFormat> format;
     private final CheckBox lists;
     private final ObjectOptions objects;
@@ -50,10 +51,11 @@ final class ExportDialog extends RequestDialog {
     private final TextArea preview = new FormArea();
     private final SavePrompt prompt;
 
-    /** Starts reading the given keys and directories, which must not overlap. */
-    ExportDialog(PageHost host, ExportViewModel model, List<TreePath> paths, PageContext context) {
+    /** Starts reading the given keys and directories, which must not overlap. {@code omitted} is a note, or empty. */
+    ExportDialog(PageHost host, ExportViewModel model, List<TreePath> paths, String omitted, PageContext context) {
         super(host.window(), Icon.SAVE, context.texts(), "export");
         this.host = host;
+        this.omitted = omitted;
         this.model = model;
         this.context = context;
         this.texts = context.texts();
@@ -217,7 +219,8 @@ final class ExportDialog extends RequestDialog {
                                 "export.revision",
                                 String.valueOf(ready.revision().getAsLong()))
                         : "",
-                ready.keyCount() > FileLimits.MAX_KEYS ? texts.get("export.notImportable", FileLimits.MAX_KEYS) : "");
+                ready.keyCount() > FileLimits.MAX_KEYS ? texts.get("export.notImportable", FileLimits.MAX_KEYS) : "",
+                omitted);
     }
 
     private void fail(String message) {

@@ -96,6 +96,7 @@ public final class ImportExportTool implements Tool {
 
     private void export() {
         List<TreePath> selected = operations.selected();
+
         new ExportDialog(
                         page.host(),
                         new ExportViewModel(
@@ -103,6 +104,11 @@ public final class ImportExportTool implements Tool {
                                 page.cluster().session().access().separator(),
                                 page.context().background()),
                         selected.isEmpty() ? List.of(page.cluster().keys().top()) : selected,
+                        page.counts()
+                                .getValue()
+                                .otherKeyspaceInUse(page.session().access())
+                                .map(other -> page.text("export.otherKeyspace", other))
+                                .orElse(""),
                         page.context())
                 .show();
     }

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.stream.Stream;
 
 /**
  * What the app remembers about clusters between runs. Immutable.
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
  * @param tabs the keys that are open in tabs, by cluster ID, most recently used cluster first
  * @param production the clusters marked as production
  * @param marks the bookmarked and watched paths, by cluster ID, most recently changed first
- * @param lastUsedWithV2 the clusters that the user switched to v2, most recent first; each is identified by its first
+ * @param keyspaces the keyspace that the user last selected or signed in to; each cluster is identified by its first
  *     address, or by its local ID
  * @param browsing the expanded directories and the columns, by cluster ID, most recently changed first
  */
@@ -33,7 +32,7 @@ public record KnownClusters(
         Map<String, OpenTabs> tabs,
         ProductionMarks production,
         Map<String, Marks> marks,
-        List<String> lastUsedWithV2,
+        Map<String, ApiVersion> keyspaces,
         Map<String, Browsing> browsing) {
 
     /**
@@ -60,7 +59,7 @@ public record KnownClusters(
     private static final int MAX_RECENT = 6;
 
     /**
-     * The size limit of both {@code production} and {@code marks}. It is generous, because the user created those
+     * The size limit of {@code production}, {@code keyspaces} and {@code marks}. It is generous, because the user created those
      * entries by hand and would miss an evicted one.
      */
     static final int MAX_MARKS = 200;
@@ -71,31 +70,40 @@ public record KnownClusters(
         recent = List.copyOf(recent);
         tabs = Collections.unmodifiableMap(new LinkedHashMap<>(tabs));
         marks = Collections.unmodifiableMap(new LinkedHashMap<>(marks));
-        lastUsedWithV2 = List.copyOf(lastUsedWithV2);
+        keyspaces = Collections.unmodifiableMap(new LinkedHashMap<>(keyspaces));
         browsing = Collections.unmodifiableMap(new LinkedHashMap<>(browsing));
     }
 
     static KnownClusters none() {
         return new KnownClusters(
-                List.of(), List.of(), List.of(), Map.of(), ProductionMarks.NONE, Map.of(), List.of(), Map.of());
+                List.of(), List.of(), List.of(), Map.of(), ProductionMarks.NONE, Map.of(), Map.of(), Map.of());
     }
 
     KnownClusters with(List<Connection> saved) {
-        return new KnownClusters(saved, open, recent, tabs, production, marks, lastUsedWithV2, browsing);
+        return new KnownClusters(saved, open, recent, tabs, production, marks, keyspaces, browsing);
     }
 
     KnownClusters withOpen(List<Connection> pages) {
-        return new KnownClusters(connections, pages, recent, tabs, production, marks, lastUsedWithV2, browsing);
+        return new KnownClusters(connections, pages, recent, tabs, production, marks, keyspaces, browsing);
     }
 
     /** Records the keyspace that the user selected at this address. */
     KnownClusters withKeyspace(String address, ApiVersion api) {
-        List<String> next = Stream.concat(Stream.of(address), lastUsedWithV2.stream())
-                .filter(each -> api == ApiVersion.V2 || !each.equals(address))
-                .distinct()
-                .limit(MAX_CLUSTERS)
-                .toList();
+        return withKeyspaces(putFirst(keyspaces, address, api, false, MAX_MARKS));
+    }
+
+    KnownClusters withoutKeyspace(String address) {
+        return withKeyspaces(putFirst(keyspaces, address, ApiVersion.V3, true, MAX_MARKS));
+    }
+
+    private KnownClusters withKeyspaces(Map<String, ApiVersion> next) {
         return new KnownClusters(connections, open, recent, tabs, production, marks, next, browsing);
+    }
+
+    List<String> lastUsedWith(ApiVersion api) {
+        return keyspaces.keySet().stream()
+                .filter(id -> keyspaces.get(id) == api)
+                .toList();
     }
 
     /** Moves or adds the address to the front of the recent list. */
@@ -119,7 +127,7 @@ public record KnownClusters(
                 tabs,
                 production,
                 marks,
-                lastUsedWithV2,
+                keyspaces,
                 browsing);
     }
 
@@ -127,16 +135,16 @@ public record KnownClusters(
     KnownClusters with(String clusterId, OpenTabs keys) {
         Map<String, OpenTabs> next =
                 putFirst(tabs, clusterId, keys, keys.paths().isEmpty(), MAX_CLUSTERS);
-        return new KnownClusters(connections, open, recent, next, production, marks, lastUsedWithV2, browsing);
+        return new KnownClusters(connections, open, recent, next, production, marks, keyspaces, browsing);
     }
 
     KnownClusters with(ProductionMarks next) {
-        return new KnownClusters(connections, open, recent, tabs, next, marks, lastUsedWithV2, browsing);
+        return new KnownClusters(connections, open, recent, tabs, next, marks, keyspaces, browsing);
     }
 
     KnownClusters with(String clusterId, Browsing now) {
         Map<String, Browsing> next = putFirst(browsing, clusterId, now, now.equals(Browsing.NONE), MAX_CLUSTERS);
-        return new KnownClusters(connections, open, recent, tabs, production, marks, lastUsedWithV2, next);
+        return new KnownClusters(connections, open, recent, tabs, production, marks, keyspaces, next);
     }
 
     boolean has(String clusterId) {
@@ -150,7 +158,7 @@ public record KnownClusters(
     /** Replaces the bookmarks and watched paths of a cluster. */
     KnownClusters with(String clusterId, Marks newMarks) {
         Map<String, Marks> next = putFirst(marks, clusterId, newMarks, newMarks.equals(Marks.NONE), MAX_MARKS);
-        return new KnownClusters(connections, open, recent, tabs, production, next, lastUsedWithV2, browsing);
+        return new KnownClusters(connections, open, recent, tabs, production, next, keyspaces, browsing);
     }
 
     /**

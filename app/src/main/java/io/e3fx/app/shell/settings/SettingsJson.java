@@ -9,6 +9,7 @@ import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.session.connection.Format1;
 import io.e3fx.app.shell.settings.KnownClusters.Marks;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
@@ -68,7 +69,8 @@ final class SettingsJson {
                 // are recorded again, and the user is asked again.
                 .with("productionClusters", seenJson(clusters.production().seen()))
                 .with("notProduction", seenJson(clusters.production().declined()))
-                .with("leftOnV2", clusters.lastUsedWithV2())
+                .with("leftOnV2", clusters.lastUsedWith(ApiVersion.V2))
+                .with("leftOnV3", clusters.lastUsedWith(ApiVersion.V3))
                 .with("tabs", tabs)
                 .with("bookmarks", marks)
                 .with(
@@ -222,7 +224,7 @@ final class SettingsJson {
                                 seen(json, "productionClusters"),
                                 seen(json, "notProduction")),
                         marks(json),
-                        json.texts("leftOnV2"),
+                        keyspaces(json),
                         browsing(json)));
     }
 
@@ -298,5 +300,12 @@ final class SettingsJson {
 
     private static Optional<Double> number(JsonObject json, String name) {
         return json.fields().get(name) instanceof Number number ? Optional.of(number.doubleValue()) : Optional.empty();
+    }
+
+    private static Map<String, ApiVersion> keyspaces(JsonObject json) {
+        Map<String, ApiVersion> keyspaces = new LinkedHashMap<>();
+        json.texts("leftOnV2").forEach(id -> keyspaces.put(id, ApiVersion.V2));
+        json.texts("leftOnV3").forEach(id -> keyspaces.put(id, ApiVersion.V3));
+        return keyspaces;
     }
 }

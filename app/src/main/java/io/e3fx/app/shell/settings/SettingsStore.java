@@ -10,6 +10,7 @@ import io.e3fx.app.ui.Screens;
 import io.e3fx.client.ApiVersion;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
@@ -141,16 +142,18 @@ public final class SettingsStore {
         String address = access.storageKeys().getFirst();
         // Earlier releases stored a local cluster's selection under its address, so clear that entry.
         clusters.set(clusters.get()
-                .withKeyspace(address, ApiVersion.V3)
+                .withoutKeyspace(address)
                 .withKeyspace(access.localId().orElse(address), access.api()));
     }
 
-    /** Returns the connection, switched to v2 if that is what the user last selected for the cluster. */
+    /** Returns the connection, switched to the keyspace that the user last selected for the cluster. */
     public ConnectionSettings withLastKeyspace(ConnectionSettings access) {
-        List<String> usedWithV2 = settings.clusters().lastUsedWithV2();
-        boolean isV2 = usedWithV2.contains(access.storageKeys().getFirst())
-                || access.localId().filter(usedWithV2::contains).isPresent();
-        return isV2 ? access.with(ApiVersion.V2) : access;
+        Map<String, ApiVersion> last = settings.clusters().keyspaces();
+        return access.localId()
+                .map(last::get)
+                .or(() -> Optional.ofNullable(last.get(access.storageKeys().getFirst())))
+                .map(access::with)
+                .orElse(access);
     }
 
     /** The clusters marked as production. */
@@ -216,7 +219,7 @@ public final class SettingsStore {
 
     /** Forgets a keyspace of a deleted local cluster. */
     public void forget(String id) {
-        clusters.set(clusters.get().without(id).withKeyspace(id, ApiVersion.V3));
+        clusters.set(clusters.get().without(id).withoutKeyspace(id));
     }
 
     public void remember(Settings.Dividers dividers) {

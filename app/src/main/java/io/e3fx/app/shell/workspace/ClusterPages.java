@@ -17,7 +17,9 @@ import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.kv.KeyCount;
 import java.util.EnumMap;
 import java.util.List;
@@ -154,6 +156,16 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         old.keys().counts().setActive(false);
         old.close();
         show(open(access));
+    }
+
+    /** Replaces the other API's page, if there is one, with a page that has these credentials. */
+    public void renewHidden(Credentials login) {
+        Workspace old = pages.remove(access().api().other());
+        if (old != null) {
+            old.keys().counts().setActive(false);
+            old.close();
+            var _ = open(access(old).withCredentials(login, Accounts.UNKNOWN));
+        }
     }
 
     @Override

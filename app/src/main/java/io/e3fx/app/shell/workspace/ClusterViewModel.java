@@ -39,6 +39,7 @@ import io.e3fx.keyspace.run.LogStore;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.JournaledKeys;
+import io.e3fx.launcher.cluster.KnownCluster;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -400,5 +401,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         }
         keys.acceptSilent(event);
         listeners.forEach(listener -> listener.accept(List.of(new WatchUpdate.Changed(event))));
+    }
+
+    @Override
+    public Optional<KnownCluster> localCluster() {
+        return memberActions() instanceof LocalViewModel local
+                ? Optional.of(new KnownCluster(local.folder()))
+                : Optional.empty();
     }
 }

@@ -107,7 +107,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         permissions = new WritePermissions(cluster, context.background());
         availability = new Availability(cluster, members().clusterProperty(), permissions, context, subscriptions);
         safeguard = new Safeguard(cluster, availability, context, host);
-        Page page = new Page(cluster, safeguard, context, host, subscriptions);
+        Page page = new Page(cluster, safeguard, context, host, subscriptions, counts);
         production = new ProductionMark(page, members().clusterProperty(), settingsStore);
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         search = new SearchTool(page, commands, operations, cluster.bookmarks());

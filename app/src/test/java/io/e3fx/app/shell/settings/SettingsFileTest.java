@@ -161,7 +161,7 @@ class SettingsFileTest {
                                 new KnownClusters.Marks(
                                         List.of(TreePath.of("/marked"), TreePath.of("plain")),
                                         List.of(TreePath.of("/watched")))),
-                        List.of("http://a:1"),
+                        Map.of("http://a:1", ApiVersion.V2, "http://b:1", ApiVersion.V3),
                         Map.of(
                                 "id",
                                 new Browsing(
@@ -314,7 +314,7 @@ class SettingsFileTest {
                                                         Optional.of(TreePath.of("/a")))),
                                         ProductionMarks.NONE.with(List.of("http://p:2379")),
                                         Map.of(),
-                                        List.of(),
+                                        Map.of(),
                                         Map.of())),
                         Optional.empty()));
     }

@@ -31,6 +31,7 @@ import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cli.terminal.ProgressLine;
 import io.e3fx.launcher.cli.terminal.TerminalText;
+import io.e3fx.launcher.cluster.OmittedKeys;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.recovery.Backup;
 import io.e3fx.os.OperatingSystem;
@@ -147,6 +148,7 @@ public final class ExportCommand implements Callable<Integer> {
             Target target = options.resolve(cluster.name());
             checkFile(wanted);
             try (V3Client client = target.connect()) {
+                OmittedKeys.warning(context.environment(), target.members()).ifPresent(context::warn);
                 export(client, target.name(), wanted);
             }
         }

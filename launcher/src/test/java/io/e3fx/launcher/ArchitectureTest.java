@@ -36,7 +36,7 @@ class ArchitectureTest {
             cli.etcdctl:
             cli.etcdctl.v2: cli.etcdctl cli.etcdctl.v2.session cli.terminal
             cli.etcdctl.v2.session: cli.etcdctl cli.terminal
-            cli.etcdctl.v3: cli.etcdctl cli.terminal cluster
+            cli.etcdctl.v3: cli.etcdctl cli.terminal
             cli.members: cli.command cli.terminal cluster..
             cli.terminal:
             cli.transfer: cli.command cli.eject cli.terminal cluster.. health recovery transfer usage

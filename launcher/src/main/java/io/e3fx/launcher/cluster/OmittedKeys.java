@@ -40,7 +40,8 @@ public final class OmittedKeys {
             return Optional.empty();
         }
         for (KnownCluster cluster : clusters) {
-            if (memberAt(cluster, addresses).orElse(null) instanceof MemberLayout member && mayHaveV2Keys(member)) {
+            Optional<MemberLayout> member = memberAt(cluster, addresses);
+            if (member.isPresent() && mayHaveV2Keys(member.get())) {
                 return Optional.of("v2 keys are not included; to save both keyspaces, run 'e3fx save FILE "
                         + cluster.name() + "'");
             }

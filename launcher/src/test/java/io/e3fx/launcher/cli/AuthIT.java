@@ -36,20 +36,19 @@ public class AuthIT {
             assertThat(run("status")).doesNotContain("unprotected");
             MemberLayout first = cluster.layout().members().getFirst();
 
+            String file = home.resolve("backup").toString();
+            send(first, "PUT", "/v2/keys/motto?value=plums", "");
+            assertThat(CommandRun.of(home, "export", "-").err()).contains("v2 keys are not included");
+            assertThat(CommandRun.of(home, "etcdctl", "--endpoints=" + first.endpoint(), "snapshot", "save", file)
+                            .err())
+                    .contains("e3fx save FILE");
             enableAuth(first, enabled);
 
             String warning = "the " + open + " keyspace is unprotected";
             assertThat(run("status")).contains(warning);
             assertThat(run("status", "--json")).contains("\"unprotectedKeyspace\":\"" + open + "\"");
             run("save", home.resolve("saved").toString());
-            String file = home.resolve("backup").toString();
-            if (open.equals("v3")) {
-                send(first, "PUT", "/v2/keys/motto?value=plums", "");
-                assertThat(CommandRun.of(home, "export", "-").err()).contains("v2 keys are not included");
-                assertThat(CommandRun.of(home, "etcdctl", "--endpoints=" + first.endpoint(), "snapshot", "save", file)
-                                .err())
-                        .contains("e3fx save FILE default");
-            }
+
             run("remove", "etcd3", "--yes");
             run("add");
             assertThat(Files.readString(first.logFile())).containsOnlyOnce(warning);

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.Message;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
@@ -10,6 +11,8 @@ import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.InFlight;
@@ -48,6 +51,7 @@ final class V3Session implements AutoCloseable {
     private final Optional<V3Connection> embeddedConnection;
     private final StopSignal signal;
     private @Nullable V3Client client;
+    private ClientOptions clientOptions = ClientOptions.defaults();
 
     V3Session(Console console, V3Arguments arguments, Optional<V3Connection> embeddedConnection, StopSignal signal)
             throws V3CommandException {
@@ -164,7 +168,8 @@ final class V3Session implements AutoCloseable {
     V3Client client() throws EtcdException, V3CommandException, InterruptedException {
         if (client == null) {
             List<Endpoint> members = endpoints().stream().map(this::parse).toList();
-            client = new V3Client(members, options(members));
+            clientOptions = options(members);
+            client = new V3Client(members, clientOptions);
             try {
                 client.calls().logIn();
             } catch (RejectedException e) {
@@ -172,6 +177,20 @@ final class V3Session implements AutoCloseable {
             }
         }
         return client;
+    }
+
+    /** Whether the first endpoint is on this machine, and has v2 keys or denies access to them. Connect first. */
+    boolean hasLocalV2Keys() throws InterruptedException {
+        Endpoint member = parse(endpoints().getFirst());
+        if (!member.toString().matches("https?://(127\\.0\\.0\\.1|localhost):\\d+")) {
+            return false;
+        }
+        ClientLimits brief = limits().withTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(2));
+        try (var v2 = ClusterClients.open(ApiVersion.V2, List.of(member), clientOptions.withLimits(brief))) {
+            return v2.count(KeyRange.ALL).value().keys() > 0;
+        } catch (EtcdException e) {
+            return e.is(EtcdException.Reason.PERMISSION_DENIED);
+        }
     }
 
     private ClientOptions options(List<Endpoint> members) throws V3CommandException {

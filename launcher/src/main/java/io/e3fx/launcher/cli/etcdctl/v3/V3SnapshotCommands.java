@@ -8,7 +8,6 @@ import io.e3fx.client.transport.FailureText;
 import io.e3fx.files.SaveTarget;
 import io.e3fx.files.TemporaryPath;
 import io.e3fx.json.JsonObject;
-import io.e3fx.launcher.cluster.OmittedKeys;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotStatus;
 import io.e3fx.text.Sizes;
@@ -47,9 +46,12 @@ final class V3SnapshotCommands {
             session.connectAndCatchSignals();
             Path saved = download(session, SaveTarget.replacing(target));
             session.output().line("Snapshot saved at " + (saved.equals(target) ? name : saved));
-            OmittedKeys.warning(
-                            session.arguments().environment(), session.client().endpoints())
-                    .ifPresent(text -> session.console().err().println("Warning: " + text));
+            if (session.hasLocalV2Keys()) {
+                session.console()
+                        .err()
+                        .println(
+                                "Warning: v2 keys are not included; for a local cluster, 'e3fx save FILE NAME' saves them");
+            }
         } catch (V3CommandException e) {
             throw notSaved(String.valueOf(e.getMessage()));
         } catch (EtcdException e) {

@@ -29,6 +29,20 @@ import org.junit.jupiter.api.Test;
 class HealthWindowTest extends KitWindow {
 
     @Test
+    void overviewIsTheSameInBothKeyspaces() throws Exception {
+        open(access(ApiVersion.V2));
+        driver.click("#page-cluster");
+        for (String next : List.of("#api-v3", "#api-v2", "#page-keys")) {
+            driver.advance(Duration.ofSeconds(30));
+            driver.expect(
+                    "the checks", () -> driver.shows("Proposals commit: passed") && driver.shows("No alarms: passed"));
+            assertThat(driver.shows(Texts.load().get("maintenance.v2"))).isFalse();
+            driver.click(next);
+        }
+        assertThat(driver.workspace().cluster().session().access().api()).isEqualTo(ApiVersion.V2);
+    }
+
+    @Test
     void showsStaleDataReadOnlyUntilQuorumReturns() throws Exception {
         cluster = kit.cluster(2, MemberFlags.DEFAULT.withoutV2());
         put("/app/who", "old");

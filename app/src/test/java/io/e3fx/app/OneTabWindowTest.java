@@ -238,7 +238,7 @@ class OneTabWindowTest extends KitWindow {
     }
 
     private boolean showsCounts(int v3, int v2) {
-        return driver.shows("v3 \u00b7 " + v3) && driver.shows("v2 \u00b7 " + v2);
+        return driver.showsPartly("v3 (" + v3 + " key") && driver.showsPartly("v2 (" + v2 + " key");
     }
 
     private List<String> tabs() {

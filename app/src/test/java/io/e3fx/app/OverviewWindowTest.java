@@ -15,6 +15,7 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class OverviewWindowTest extends KitWindow {
 
@@ -42,13 +43,13 @@ class OverviewWindowTest extends KitWindow {
     }
 
     @ParameterizedTest
-    @CsvSource({"V3, Revision", "V2, etcd index"})
-    void showsEachMembersIndexesUntilItStopsResponding(ApiVersion api, String revision) {
+    @EnumSource(ApiVersion.class)
+    void showsEachMembersIndexesUntilItStopsResponding(ApiVersion api) {
         cluster = kit.cluster(3);
         openPage(api);
         driver.open("overview");
         driver.advance(Duration.ofSeconds(2));
-        List<String> titles = List.of("Term", "Raft index", revision);
+        List<String> titles = List.of("Term", "Raft index", "Revision");
         titles.forEach(title -> assertThat(column(title)).hasSize(3).allMatch(text -> text.matches("\\d+")));
         assertThat(driver.count(".member-strip .member-chip")).isZero();
 

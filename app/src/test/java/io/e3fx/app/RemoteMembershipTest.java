@@ -297,7 +297,8 @@ class RemoteMembershipTest extends KitWindow {
     }
 
     @Test
-    void addMemberIsDisabledForV2() {
+    void addMemberIsDisabledForV2WithoutV3Login() {
+        cluster.enableAuth();
         openPage(ApiVersion.V2);
         driver.open("overview");
         expect("need the v3 API");

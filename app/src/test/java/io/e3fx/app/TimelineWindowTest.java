@@ -102,6 +102,29 @@ class TimelineWindowTest extends KitWindow {
         assertThat(events().getLast()).isEqualTo(events.getLast());
     }
 
+    @Test
+    void raftIndexMovesOnlyOnRequestWhileTheTimelineIsHidden() {
+        driver.click("#start-local");
+        driver.requireLive(ApiVersion.V3);
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(30));
+        long before = view().raftIndex().orElseThrow();
+
+        driver.switchTo(ApiVersion.V2);
+        driver.advance(Duration.ofSeconds(40));
+        driver.switchTo(ApiVersion.V3);
+        driver.advance(Duration.ofSeconds(40));
+        driver.expect(
+                "the old proof",
+                () -> driver.shows("Proposals commit: passed") && driver.showsPartly("Last passed at"));
+        assertThat(view().raftIndex()).hasValue(before);
+
+        driver.tabTo("#check-commits");
+        driver.press(KeyCode.SPACE);
+        driver.advance(Duration.ofSeconds(5));
+        driver.expect("one proposal", () -> view().raftIndex().orElseThrow() == before + 1);
+    }
+
     private ObservedCluster view() {
         return FxExtension.onFx(
                 () -> driver.workspace().members().clusterProperty().get());

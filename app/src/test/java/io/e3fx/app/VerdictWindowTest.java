@@ -107,7 +107,8 @@ class VerdictWindowTest extends KitWindow {
     }
 
     @Test
-    void v2TabSaysWhatItCannotCheck() {
+    void v2TabWithoutV3LoginSaysWhatItCannotCheck() {
+        cluster.enableAuth();
         openPage(ApiVersion.V2);
         driver.open("overview");
 

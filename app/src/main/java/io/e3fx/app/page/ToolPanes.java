@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.StringProperty;
@@ -45,6 +46,9 @@ public final class ToolPanes extends BorderPane {
     private final Drawer drawer;
     private final Deck pages;
     private final Deck sections;
+    private final StackPane overviewHolder = holder();
+    private List<Node> overview = List.of();
+    private Optional<ToolPanes> borrower = Optional.empty();
 
     /** Creates the Keys page and, optionally, the Cluster page. */
     public ToolPanes(Region keys, double divider, boolean hasClusterPage, Texts texts) {
@@ -114,6 +118,29 @@ public final class ToolPanes extends BorderPane {
         sections.add(id, button, content);
     }
 
+    /** Adds the section that can be {@linkplain #lendOverview lent}, and returns the node that holds it or a borrowed one. */
+    public Node addOverview(String id, String title, Node content) {
+        overview = List.of(content);
+        overviewHolder.getChildren().setAll(overview);
+        addClusterSection(id, title, overviewHolder);
+        return overviewHolder;
+    }
+
+    /** Whether the overview is the selected content. */
+    public ObservableValue<Boolean> overviewShown() {
+        return overviewHolder.sceneProperty().map(_ -> true).orElse(false);
+    }
+
+    /** Shows this overview in place of that of other panes, which then also open its links. Empty takes it back. */
+    public void lendOverview(Optional<ToolPanes> next) {
+        if (next.equals(borrower)) {
+            return;
+        }
+        borrower.ifPresent(old -> old.overviewHolder.getChildren().setAll(old.overview));
+        borrower = next;
+        next.orElse(this).overviewHolder.getChildren().setAll(overview);
+    }
+
     /** Offers a section of the Cluster page, in the tabs and the palette, only while the condition holds. */
     public void offerSectionWhen(String id, ObservableValue<Boolean> condition) {
         PaletteAction action = Objects.requireNonNull(paletteActions.get(id));
@@ -138,7 +165,9 @@ public final class ToolPanes extends BorderPane {
 
     /** Shows a page, a section or a drawer pane. Focuses the content of a pane, or the button of a page or section. */
     public void open(String id) {
-        if (pages.has(id)) {
+        if (borrower.isPresent()) {
+            borrower.get().open(id);
+        } else if (pages.has(id)) {
             pages.show(id);
             pages.focus();
         } else if (sections.has(id)) {
@@ -190,7 +219,7 @@ public final class ToolPanes extends BorderPane {
 
     /** Opens the link. Does nothing if this cluster has no feature that handles the link. */
     public void follow(Link link) {
-        links.getOrDefault(link.getClass(), _ -> {}).accept(link);
+        borrower.orElse(this).links.getOrDefault(link.getClass(), _ -> {}).accept(link);
     }
 
     public <L extends Link> void onLink(Class<L> type, Consumer<L> open) {

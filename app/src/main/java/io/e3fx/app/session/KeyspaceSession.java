@@ -145,6 +145,9 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Repeats all health checks at the next poll, including the proposal. Does not block. */
+    default void checkHealthAgain() {}
+
     /** What the health probe has found so far. Does not block. */
     default Evidence evidence() {
         return Evidence.NONE;

@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Manages the v2 and v3 keyspaces of one cluster: creates their sessions, detects which APIs the cluster serves, and
- * counts the keys of the keyspace that is not open. Only the displayed session polls the members, and it shares the
+ * counts the keys of the keyspace that is not open. Only a session that is on display polls the members, and it shares the
  * results with the other session. Thread-safe.
  */
 public final class Keyspaces implements AutoCloseable {
@@ -45,6 +45,7 @@ public final class Keyspaces implements AutoCloseable {
     private KeyCounts counts = KeyCounts.NONE;
     private boolean isClosed;
     private volatile boolean isHidden;
+    private volatile boolean isV3Borrowed;
 
     /**
      * Creates an instance without connecting.
@@ -68,10 +69,25 @@ public final class Keyspaces implements AutoCloseable {
         };
     }
 
-    /** Records which API's keyspace is displayed. Only that keyspace's session polls the members. */
+    /** Records which API's keyspace is displayed. That keyspace's session polls the members. */
     public void show(ApiVersion api) {
         shown = api;
-        opened.forEach((each, keyspace) -> keyspace.session.setPolling(each == api));
+        opened.forEach((each, keyspace) -> keyspace.session.setPolling(polls(each)));
+    }
+
+    /** Sets whether the v2 page displays the v3 session's view of the members, so that both sessions must poll. */
+    public void setV3Borrowed(boolean isBorrowed) {
+        isV3Borrowed = isBorrowed;
+        show(shown);
+    }
+
+    private boolean polls(ApiVersion api) {
+        return api == shown || (api == ApiVersion.V3 && isV3Borrowed);
+    }
+
+    /** Repeats the health checks of each session at its next poll. */
+    public void checkHealthAgain() {
+        opened.values().forEach(keyspace -> keyspace.session.checkHealthAgain());
     }
 
     /**
@@ -94,7 +110,7 @@ public final class Keyspaces implements AutoCloseable {
     }
 
     private synchronized void add(ApiVersion api, Opened keyspace) {
-        keyspace.session.setPolling(api == shown);
+        keyspace.session.setPolling(polls(api));
         if (opened.put(api, keyspace) != null) {
             // The new session replaces an old one and may have different credentials, so stop the key counters that use
             // the old credentials.

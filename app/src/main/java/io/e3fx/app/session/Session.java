@@ -162,6 +162,9 @@ public final class Session implements KeyspaceSession, RawRequests {
                 access.metricsUrl().map(Endpoint::new));
         this.probes = new MemberProbes(facts, executor, clock);
         this.health = new HealthProbe(probeClient, facts, clock, HealthProbe.INTERVAL);
+        if (access.localId().isPresent()) {
+            health.proposeOnlyOnChange();
+        }
         Consumer<ObservedCluster> probing = view -> {
             lastPoll = view;
             health.useAddresses(access.current().endpoints());
@@ -336,6 +339,11 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public Optional<MemberReads> memberReads() {
         return Optional.of(MemberReads.of(pollClient));
+    }
+
+    @Override
+    public void checkHealthAgain() {
+        health.checkAgain();
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param startedAt when the last completed round began
  * @param readFailures the addresses at which the last linearizable read failed
  * @param committedAt when the last proposal was sent, if it committed
+ * @param isCommitPeriodic whether proposals are repeated. If not, the last one counts until a member changes.
  * @param commitFailure present if the last proposal failed
  * @param errors the alarms, if the last round read them
  */
@@ -24,12 +25,13 @@ public record Evidence(
         AddressSurvey survey,
         Map<Endpoint, Failure> readFailures,
         Optional<Instant> committedAt,
+        boolean isCommitPeriodic,
         Optional<Failure> commitFailure,
         Optional<Maintenance.Errors> errors) {
 
     /** The evidence before the first round has ended. */
     public static final Evidence NONE = new Evidence(
-            Instant.EPOCH, AddressSurvey.NONE, Map.of(), Optional.empty(), Optional.empty(), Optional.empty());
+            Instant.EPOCH, AddressSurvey.NONE, Map.of(), Optional.empty(), true, Optional.empty(), Optional.empty());
 
     /**
      * A request that has failed each time since {@code since}.

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
 
 /**
  * Collects the {@link Evidence} that status polls cannot give. Each round surveys the addresses, which includes a
- * linearizable read at each, and every third round sends one proposal. No key is written. With the v2 API, only cluster
+ * linearizable read at each, and every third round sends one proposal, unless that is {@linkplain #proposeOnlyOnChange disabled}.
+ * No key is written. With the v2 API, only cluster
  * IDs are compared. Thread-safe.
  */
 public final class HealthProbe {
@@ -58,6 +59,7 @@ public final class HealthProbe {
     private volatile Evidence evidence = Evidence.NONE;
     private volatile Instant surveyedAt = Instant.MIN;
     private volatile boolean isSparing;
+    private volatile boolean isCommitPeriodic = true;
 
     /** The members' states when the last round began. This field and the next two are guarded by {@code this}. */
     private List<?> probedStates = List.of();
@@ -82,6 +84,16 @@ public final class HealthProbe {
 
     public Evidence evidence() {
         return evidence;
+    }
+
+    /** Stops the periodic proposals, so that an idle cluster's Raft index stands still while nothing fails or changes. */
+    public void proposeOnlyOnChange() {
+        isCommitPeriodic = false;
+    }
+
+    /** Makes the next refresh start a round with a proposal. */
+    public synchronized void checkAgain() {
+        probedStates = List.of();
     }
 
     /** Replaces the entered addresses. If they differ, the next refresh starts a round. */
@@ -147,12 +159,18 @@ public final class HealthProbe {
                 .filter(at -> start.isBefore(at.plus(interval.multipliedBy(ROUNDS_PER_PROPOSAL))))
                 .isPresent();
         boolean isInDoubt = hasChanged || before.failures().findAny().isPresent();
-        boolean proposes = isInDoubt || needsAlarms || !hasRecentCommit || isSparing;
+        boolean isProposalDue = isCommitPeriodic
+                ? needsAlarms || !hasRecentCommit || isSparing
+                : before.committedAt().isEmpty();
+        boolean proposes = isInDoubt || isProposalDue;
         boolean surveys = isInDoubt || !isSparing || start.isAfter(surveyedAt.plus(SPARING_SURVEY_AGE));
         try (ExecutorService threads = clock.executor("health-probe")) {
             Future<Proposal> proposal = threads.submit(() -> proposer.isPresent() && proposes
                     ? propose(cluster, proposer.get(), before, start)
-                    : new Proposal(before.committedAt().filter(_ -> proposer.isPresent())));
+                    : new Proposal(
+                            before.committedAt().filter(_ -> proposer.isPresent()),
+                            Optional.empty(),
+                            needsAlarms ? facts.alarms(proposer.orElseThrow().address()) : Optional.empty()));
             AddressSurvey survey = surveys ? surveyor.run(addresses(cluster)) : before.survey();
             surveyedAt = surveys ? start : surveyedAt;
             Proposal sent = proposal.get();
@@ -161,6 +179,7 @@ public final class HealthProbe {
                     survey,
                     readFailures(survey, cluster, before, start),
                     sent.committedAt(),
+                    isCommitPeriodic,
                     sent.failure(),
                     sent.errors());
         } catch (ExecutionException e) {

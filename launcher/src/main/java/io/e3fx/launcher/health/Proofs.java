@@ -49,7 +49,7 @@ record Proofs(ObservedCluster cluster, HealthHistory history, Evidence evidence,
             case READS -> readsSucceed();
             case COMMITS ->
                 evidence.committedAt()
-                        .filter(at -> isRecent(at, MAX_COMMIT_AGE, now))
+                        .filter(at -> !evidence.isCommitPeriodic() || isRecent(at, MAX_COMMIT_AGE, now))
                         .isPresent();
             case ALARMS -> !reportedErrors().isEmpty() && hasConnected();
             case REVISIONS -> revisionsAgree();

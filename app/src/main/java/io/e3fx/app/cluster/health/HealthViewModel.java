@@ -8,6 +8,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.launcher.health.Evidence;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.HealthHistory;
@@ -41,6 +42,7 @@ public final class HealthViewModel {
     private final ReadOnlyObjectWrapper<List<FindingText>> banners = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Verdict> verdict = new ReadOnlyObjectWrapper<>();
     private final ReadOnlyBooleanWrapper stopped = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyObjectWrapper<Optional<Instant>> committedAt = new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<Badge> badge = Optional.empty();
     private HealthHistory history = HealthHistory.EMPTY;
 
@@ -65,6 +67,15 @@ public final class HealthViewModel {
     /** Whether the local cluster is stopped. It then has no findings, because nothing has failed. */
     ReadOnlyBooleanProperty stoppedProperty() {
         return stopped.getReadOnlyProperty();
+    }
+
+    /** When a proposal last committed; empty if the last one failed, or if that check is periodic. */
+    ReadOnlyObjectProperty<Optional<Instant>> committedAtProperty() {
+        return committedAt.getReadOnlyProperty();
+    }
+
+    void checkAgain() {
+        session.checkHealthAgain();
     }
 
     /** All findings, the most severe first. */
@@ -155,6 +166,8 @@ public final class HealthViewModel {
         mismatch =
                 mismatch.filter(old -> names.isEmpty() || old.groups().stream().allMatch(names::containsAll));
         verdict.set(withoutPlannedRestarts(observed, causes).with(mismatch.stream()));
+        Evidence evidence = session.evidence();
+        committedAt.set(evidence.isCommitPeriodic() ? Optional.empty() : evidence.committedAt());
         stopped.set(causes.containsValue(KnownCause.CLUSTER_STOPPED));
         List<Finding> found = stopped.get() ? List.of() : verdict.get().findings();
         badge = found.stream()

@@ -82,9 +82,10 @@ public final class OverviewTool implements Tool {
             }
             return remedies(text, commands);
         });
-        OverviewView overview = new OverviewView(
+        OverviewView view = new OverviewView(
                 health, findings, table, maintenance, page.context().texts());
-        panes.addClusterSection(ID, page.text("page.overview"), overview);
+        Node overview = panes.addOverview(ID, page.text("page.overview"), view);
+        page.scope().watch(panes.overviewShown(), members.tableShownProperty()::set);
 
         FindingsView banners = new FindingsView("health-banners", finding -> {
             Node show = button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID));

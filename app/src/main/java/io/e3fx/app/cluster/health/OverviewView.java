@@ -25,7 +25,8 @@ final class OverviewView extends BorderPane {
             MembersView members,
             Optional<MaintenanceView> maintenance,
             Texts texts) {
-        VerdictView verdict = new VerdictView(texts);
+        VerdictView verdict = new VerdictView(health::checkAgain, texts);
+        health.committedAtProperty().subscribe(verdict::showCommitTime);
         VBox column = Nodes.column(
                 "health-column", Nodes.label(texts.get("health.title"), "section-title"), findings, verdict.checks());
         ScrollPane scroll = new ScrollPane(column);

@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.health;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
@@ -8,9 +9,14 @@ import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.HealthCheck;
 import io.e3fx.launcher.health.Verdict;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -18,14 +24,21 @@ import javafx.scene.layout.VBox;
 /** Shows a verdict in two parts: a line with its level, and the checks. Confined to the FX thread. */
 final class VerdictView {
 
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+
     private final Texts texts;
+    private final Label committedAt = Nodes.paragraph("", "step-details");
+    private final VBox lastCommit = new VBox(committedAt);
     private final Label level = Nodes.unshrinkable(Nodes.label("", "health-verdict"));
     private final Label reason = Nodes.truncating(Nodes.label(""));
     private final HBox summary = Nodes.row("health-summary", level, reason);
     private final VBox checks = Nodes.column("steps");
     private List<Verdict.Result> shown = List.of();
 
-    VerdictView(Texts texts) {
+    VerdictView(Runnable checkAgain, Texts texts) {
+        Button check = Nodes.button(Icon.REFRESH, texts.get("health.checkNow"), checkAgain, Styles.SMALL);
+        check.setId("check-commits");
+        lastCommit.getChildren().add(check);
         this.texts = texts;
         level.setId("health-verdict");
         checks.setId("health-checks");
@@ -62,6 +75,12 @@ final class VerdictView {
         }
     }
 
+    void showCommitTime(Optional<Instant> time) {
+        time.ifPresent(at ->
+                committedAt.setText(texts.get("health.lastPassed", TIME.format(at.atZone(ZoneId.systemDefault())))));
+        Nodes.show(lastCommit, time.isPresent());
+    }
+
     /** Names the most severe finding beside the level, unless it is only information. */
     void showReason(List<FindingText> findings) {
         reason.setText(findings.stream()
@@ -85,6 +104,9 @@ final class VerdictView {
         VBox lines = new VBox(Nodes.paragraph(texts.get("health.result." + result, name), "step-title"));
         if (result == Verdict.Result.NOT_CHECKED) {
             lines.getChildren().add(Nodes.paragraph(texts.get("health.check." + check + ".needs"), "step-details"));
+        }
+        if (check == HealthCheck.COMMITS) {
+            lines.getChildren().add(lastCommit);
         }
         return switch (result) {
             case PASSED -> row(Icon.CHECK, "step-done", lines);

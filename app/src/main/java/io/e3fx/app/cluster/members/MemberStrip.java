@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
 /**
@@ -59,6 +60,8 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         setId("members");
         getStyleClass().add("member-strip");
         setMinWidth(0);
+        raftIndex.setTooltip(new Tooltip(
+                texts.get(model.actions().isLocal() ? "members.raftIndex.local" : "members.raftIndex.remote")));
         chips.getStyleClass().add("member-chips");
         getChildren().addAll(chips, Nodes.spacer(), leader, quorum, term, raftIndex, etcdIndex);
         subscriptions.add(model.cardsProperty().subscribe(this::tick));

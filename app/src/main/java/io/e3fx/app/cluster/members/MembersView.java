@@ -106,7 +106,6 @@ public final class MembersView extends VBox {
         Ticker ticker = new Ticker(page.context().clock(), Duration.ofSeconds(1), this::show);
         page.scope().add(ticker::stop);
         page.scope().watch(Nodes.onScreen(this), ticker::setPlaying);
-        page.scope().watch(sceneProperty().isNotNull(), model.tableShownProperty()::set);
         page.scope().onChange(this::show, model.cardsProperty(), sceneProperty(), table.widthProperty());
     }
 

@@ -102,7 +102,7 @@ public final class MembersViewModel {
     }
 
     /** Whether the current page has the table of members, so that the strip need not list them. */
-    BooleanProperty tableShownProperty() {
+    public BooleanProperty tableShownProperty() {
         return tableShown;
     }
 

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds write outages (gaps): the periods in which no write probe was acknowledged. Nothing is reported before the
- * first acknowledgement, because until then the probe itself may not work.
+ * first acknowledgement or a poll without a quorum, because until then the probe itself may not work.
  *
  * <p>An outage has a lower bound, from the last full round of unacknowledged probes, and an upper bound, the time
- * between two acknowledgements.
+ * between two acknowledgements. One that began before the first probe has only the lower bound.
  */
 final class GapDetector {
 
@@ -24,6 +24,7 @@ final class GapDetector {
     private final Deque<Instant> lastRound = new ArrayDeque<>();
 
     private @Nullable Instant lastWrite;
+    private @Nullable Instant noQuorumAt;
     private @Nullable Instant firstUnacknowledged;
     private Optional<WriteGap> open = Optional.empty();
 
@@ -34,8 +35,14 @@ final class GapDetector {
                 extend(sent);
                 yield Optional.empty();
             }
-            case ProbeEvent.Acknowledged(Instant at, Duration _) ->
-                restart(at).map(gap -> new WriteGap(gap.at(), gap.atLeast(), gap.lastWrite(), at, true));
+            case ProbeEvent.Acknowledged(Instant at, Duration _) -> {
+                boolean hasUpperBound = lastWrite != null;
+                yield restart(at).map(gap -> new WriteGap(gap.at(), gap.atLeast(), gap.lastWrite(), at, hasUpperBound));
+            }
+            case ProbeEvent.NoQuorum(Instant at) -> {
+                noQuorumAt = noQuorumAt == null ? at : noQuorumAt;
+                yield Optional.empty();
+            }
             case ProbeEvent.Interrupted _ -> restart(null);
         };
     }
@@ -46,7 +53,8 @@ final class GapDetector {
     }
 
     private void extend(ProbeEvent.Sent sent) {
-        if (lastWrite == null) {
+        Instant since = lastWrite == null ? noQuorumAt : lastWrite;
+        if (since == null) {
             return;
         }
         if (firstUnacknowledged == null) {
@@ -57,7 +65,7 @@ final class GapDetector {
         if (lastRound.size() >= sent.endpointCount()) {
             Duration atLeast = Duration.between(firstUnacknowledged, lastRound.getFirst());
             if (atLeast.compareTo(MIN_GAP) >= 0) {
-                open = Optional.of(new WriteGap(firstUnacknowledged, atLeast, lastWrite, sent.at(), false));
+                open = Optional.of(new WriteGap(firstUnacknowledged, atLeast, since, sent.at(), false));
             }
         }
         lastRound.addLast(sent.at());
@@ -70,6 +78,7 @@ final class GapDetector {
         Optional<WriteGap> gap = open;
         open = Optional.empty();
         lastWrite = acknowledged;
+        noQuorumAt = null;
         firstUnacknowledged = null;
         lastRound.clear();
         return gap;

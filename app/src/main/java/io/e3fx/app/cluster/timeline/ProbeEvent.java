@@ -11,6 +11,9 @@ sealed interface ProbeEvent {
 
     record Sent(Instant at, int endpointCount) implements ProbeEvent {}
 
+    /** A poll has found no quorum, so the cluster is the reason if the next probes fail. */
+    record NoQuorum(Instant at) implements ProbeEvent {}
+
     record Acknowledged(Instant at, Duration latency) implements ProbeEvent {}
 
     /**

@@ -82,6 +82,10 @@ final class ProbeLoop implements AutoCloseable {
             while (!threads.isShutdown()) {
                 Instant now = clock.instant();
                 Duration remaining = inFlight < MAX_IN_FLIGHT ? schedule.remaining(now) : ProbeSchedule.FAST;
+                if (!schedule.isActive(now)) {
+                    pause();
+                    remaining = ProbeSchedule.IDLE;
+                }
                 if (remaining.isPositive()) {
                     var _ = clock.await(remaining, nanos -> {
                         TimeUnit.NANOSECONDS.timedWait(this, nanos);
@@ -93,6 +97,12 @@ final class ProbeLoop implements AutoCloseable {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void pause() {
+        if (schedule.pause()) {
+            add(new ProbeEvent.Interrupted());
         }
     }
 

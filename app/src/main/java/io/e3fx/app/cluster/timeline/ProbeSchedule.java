@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a write probe is due. Each probe costs every member an fsync, so probes are rare while the timeline is
+ * Decides when a write probe is due. Each probe costs every member an fsync and a Raft entry, so none is sent while the timeline is
  * hidden and the cluster is stable.
  */
 final class ProbeSchedule {
@@ -44,6 +44,18 @@ final class ProbeSchedule {
 
     void acknowledged() {
         isWaiting = false;
+    }
+
+    /** Whether probes are wanted. An outage is followed to its end, even if nobody looks at it. */
+    boolean isActive(Instant now) {
+        return isShown || isWaiting || now.isBefore(fastUntil);
+    }
+
+    /** Forgets the last probe, so that the next one is due at once. Returns whether there was one. */
+    boolean pause() {
+        boolean wasProbing = lastSent != null;
+        lastSent = null;
+        return wasProbing;
     }
 
     /** The time until the next probe; zero or negative if it is already due. */

@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.timeline;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.launcher.health.MemberFacts;
@@ -32,6 +33,7 @@ public final class TimelineViewModel implements AutoCloseable {
     private Optional<KeyspaceSession> session = Optional.empty();
     private Optional<ProbeLoop> loop = Optional.empty();
     private Subscription polls = Subscription.EMPTY;
+    private Runnable onClusterChanged = () -> {};
     private int shownViewCount;
     private boolean isHidden;
 
@@ -60,6 +62,11 @@ public final class TimelineViewModel implements AutoCloseable {
         var _ = members.cardsProperty().get();
         polls = members.cardsProperty().subscribe(() -> record(members));
         restartProbe();
+    }
+
+    /** Sets what to run when a role, a fault or the leader has changed. */
+    public void setOnClusterChanged(Runnable action) {
+        onClusterChanged = action;
     }
 
     /** Sets whether the tab is hidden or its window is minimized. Polls are then rare, and the write probe pauses. */
@@ -100,7 +107,7 @@ public final class TimelineViewModel implements AutoCloseable {
         return rejection;
     }
 
-    /** Raises the write probe's rate until the returned subscription is cancelled. */
+    /** Keeps the write probe running until the returned subscription is cancelled. */
     Subscription whileShown() {
         countShown(1);
         return () -> countShown(-1);
@@ -130,10 +137,17 @@ public final class TimelineViewModel implements AutoCloseable {
         loop.ifPresent(probes -> {
             probes.drain().forEach(history::record);
             rejection.set(probes.rejection());
+            ObservedCluster cluster = members.clusterProperty().get();
+            if (cluster.upCount() > 0 && !cluster.hasQuorum()) {
+                history.record(new ProbeEvent.NoQuorum(now));
+            }
             if (hasChanged) {
                 probes.clusterChanged();
             }
         });
+        if (hasChanged) {
+            onClusterChanged.run();
+        }
         updated.set(now);
     }
 

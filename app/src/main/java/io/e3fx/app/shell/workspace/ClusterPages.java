@@ -55,6 +55,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     private final TotalBadge total = new TotalBadge();
     private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private KeyCounts detected = KeyCounts.NONE;
+    private boolean isV3Borrowed;
     private boolean isClosed;
 
     /** Connects to the cluster, and shows its v2 or v3 keyspace, as the connection settings specify. */
@@ -86,6 +87,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         this.host = host;
         this.timeline = new TimelineViewModel(actions instanceof LocalViewModel, context.clock());
         this.keyspaces = new Keyspaces(now -> context.background().mailbox().post(() -> accept(now)), context.clock());
+        timeline.setOnClusterChanged(keyspaces::checkHealthAgain);
 
         show(open(access));
         isOnScreen.subscribe(_ -> countIfVisible());
@@ -142,7 +144,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         }
         setCenter(page);
         shown.set(page);
-        countIfVisible();
+        shareOverview();
         showCounts();
     }
 
@@ -154,6 +156,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         Workspace old = shown();
         pages.remove(access(old).api());
         old.keys().counts().setActive(false);
+        old.panes().lendOverview(Optional.empty());
         old.close();
         show(open(access));
     }
@@ -192,8 +195,40 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         countIfVisible();
         cluster.statusProperty()
                 .map(ConnectionStatus::failure)
-                .subscribe((_, _) -> context.background().mailbox().post(this::leaveDisabledV2));
+                .subscribe((_, _) -> context.background().mailbox().post(() -> {
+                    leaveDisabledV2();
+                    shareOverview();
+                }));
+        // The scene graph must not change while it notifies its listeners.
+        page.panes()
+                .overviewShown()
+                .subscribe((_, _) -> context.background().mailbox().post(this::shareOverview));
         return page;
+    }
+
+    /**
+     * Shows the v3 page's overview on the v2 page, if this user may use the v3 API. Health, sizes and maintenance belong
+     * to the cluster, but only that API has them.
+     */
+    private void shareOverview() {
+        if (isClosed) {
+            return;
+        }
+        boolean isWanted = access().api() == ApiVersion.V2
+                && shown().panes().overviewShown().getValue();
+        if (isWanted && detected.of(ApiVersion.V3).isPresent() && !pages.containsKey(ApiVersion.V3)) {
+            var _ = open(access().with(ApiVersion.V3));
+        }
+        Workspace v3 = pages.get(ApiVersion.V3);
+        isV3Borrowed = isWanted
+                && v3 != null
+                && detected.serves(ApiVersion.V3)
+                && !v3.cluster().statusProperty().get().needsLogin();
+        if (v3 != null) {
+            v3.panes().lendOverview(isV3Borrowed ? Optional.of(shown().panes()) : Optional.empty());
+        }
+        keyspaces.setV3Borrowed(isV3Borrowed);
+        countIfVisible();
     }
 
     private void countIfVisible() {
@@ -202,7 +237,8 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         timeline.setHidden(!isCounting);
         for (Workspace page : pages.values()) {
             page.keys().counts().setActive(isCounting && !page.isWaiting());
-            page.cluster().setHidden(!isCounting || !page.equals(shown.get()));
+            boolean isOnDisplay = page.equals(shown.get()) || isV3Borrowed;
+            page.cluster().setHidden(!isCounting || !isOnDisplay);
         }
     }
 
@@ -241,6 +277,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
             return;
         }
         detected = now;
+        shareOverview();
         showCounts();
         ApiVersion other = access().api().other();
         Optional<String> localId = access().localId().map(id -> KeyspaceSession.keyspaceId(id, other));

@@ -53,7 +53,8 @@ final class KeyspaceSwitch extends HBox {
         Nodes.show(this, counts.serves(shown.other()));
         buttons.forEach((api, button) -> {
             Optional<KeyCount> count = counts.of(api);
-            button.setText(count.map(known -> texts.get("keyspace.button." + known.precision(), api, number(known)))
+            button.setText(count.map(known ->
+                            texts.get("keyspace.button." + known.precision(), api, number(known), known.keys()))
                     .orElse(api.toString()));
             button.setAccessibleText(
                     count.map(known -> message(known, api, texts)).orElseGet(() -> texts.get("keyspace.name", api)));

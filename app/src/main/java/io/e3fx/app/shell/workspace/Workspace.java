@@ -293,6 +293,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return panes.showsKeys() && tabs.closeShown();
     }
 
+    ToolPanes panes() {
+        return panes;
+    }
+
     /** Switches to the page that {@code other} is showing. */
     void showSameAs(Workspace other) {
         panes.showSameAs(other.panes);

@@ -35,6 +35,17 @@ class HistoryTest {
     private String idSuffix = "";
 
     @Test
+    void outageThatBeganBeforeTheFirstProbeHasOnlyALowerBound() {
+        history.record(new ProbeEvent.NoQuorum(Instant.EPOCH));
+        for (int second = 0; second < 4; second++) {
+            history.record(new ProbeEvent.Sent(Instant.ofEpochSecond(second), 1));
+        }
+        history.record(new ProbeEvent.Acknowledged(Instant.ofEpochSecond(4), Duration.ZERO));
+
+        assertThat(events()).containsExactly("No writes for at least 2.0 s");
+    }
+
+    @Test
     void listsEachFailoverEventOnceAndNoEventsForFirstPoll() {
         assertThat(poll(0, 2, 1, LEADER, FOLLOWER, FOLLOWER)).isFalse();
         assertThat(poll(1_000, 2, 1, DOWN, LEADERLESS, FOLLOWER)).isTrue();

@@ -13,13 +13,21 @@ class ProbeScheduleTest {
     private final ProbeSchedule schedule = new ProbeSchedule();
 
     @Test
-    void probesAreRareUnlessTheTimelineIsShown() {
+    void probesOnlyWhileShownOrUnacknowledgedOrAfterChange() {
+        assertThat(schedule.isActive(START)).isFalse();
         schedule.sent(START);
+        assertThat(schedule.isActive(LATER)).isTrue();
         schedule.acknowledged();
-        assertThat(schedule.remaining(START)).isEqualTo(ProbeSchedule.IDLE);
+        assertThat(schedule.isActive(START)).isFalse();
 
         schedule.setShown(true);
         assertThat(schedule.remaining(START)).isEqualTo(ProbeSchedule.SHOWN);
+        assertThat(schedule.isActive(START)).isTrue();
+
+        schedule.setShown(false);
+        schedule.clusterChanged(START);
+        assertThat(schedule.isActive(START)).isTrue();
+        assertThat(schedule.isActive(LATER)).isFalse();
     }
 
     @Test

@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Manages the v2 and v3 keyspaces of one cluster: creates their sessions, detects which APIs the cluster serves, and
- * counts the keys of the keyspace that is not open. Only a session that is on display polls the members, and it shares the
+ * counts the keys of the keyspace that is not open. The displayed session polls the members, and it shares the
  * results with the other session. Thread-safe.
  */
 public final class Keyspaces implements AutoCloseable {
@@ -45,7 +45,7 @@ public final class Keyspaces implements AutoCloseable {
     private KeyCounts counts = KeyCounts.NONE;
     private boolean isClosed;
     private volatile boolean isHidden;
-    private volatile boolean isV3Borrowed;
+    private volatile boolean alwaysPollsV3;
 
     /**
      * Creates an instance without connecting.
@@ -75,14 +75,14 @@ public final class Keyspaces implements AutoCloseable {
         opened.forEach((each, keyspace) -> keyspace.session.setPolling(polls(each)));
     }
 
-    /** Sets whether the v2 page displays the v3 session's view of the members, so that both sessions must poll. */
-    public void setV3Borrowed(boolean isBorrowed) {
-        isV3Borrowed = isBorrowed;
+    /** Sets whether the v3 session also polls while the v2 keyspace is displayed. */
+    public void setAlwaysPollsV3(boolean shouldPoll) {
+        alwaysPollsV3 = shouldPoll;
         show(shown);
     }
 
     private boolean polls(ApiVersion api) {
-        return api == shown || (api == ApiVersion.V3 && isV3Borrowed);
+        return api == shown || (api == ApiVersion.V3 && alwaysPollsV3);
     }
 
     /** Repeats the health checks of each session at its next poll. */

@@ -61,7 +61,7 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         getStyleClass().add("member-strip");
         setMinWidth(0);
         raftIndex.setTooltip(new Tooltip(
-                texts.get(model.actions().isLocal() ? "members.raftIndex.local" : "members.raftIndex.remote")));
+                texts.get(model.actions().isLocal() ? "members.raftIndex.localTip" : "members.raftIndex.remoteTip")));
         chips.getStyleClass().add("member-chips");
         getChildren().addAll(chips, Nodes.spacer(), leader, quorum, term, raftIndex, etcdIndex);
         subscriptions.add(model.cardsProperty().subscribe(this::tick));

@@ -227,18 +227,19 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         if (v3 != null) {
             v3.panes().lendOverview(isV3Borrowed ? Optional.of(shown().panes()) : Optional.empty());
         }
-        keyspaces.setV3Borrowed(isV3Borrowed);
         countIfVisible();
     }
 
     private void countIfVisible() {
         boolean isCounting = !isClosed && isOnScreen.getValue();
         keyspaces.setHidden(!isCounting);
+        // Keep the v3 page's members current behind the v2 page, so that its overview never opens with old roles.
+        keyspaces.setAlwaysPollsV3(isCounting || isV3Borrowed);
         timeline.setHidden(!isCounting);
         for (Workspace page : pages.values()) {
             page.keys().counts().setActive(isCounting && !page.isWaiting());
-            boolean isOnDisplay = page.equals(shown.get()) || isV3Borrowed;
-            page.cluster().setHidden(!isCounting || !isOnDisplay);
+            boolean isInUse = page.equals(shown.get()) || access(page).api() == ApiVersion.V3;
+            page.cluster().setHidden(!isCounting || !isInUse);
         }
     }
 

@@ -323,6 +323,13 @@ class LeaseWindowTest extends KitWindow {
         driver.type(id);
         driver.press(KeyCode.ENTER);
         driver.expect("the TTL", () -> timeLeft().matches("\\d+ min.*"));
+        driver.expect(
+                "the field is empty for the next TTL",
+                () -> FxExtension.onFx(() -> driver.robot()
+                        .lookup("#ttl-typed")
+                        .queryTextInputControl()
+                        .getText()
+                        .isEmpty()));
         driver.open("leases");
         driver.advance(LEASE_POLL);
         driver.expect("both keys are attached", () -> leaseKeys().equals(List.of("/session/new", "/session/old")));

@@ -124,6 +124,12 @@ public final class TtlPane extends VBox implements AutoCloseable {
         });
         subscriptions.add(ticking.playWhileOnScreen(this));
         subscriptions.add(model.stateProperty().subscribe(this::showState));
+        subscriptions.add(model.stateProperty().subscribe((before, now) -> {
+            boolean isApplied = before instanceof State.Waiting && now instanceof State.Idle;
+            if (isApplied) {
+                typed.clear();
+            }
+        }));
     }
 
     /**

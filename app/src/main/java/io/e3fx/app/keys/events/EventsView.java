@@ -28,6 +28,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -75,11 +76,11 @@ final class EventsView extends BorderPane {
                 .revisionColumn("index", seen -> Texts.number(seen.event().revision()))
                 .column("kind", 115, seen -> ui.text(seen.kind().name()), EventsView::drawKind)
                 .keyColumn("key", 400, seen -> node(seen).path().toString())
-                .column("own", 90, this::origin)
+                .column("own", 110, this::origin)
                 .column("value", 330, this::change)
                 .onOpen(seen -> page.cluster().keys().reveal(node(seen).path()));
         // Only the key and the change give way in a narrow window.
-        table.getColumns().subList(0, 3).forEach(column -> column.setMinWidth(column.getPrefWidth()));
+        Stream.of(0, 1, 2, 4).map(table.getColumns()::get).forEach(column -> column.setMinWidth(column.getPrefWidth()));
         table.empty().display(Icon.LIVE, ui.text("none.title"), ui.text("none.sentence"));
         previousValue = new Latest(page.context().background());
         Nodes.shownWhen(hint, comparison.visibleProperty().not());

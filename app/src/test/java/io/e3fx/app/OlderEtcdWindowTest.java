@@ -51,7 +51,7 @@ class OlderEtcdWindowTest extends KitWindow {
         driver.choose(AppCommand.DUPLICATE);
         driver.advance(Duration.ofSeconds(2));
         driver.click("#dialog-action");
-        driver.expect("the plan", () -> driver.shows("Copy 20 keys"));
+        driver.expect("the plan", () -> driver.shows("Duplicate 20 keys"));
         driver.click("#dialog-action");
         driver.expect("the copy", () -> cluster.entries().size() == 62);
 

@@ -86,6 +86,18 @@ class OneTabWindowTest extends KitWindow {
     }
 
     @Test
+    void reopensInDetectedV2AfterFirstV3Key() {
+        cluster.putV2("/old", "1");
+        connectByAddress();
+        driver.requireLive(ApiVersion.V2);
+        put("/k", "3");
+        driver.click(".clusters .tab-close-button");
+        driver.expect("closed", () -> !driver.hasWorkspace());
+        connectByAddress();
+        driver.requireLive(ApiVersion.V2);
+    }
+
+    @Test
     void reopensTheLastUsedKeyspace() throws Throwable {
         put("/k", "3");
         connectByAddress();

@@ -21,6 +21,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.OverrunStyle;
+import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,9 +102,11 @@ class OutageRemediesWindowTest extends KitWindow {
         typeDraft();
         driver.open("overview");
         driver.click("#edit-connection");
-        driver.enter(
-                "#address",
-                cluster.endpoints().stream().map(Endpoint::authority).collect(Collectors.joining(",")));
+        driver.expect("the focus", () -> driver.isUsable("#dialog-action") && driver.hasFocus("#address"));
+        // Home has a field with the same ID.
+        var dialog = driver.robot().lookup("#dialog-action").query().getScene();
+        String all = cluster.endpoints().stream().map(Endpoint::authority).collect(Collectors.joining(","));
+        driver.robot().interact(() -> ((TextField) dialog.getFocusOwner()).setText(all));
         driver.click("#dialog-action");
         driver.advance(Duration.ofSeconds(5));
 

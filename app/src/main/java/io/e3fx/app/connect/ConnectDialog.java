@@ -96,6 +96,12 @@ public final class ConnectDialog extends RequestDialog {
         fields.focus();
     }
 
+    /** Opens the expanded dialog, ready for another address to be typed. */
+    public void showAtAddresses(Connection connection) {
+        showExpanded(connection);
+        fields.focusAddressEnd();
+    }
+
     /** Opens the dialog with the advanced fields expanded. */
     public void showExpanded(Connection connection) {
         fields.setExpanded(true);

@@ -164,6 +164,11 @@ final class ConnectFields extends VBox {
         first.selectAll();
     }
 
+    void focusAddressEnd() {
+        address.requestFocus();
+        address.end();
+    }
+
     /** Clears the password fields, so that a closed dialog does not retain passwords. */
     void clearPasswords() {
         password.clear();

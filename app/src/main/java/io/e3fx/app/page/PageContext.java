@@ -39,6 +39,11 @@ public record PageContext(
                 background, variant, new FailureMessages(variant), environment, drafts, journals, choices);
     }
 
+    /** Returns a copy with the services that belong to one cluster. */
+    public PageContext with(Background ownBackground, FailureMessages ownMessages) {
+        return new PageContext(ownBackground, texts, ownMessages, environment, drafts, journals, choices);
+    }
+
     /** Returns the two values of a key as a diff shows them. Call it on the FX thread. */
     public ChangeSummaries.Values decrypted(Key key, Bytes before, Bytes after) {
         return new ChangeSummaries.Values(before, after).decrypted(key, choices.encryption());

@@ -74,7 +74,15 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     @Override
     public void openNew(ConnectionSettings access) {
+        settingsStore.rememberDetectedKeyspace(access);
         open(access.withSeparator(settingsStore.separator()));
+    }
+
+    private void showDetected(ConnectionSettings access, Connection connection) {
+        if (connection.api().isEmpty()) {
+            settingsStore.rememberDetectedKeyspace(access);
+        }
+        show.accept(access, connection);
     }
 
     @Override
@@ -94,7 +102,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     @Override
     public void open(Connection connection) {
-        open(connection, show);
+        open(connection, this::showDetected);
     }
 
     private void open(Connection connection, BiConsumer<ConnectionSettings, Connection> target) {
@@ -143,7 +151,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 .run(
                         () -> withKeychain(edited.with(form)),
                         filled -> dialog(nameOf(filled), apply, saved -> open(saved, apply))
-                                .showExpanded(filled));
+                                .showAtAddresses(filled));
     }
 
     @Override
@@ -316,7 +324,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     private ConnectDialog dialog(Optional<String> oldName) {
-        return dialog(oldName, show, _ -> {});
+        return dialog(oldName, this::showDetected, _ -> {});
     }
 
     private ConnectDialog dialog(

@@ -73,7 +73,10 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         } else {
             access(cluster)
                     .map(access -> settingsStore.withLastKeyspace(access.with(api)))
-                    .ifPresent(access -> window.tabs().openLocal(title, cluster, window.pages(access, cluster)));
+                    .ifPresent(access -> {
+                        settingsStore.rememberDetectedKeyspace(access);
+                        window.tabs().openLocal(title, cluster, window.pages(access, cluster));
+                    });
         }
         window.focusPage();
         if (open.isEmpty() && cluster.isStarting()) {
@@ -175,6 +178,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
                     settingsStore.withLastKeyspace(pages.access().with(api)).api();
             if (api == ApiVersion.V2 && wanted == api && pagesOf(cluster).contains(pages)) {
                 pages.show(wanted);
+                settingsStore.rememberDetectedKeyspace(pages.access());
                 focusIfSelected(cluster);
             }
         });

@@ -25,10 +25,24 @@ public final class Background {
 
     private final Executor executor;
     private final FxMailbox mailbox;
+    private final Supplier<Consumer<EtcdException>> readObserver;
 
     public Background(Executor executor, FxMailbox mailbox) {
+        this(executor, mailbox, () -> _ -> {});
+    }
+
+    private Background(Executor executor, FxMailbox mailbox, Supplier<Consumer<EtcdException>> readObserver) {
+        this.readObserver = readObserver;
         this.executor = executor;
         this.mailbox = mailbox;
+    }
+
+    /**
+     * Returns a copy that calls {@code observer} when a {@link #request} starts. If the request fails, the returned
+     * consumer runs on the FX thread, after the request's own callback.
+     */
+    public Background observingReads(Supplier<Consumer<EtcdException>> observer) {
+        return new Background(executor, mailbox, observer);
     }
 
     public Scheduler scheduler() {
@@ -50,7 +64,12 @@ public final class Background {
      */
     public <T> Subscription request(
             Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
-        return start(() -> callback(work, done, failed), defect -> failed.accept(DefectException.inRead(defect)));
+        Consumer<EtcdException> observer = readObserver.get();
+        Consumer<EtcdException> observed = failure -> {
+            failed.accept(failure);
+            observer.accept(failure);
+        };
+        return start(() -> callback(work, done, observed), defect -> failed.accept(DefectException.inRead(defect)));
     }
 
     /** Like {@link #request}, for work that changes something. After a defect, its outcome is unknown. */

@@ -326,7 +326,10 @@ final class TransferDialog extends RequestDialog {
     private String actionText(KeyTally tally) {
         boolean onlyCreates = tally.counts().keySet().equals(Set.of(Effect.CREATE));
         return onlyCreates
-                ? context.texts().get("transfer.copy.action", tally.count(Effect.CREATE))
+                ? context.texts()
+                        .get(
+                                request.isDuplicate() ? "transfer.duplicate.action" : "transfer.copy.action",
+                                tally.count(Effect.CREATE))
                 : tally.plannedText(context.texts());
     }
 

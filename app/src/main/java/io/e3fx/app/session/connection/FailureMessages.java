@@ -18,8 +18,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** Describes a failure to the user and suggests a next step. Immutable. */
+/** Describes a failure to the user and suggests a next step. */
 public final class FailureMessages implements Function<EtcdException, String> {
 
     private static final int NOT_FOUND = 404;
@@ -35,22 +36,25 @@ public final class FailureMessages implements Function<EtcdException, String> {
     }
 
     private final Messages texts;
+    private final Supplier<Members> members;
 
     public FailureMessages(Messages texts) {
+        this(texts, () -> Members.SILENT);
+    }
+
+    /** Describes failures in the light of what is known about one cluster's members. */
+    public FailureMessages(Messages texts, Supplier<Members> members) {
         this.texts = texts;
+        this.members = members;
     }
 
     @Override
     public String apply(EtcdException failure) {
-        return describe(failure, Members.SILENT);
-    }
-
-    public String describe(EtcdException failure, Members members) {
         return switch (failure.reason()) {
             case NOT_FOUND, COMPACTED, PERMISSION_DENIED, LEASE_NOT_FOUND, NO_SPACE, REJECTED, TOO_LARGE ->
                 failure instanceof RejectedException rejected ? explain(rejected.error()) : failure.details();
             case READ_ONLY -> texts.get("problem.readOnly");
-            case UNREACHABLE -> badCertificate(failure).orElseGet(() -> unreachable(failure, members));
+            case UNREACHABLE -> badCertificate(failure).orElseGet(() -> unreachable(failure));
             case NO_QUORUM -> texts.get("problem.noQuorum");
             case OTHER_CLUSTER -> texts.get("problem.otherCluster");
             case ROLLED_BACK -> texts.get("problem.rolledBack");
@@ -101,7 +105,7 @@ public final class FailureMessages implements Function<EtcdException, String> {
      * with gRPC status UNAVAILABLE also counts as unreachable, so an attempt may have an error message from
      * etcd.
      */
-    private String unreachable(EtcdException failure, Members members) {
+    private String unreachable(EtcdException failure) {
         if (failure.is(FailureCause.NO_HTTP2)) {
             return texts.get("problem.noHttp2");
         }
@@ -127,7 +131,7 @@ public final class FailureMessages implements Function<EtcdException, String> {
             }
         }
         return texts.get(
-                switch (members) {
+                switch (members.get()) {
                     case SILENT -> "problem.unreachable";
                     case SOME_UP -> "problem.memberLost";
                     case STOPPED -> "problem.clusterStopped";

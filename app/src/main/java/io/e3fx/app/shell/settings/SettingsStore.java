@@ -146,6 +146,16 @@ public final class SettingsStore {
                 .withKeyspace(access.localId().orElse(address), access.api()));
     }
 
+    /**
+     * Stores a detected v2 keyspace, so that a first v3 key does not change how the tab reopens. A detected v3 is not
+     * stored: it is detected again if it has keys, and is only the default otherwise.
+     */
+    public void rememberDetectedKeyspace(ConnectionSettings access) {
+        if (access.api() == ApiVersion.V2 && withLastKeyspace(access).api() == ApiVersion.V2) {
+            rememberKeyspace(access);
+        }
+    }
+
     /** Returns the connection, switched to the keyspace that the user last selected for the cluster. */
     public ConnectionSettings withLastKeyspace(ConnectionSettings access) {
         Map<String, ApiVersion> last = settings.clusters().keyspaces();

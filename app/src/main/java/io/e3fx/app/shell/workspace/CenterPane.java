@@ -62,7 +62,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
                 cluster.editor(),
                 commands,
                 context.values(),
-                cluster::describe,
+                context.failureMessages(),
                 new WindowChanges(cluster.changes(), context.texts()));
         directory = new DirectoryView(
                 cluster.keys(), commands, columns, cluster.browsingProperty(), context.texts(), context.background());

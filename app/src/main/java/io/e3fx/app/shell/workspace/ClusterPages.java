@@ -189,7 +189,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
                 actions,
                 timeline,
                 own);
-        Workspace page = new Workspace(cluster, counts, settingsStore, own, host);
+        Workspace page = new Workspace(cluster, counts, settingsStore, cluster.context(), host);
         pages.put(access.api(), page);
         page.keys().counts().totalProperty().subscribe((_, _) -> showCounts());
         countIfVisible();

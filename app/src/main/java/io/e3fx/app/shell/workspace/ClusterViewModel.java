@@ -27,8 +27,6 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.app.ui.Texts;
-import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
@@ -77,8 +75,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final TimelineViewModel timeline;
     private final HealthViewModel health;
     private final List<Consumer<List<LoggedRequest>>> requestListeners = new ArrayList<>();
-    private final List<Runnable> recoveryListeners = new ArrayList<>();
-    private final Texts texts;
+    private final Recoveries recoveries = new Recoveries(() -> this.watch.isConnected());
+    private final PageContext context;
     private final InstantSource leaseClock;
 
     private final List<Consumer<? super List<WatchUpdate>>> listeners = new ArrayList<>();
@@ -92,10 +90,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
             KeyspaceSession.Opener opener,
             MemberActions memberActions,
             TimelineViewModel timeline,
-            PageContext context) {
+            PageContext shared) {
         this.timeline = timeline;
         this.memberActions = memberActions;
-        texts = context.texts();
+        context = shared.with(
+                shared.background().observingReads(recoveries::readStarted),
+                new FailureMessages(shared.texts(), this::knownMembers));
         members = new MembersViewModel(memberActions);
 
         FxMailbox mailbox = context.background().mailbox();
@@ -132,6 +132,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 context.failureMessages());
         editor = new EditorViewModel(access(), context.background(), context.clock(), keys::knownDirectory);
         onWatchUpdates(editor::accept);
+        subscriptions.add(recoveries::clear);
         onRecovery(editor::recover);
         onRecovery(keys.loader()::retryFailed);
         tabs = new KeyTabsViewModel(editor::draftKeys);
@@ -142,7 +143,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                     keys.leaderChanged();
                     // A short election can fail a read without ending the watch.
                     if (term.isPresent() && watch.isConnected()) {
-                        recoveryListeners.forEach(Runnable::run);
+                        recoveries.announce();
                     }
                 }));
         subscriptions.add(keys.loader().freshnessProperty().subscribe(tree -> status.set(watch.with(tree))));
@@ -269,18 +270,21 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     @Override
     public void onRecovery(Runnable listener) {
-        recoveryListeners.add(listener);
+        recoveries.add(listener);
     }
 
-    /** Describes a failure in the light of what is known about the members. */
-    String describe(EtcdException failure) {
-        FailureMessages.Members known = FailureMessages.Members.SILENT;
+    /** The services for this cluster's panes and dialogs. */
+    PageContext context() {
+        return context;
+    }
+
+    private FailureMessages.Members knownMembers() {
         if (memberActions.isStopped()) {
-            known = FailureMessages.Members.STOPPED;
-        } else if (members.clusterProperty().get().upCount() > 0) {
-            known = FailureMessages.Members.SOME_UP;
+            return FailureMessages.Members.STOPPED;
         }
-        return new FailureMessages(texts).describe(failure, known);
+        return members.clusterProperty().get().upCount() > 0
+                ? FailureMessages.Members.SOME_UP
+                : FailureMessages.Members.SILENT;
     }
 
     /**
@@ -387,7 +391,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         }
         status.set(watch.with(keys.loader().freshnessProperty().get()));
         if (hadOutage && watch.since().isEmpty()) {
-            recoveryListeners.forEach(Runnable::run);
+            recoveries.announce();
         }
     }
 

@@ -15,7 +15,6 @@ import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.scene.control.Button;
 
@@ -26,7 +25,6 @@ final class StaleBanner {
     private final Optional<ProcessTunnel> tunnel;
     private final MemberActions members;
     private final Supplier<Optional<String>> loginAdvice;
-    private final Function<EtcdException, String> failureMessages;
     private final MemberDataViewModel memberData;
     private final PageContext context;
     private final Button start;
@@ -53,7 +51,6 @@ final class StaleBanner {
             Optional<ProcessTunnel> tunnel,
             MemberActions members,
             Supplier<Optional<String>> loginAdvice,
-            Function<EtcdException, String> failureMessages,
             MemberDataViewModel memberData,
             Runnable startLocal,
             Runnable reconnect,
@@ -64,7 +61,6 @@ final class StaleBanner {
         this.tunnel = tunnel;
         this.members = members;
         this.loginAdvice = loginAdvice;
-        this.failureMessages = failureMessages;
         this.memberData = memberData;
         this.context = context;
         this.start = smallButton(Icon.START, "stale.start", startLocal);
@@ -107,7 +103,7 @@ final class StaleBanner {
         boolean isOther = now.isDifferentCluster();
         String message = tunnel.flatMap(ProcessTunnel::failure)
                 .map(ssh -> ssh.describe(context.texts()::get))
-                .or(() -> failure.map(failureMessages))
+                .or(() -> failure.map(context.failureMessages()))
                 .orElse("");
         if (members.isStopped()) {
             banner.display(

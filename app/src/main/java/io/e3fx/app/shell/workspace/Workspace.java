@@ -126,7 +126,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.session().access().via(),
                 cluster.memberActions(),
                 cluster::loginAdvice,
-                cluster::describe,
                 memberData,
                 host::startLocalCluster,
                 cluster.session()::reconnect,
@@ -385,7 +384,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 editor()::reload,
                 (key, change) -> safeguard.beforeDetaching(List.of(key), change));
         cluster.onRecovery(model::recover);
-        TtlPane pane = new TtlPane(model, context.texts(), cluster::describe, cluster.leaseClock(), context.clock());
+        TtlPane pane =
+                new TtlPane(model, context.texts(), context.failureMessages(), cluster.leaseClock(), context.clock());
         cluster.session()
                 .leases()
                 .ifPresent(leases -> pane.showLeases(leases, context.background(), id -> follow(new Link.Lease(id))));

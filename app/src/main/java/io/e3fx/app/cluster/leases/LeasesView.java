@@ -3,7 +3,6 @@ package io.e3fx.app.cluster.leases;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PageHeader;
@@ -212,7 +211,7 @@ final class LeasesView extends BorderPane {
 
     private void show() {
         Optional<List<Long>> listed = poll.valueProperty().get();
-        Optional<String> problem = list.failure().map(failure -> describe(failure, ui.texts()));
+        Optional<String> problem = list.failure().map(failure -> describe(failure, ui.texts(), page::describe));
         table.redraw();
         int keptAlive = model.keptAliveProperty().get().size();
         summary.setText(listed.isPresent() ? ui.text("summary", table.getItems().size(), keptAlive) : "");
@@ -231,10 +230,10 @@ final class LeasesView extends BorderPane {
         note.setText(status);
     }
 
-    static String describe(EtcdException failure, Texts texts) {
+    static String describe(EtcdException failure, Texts texts, Function<EtcdException, String> otherwise) {
         return failure instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
                 ? texts.get("leases.unknown")
-                : new FailureMessages(texts).apply(failure);
+                : otherwise.apply(failure);
     }
 
     private boolean isKeptAlive(long id) {

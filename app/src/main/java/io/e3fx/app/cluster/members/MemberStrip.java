@@ -73,7 +73,10 @@ public final class MemberStrip extends HBox implements AutoCloseable {
     /** Updates the strip. Call this periodically, because the strip shows how long a member has been down. */
     public void tick() {
         List<MembersViewModel.Card> cards = model.cardsProperty().get();
-        double spare = getWidth() - FACTS_WIDTH;
+        // Without a leader's chip, a label about the leader takes as much space.
+        double spare = getWidth()
+                - FACTS_WIDTH
+                - (model.clusterProperty().get().leader().isEmpty() ? CHIP_WIDTH : 0);
         showChips(cards, spare < cards.size() * CHIP_WIDTH);
         showFacts(model.clusterProperty().get(), spare / Math.max(1, cards.size()));
     }
@@ -140,7 +143,7 @@ public final class MemberStrip extends HBox implements AutoCloseable {
     }
 
     private String leader(ObservedCluster cluster) {
-        Optional<ObservedMember> leader = cluster.reportedLeader();
+        Optional<ObservedMember> leader = cluster.reportedLeader().filter(member -> !isHalted(member));
         if (leader.isPresent()) {
             return texts.get("members.leader", leader.get().name());
         }
@@ -160,6 +163,12 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         boolean isRoleUnknown = cluster.members().stream()
                 .anyMatch(member -> member.observedState() == ObservedMember.ObservedState.ROLE_UNKNOWN);
         return texts.get(isRoleUnknown ? "members.leaderHidden" : "members.noLeader");
+    }
+
+    /** A follower may still report a leader whose local process has exited or is paused. */
+    private boolean isHalted(ObservedMember member) {
+        return model.cardsProperty().get().stream()
+                .anyMatch(card -> card.member().id().equals(member.id()) && card.isHalted());
     }
 
     private static Label fact() {

@@ -56,7 +56,7 @@ class LeasesViewModelTest {
         cluster.simulateOldVersion();
         tickAt(0);
         assertThat(LeasesView.describe(
-                        model.list().poll().failureProperty().get().orElseThrow(), Texts.load()))
+                        model.list().poll().failureProperty().get().orElseThrow(), Texts.load(), _ -> ""))
                 .contains("3.3");
     }
 

@@ -2,11 +2,18 @@ package io.e3fx.app.cluster.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.local.FakeControl;
+import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.session.members.ObservedMembers;
+import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -73,6 +80,40 @@ class MemberStripTest {
         assertThat(robot.lookup("#member-etcd1").query().getAccessibleText()).isEqualTo("etcd1: Leader");
         assertThat(shows(robot, "Down 0 s")).isTrue();
         assertThat(shows(robot, "Term 2")).isTrue();
+    }
+
+    @Test
+    void doesNotNameAStoppedLocalMemberThatFollowersStillReportAsLeader(FxRobot robot) {
+        ObservedMember reported = new ObservedMember(
+                "etcd1",
+                "etcd1",
+                Optional.empty(),
+                ObservedMember.ObservedState.UNREACHABLE,
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                new MemberRoute(MemberRoute.Kind.ADVERTISED, List.of(), List.of(), MemberRoute.Report.LEADER));
+        List<ObservedCluster> poll = List.of(new ObservedCluster(
+                List.of(reported, member("etcd2", ObservedMember.ObservedState.FOLLOWER)), Optional.empty()));
+        robot.interact(() -> model.accept(poll));
+        assertThat(shows(robot, "Leader etcd1")).isTrue();
+
+        robot.interact(() -> {
+            Background immediate = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
+            MembersViewModel local = new MembersViewModel(
+                    new LocalViewModel(new FakeControl(), new ClusterTexts(Texts.load()), immediate));
+            stage.getScene().setRoot(new MemberStrip(local, () -> 0, () -> {}, Texts.load(), () -> now));
+            local.accept(poll);
+        });
+
+        assertThat(robot.lookup(".fact").queryAllAs(Labeled.class))
+                .extracting(Labeled::getText)
+                .contains("No leader")
+                .doesNotContain("Leader etcd1");
     }
 
     @Test

@@ -116,6 +116,18 @@ public interface ShownCluster {
                         .isPresent();
     }
 
+    /** What the user has selected now. It may be empty. */
+    default SelectedKeys selection() {
+        return new SelectedKeys(
+                this, source(), keys().selectedKeys(), keys().selection().modRevisions());
+    }
+
+    /** The directory whose table is displayed, or that of the displayed key. It need not be selected. */
+    default TreePath displayedDirectory() {
+        TreePath path = keys().shownProperty().get().orElse(keys().top());
+        return isDirectory(path) ? path : path.parent();
+    }
+
     /** The selected directory, or the parent of the selected key. */
     default TreePath selectedDirectory() {
         TreePath path =

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,18 @@ public final class TreeSelection {
         return found(path)
                 .filter(entry -> !entry.isDirectory() && entry.modRevision() > 0)
                 .isPresent();
+    }
+
+    /** The mod revisions that the rows of the selected keys show. */
+    public Map<TreePath, Long> modRevisions() {
+        Map<TreePath, Long> revisions = new HashMap<>();
+        for (TreePath path : selection.get().keys()) {
+            found(path)
+                    .or(() -> tree.get().entry(path))
+                    .filter(entry -> !entry.isDirectory() && entry.modRevision() > 0)
+                    .ifPresent(entry -> revisions.put(path.asPlainPath(), entry.modRevision()));
+        }
+        return revisions;
     }
 
     Optional<TreeEntry> found(TreePath path) {

@@ -75,11 +75,11 @@ class EveryCommandTest extends KitWindow {
                     .containsAll(
                             selection.isPresent()
                                     ? labels(
-                                            AppCommand.DELETE,
-                                            AppCommand.TTL,
-                                            AppCommand.COPY_TO_CLUSTER,
-                                            AppCommand.COPY_TO_OTHER_API)
+                                            AppCommand.DELETE, AppCommand.COPY_TO_CLUSTER, AppCommand.COPY_TO_OTHER_API)
                                     : labels(AppCommand.NEW_KEY, AppCommand.WRITE));
+            assertThat(cancelled.containsAll(labels(AppCommand.TTL)))
+                    .as("Set TTL for %s", selection)
+                    .isEqualTo(path.startsWith("/app/"));
         }
         // The palette adds actions on members and accounts, which do not depend on the selection.
         for (PaletteAction action :

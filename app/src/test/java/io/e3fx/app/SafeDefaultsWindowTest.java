@@ -122,9 +122,7 @@ class SafeDefaultsWindowTest extends KitWindow {
         driver.expect("the conflict", () -> driver.isUsable("#dialog-problem"));
         driver.click("#dialog-cancel");
 
-        driver.choose(AppCommand.TTL);
-        driver.type("60\n");
-        driver.expect("the reason", () -> driver.showsToast("director"));
+        assertThat(driver.menuItem(AppCommand.TTL).isDisable()).isTrue();
         assertThat(cluster.revision()).isEqualTo(revision);
     }
 }

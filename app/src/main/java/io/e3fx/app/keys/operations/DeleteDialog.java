@@ -8,7 +8,9 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.DirectoryNode;
@@ -27,6 +29,8 @@ import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.tree.DeleteCounter;
 import io.e3fx.keyspace.tree.DeletePreview;
 import io.e3fx.keyspace.tree.PlanRows;
+import io.e3fx.keyspace.tree.ShownRevisions;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -61,7 +65,12 @@ final class DeleteDialog extends RequestDialog {
         boolean isOutOfSpace();
     }
 
+    /** How often "Delete anyway" repeats its guarded delete for a key that keeps changing. */
+    private static final int MAX_RETRIES = 5;
+
     private final List<KeyNode> nodes;
+    private final ShownRevisions shown;
+    private final Label newValue = Nodes.paragraph("", "dialog-path");
     private final KeyAccess access;
     private final PageContext context;
     private final Actions actions;
@@ -74,6 +83,7 @@ final class DeleteDialog extends RequestDialog {
     private OptionalLong revision = OptionalLong.empty();
     private Plan plan;
     private boolean isCounting;
+    private boolean acceptsChanges;
 
     /** The preview whose files this dialog must release. */
     private Optional<DeletePreview> owned = Optional.empty();
@@ -82,14 +92,26 @@ final class DeleteDialog extends RequestDialog {
      * Asks whether to delete the given nodes. Keys are deleted only if still unchanged, and directories are deleted
      * recursively.
      */
-    DeleteDialog(Window owner, List<KeyNode> nodes, KeyAccess access, PageContext context, Actions actions) {
+    DeleteDialog(
+            Window owner,
+            List<KeyNode> nodes,
+            ShownRevisions shown,
+            KeyAccess access,
+            PageContext context,
+            Actions actions) {
         super(owner, Icon.DELETE, context.texts(), name(nodes), nodes.size());
-        this.nodes = List.copyOf(nodes);
+        this.shown = shown;
+        // The preview of a v2 directory has no check boxes, so modified keys are omitted instead of deselected.
+        boolean isUnlisted = access.revisions().isEmpty() && nodes.stream().anyMatch(DirectoryNode.class::isInstance);
+        this.nodes = nodes.stream()
+                .filter(node -> !isUnlisted || !isModifiedKey(node))
+                .toList();
+
         this.access = access;
         this.context = context;
         this.actions = actions;
         counting = new Latest(context.background());
-        plan = PlanRows.deleting(nodes, revision);
+        plan = PlanRows.deleting(this.nodes, revision);
         markDestructive();
 
         message.setId("delete-sentence");
@@ -97,7 +119,11 @@ final class DeleteDialog extends RequestDialog {
         onClosed(() -> owned.ifPresent(preview -> context.background().execute(preview::close)));
         Texts texts = context.texts();
         if (isOneKey() || plan.deletesPrefixes()) {
-            append(paths(nodes.stream().map(KeyNode::path).toList(), texts));
+            append(paths(this.nodes.stream().map(KeyNode::path).toList(), texts));
+        }
+        long modifiedCount = nodes.stream().filter(this::isModifiedKey).count();
+        if (modifiedCount > 0 && !isOneKey()) {
+            append(message(texts.get("modified.deselected", modifiedCount)));
         }
         unguarded.setId("delete-unguarded");
         unguarded.setText(texts.get("delete.unguarded"));
@@ -123,7 +149,9 @@ final class DeleteDialog extends RequestDialog {
         oneTransactionOffer = Nodes.column("field", oneTransaction, cost);
         Nodes.show(oneTransactionOffer, false);
         append(message, unguardedMessage, oneTransactionOffer, unguardedOffer);
-        if (isOneKey()) {
+        if (isOneKey() && modifiedCount > 0) {
+            offerAnyway(nodes.getFirst().stored());
+        } else if (isOneKey()) {
             String condition = texts.get(
                     "delete.key.sentence", Texts.number(nodes.getFirst().modRevision()));
             message.setText(texts.join(condition, undoNote("delete.keys.undoable")));
@@ -145,7 +173,31 @@ final class DeleteDialog extends RequestDialog {
         action().setDisable(true);
         Write removal = plan.deletes().getFirst();
         KeyAccess keys = unguarded.isSelected() ? new UnguardedDeletes(access) : access;
-        context.background().write(() -> keys.write(removal), this::showResult);
+        int retries = acceptsChanges ? MAX_RETRIES : 0;
+        context.background().write(() -> delete(keys, removal, retries), this::showResult);
+    }
+
+    /** Each attempt is guarded, so that a lost response is resolved as for any other delete. Blocks. */
+    private static WriteOutcome delete(KeyAccess keys, Write removal, int retries) {
+        WriteOutcome outcome = keys.write(removal);
+        if (retries > 0
+                && outcome instanceof WriteOutcome.Conflict conflict
+                && conflict.current().orElse(null) instanceof KeyEntry current) {
+            return delete(keys, current.deleteIfUnchanged(), retries - 1);
+        }
+        return outcome;
+    }
+
+    private void offerAnyway(Stored current) {
+        Texts texts = context.texts();
+        if (!acceptsChanges) {
+            content().getChildren().add(1, newValue);
+        }
+        acceptsChanges = true;
+        newValue.setText(texts.get("delete.newValue", KeyLines.value(current)));
+        message.setText(texts.join(texts.get("delete.anyway.sentence"), undoNote("delete.keys.undoable")));
+        action().setText(texts.get("delete.anyway"));
+        focus(cancelButton());
     }
 
     private static String name(List<KeyNode> nodes) {
@@ -157,6 +209,10 @@ final class DeleteDialog extends RequestDialog {
 
     private String undoNote(String usual) {
         return context.texts().get(actions.isOutOfSpace() ? "delete.noSpace" : usual);
+    }
+
+    private boolean isModifiedKey(KeyNode node) {
+        return node instanceof KeyRow && shown.isModified(node);
     }
 
     private boolean isOneKey() {
@@ -198,11 +254,25 @@ final class DeleteDialog extends RequestDialog {
         List<Key> keys = preview.keys();
         ClearedRows cleared = new ClearedRows();
         if (!keys.isEmpty()) {
+            // The preview lists the selected keys first, and then the contents of the directories.
+            List<KeyNode> singles =
+                    nodes.stream().filter(KeyRow.class::isInstance).toList();
+            BitSet modified = new BitSet();
+            for (int i = 0; i < singles.size(); i++) {
+                modified.set(i, shown.isModified(singles.get(i)));
+            }
+            cleared.select(modified, false);
             char separator = nodes.getFirst().path().separator();
             PagedList<KeyCheckList.Line> lines = new PagedList<>(
                     context.background(),
                     keys.size(),
-                    i -> new KeyCheckList.Line(keys.get(i).toString(separator), Icon.KEY, OptionalInt.of(i)));
+                    i -> KeyCheckList.Line.of(
+                            i,
+                            keys.size(),
+                            row -> keys.get(row).toString(separator),
+                            modified.get(i) ? KeyLines.modified(singles.get(i), context.texts()) : "",
+                            modified.get(i) ? Icon.WARNING : Icon.KEY,
+                            OptionalInt.of(i)));
             List<Node> parts = content().getChildren();
             parts.add(parts.indexOf(message), new KeyCheckList("delete", lines, cleared, context.texts()));
         }
@@ -278,14 +348,14 @@ final class DeleteDialog extends RequestDialog {
                 close();
                 actions.deleted(nodes.getFirst());
             }
-            case WriteOutcome.Conflict conflict ->
+            case WriteOutcome.Conflict conflict
+            when conflict.current().orElse(null) instanceof KeyEntry current -> {
+                offerAnyway(current);
+                showError(context.texts().get("delete.conflict"));
+            }
+            case WriteOutcome.Conflict _ ->
                 showError(
-                        conflict.current().isPresent()
-                                ? context.texts().get("delete.conflict")
-                                : context.texts()
-                                        .get(
-                                                "problem.notFound",
-                                                nodes.getFirst().path()));
+                        context.texts().get("problem.notFound", nodes.getFirst().path()));
             case WriteOutcome.Rejected(var failure)
             when failure.is(EtcdException.Reason.NO_SPACE) -> {
                 Nodes.show(unguardedOffer, true);

@@ -7,16 +7,27 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntFunction;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 
 /** Lists any number of keys of a preview. A click on a check box, or Space, clears a key or selects it again. */
 final class KeyCheckList extends ListView<Integer> {
     /** A line of the list. It has a check box if it has a row number in {@link ClearedRows}. */
-    record Line(String text, Icon icon, OptionalInt row) {}
+    record Line(String key, String shortKey, String note, Icon icon, OptionalInt row) {
+        /** Creates the line for one of {@code size} keys. Also reads some of the other keys. */
+        static Line of(int index, int size, IntFunction<String> keys, String note, Icon icon, OptionalInt row) {
+            return new Line(keys.apply(index), KeyLines.shortened(index, size, keys), note, icon, row);
+        }
+
+        String text() {
+            return key + note;
+        }
+    }
 
     private static final double ROW_HEIGHT = 28;
 
@@ -64,7 +75,10 @@ final class KeyCheckList extends ListView<Integer> {
 
         private void draw() {
             Optional<Line> shown = isEmpty() || getItem() == null ? Optional.empty() : lines.row(getItem());
-            setText(shown.map(Line::text).orElse(null));
+            setText(shown.map(line -> line.shortKey() + line.note()).orElse(null));
+            setTooltip(shown.filter(line -> !line.shortKey().equals(line.key()))
+                    .map(line -> new Tooltip(line.key()))
+                    .orElse(null));
             setGraphic(shown.isPresent() ? graphic : null);
             setAccessibleText(null);
             shown.ifPresent(line -> {
@@ -73,7 +87,7 @@ final class KeyCheckList extends ListView<Integer> {
                 box.setSelected(!isCleared);
                 box.setAccessibleText(line.text());
                 graphic.getChildren().set(1, new IconView(line.icon()));
-                setAccessibleText(isCleared ? texts.get("plan.cleared", line.text()) : null);
+                setAccessibleText(isCleared ? texts.get("plan.cleared", line.text()) : line.text());
             });
         }
     }

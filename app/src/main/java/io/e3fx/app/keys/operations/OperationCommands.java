@@ -14,14 +14,9 @@ import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.connection.Trait;
-import io.e3fx.app.ui.Latest;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.files.TemporaryPath;
 import io.e3fx.keyspace.kubernetes.RestoreHazards;
@@ -34,12 +29,10 @@ import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.FileImportPlanner;
-import io.e3fx.keyspace.tree.SelectedNodes;
+import io.e3fx.keyspace.tree.ShownRevisions;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
-import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.io.File;
@@ -47,9 +40,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import javafx.stage.FileChooser;
 
@@ -57,8 +47,6 @@ import javafx.stage.FileChooser;
 public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
-
-    private record Reads(List<KeyNode> nodes, List<EtcdException> failures) {}
 
     private final Page page;
     private final ShownCluster cluster;
@@ -70,7 +58,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private final DraggedFiles draggedFiles;
     private final ChangeTexts texts;
     private final TreePlanner planner;
-    private final Latest deleteReads;
+    private final DeleteCommands deletes;
+    private final TtlCommands ttls;
 
     public OperationCommands(Page page, UndoViewModel changes, TasksViewModel tasks) {
         this.page = page;
@@ -80,7 +69,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         this.context = page.context();
         this.host = page.host();
         planner = new TreePlanner(access, LIMITS, context.clock());
-        deleteReads = new Latest(context.background());
+        deletes = new DeleteCommands(page, access, this);
+        ttls = new TtlCommands(page, this);
         undo = new UndoCommands(page, changes);
         draggedFiles = new DraggedFiles(
                 access,
@@ -99,7 +89,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .on(AppCommand.MOVE_TO, () -> askDestination(Activity.MOVE))
                 .on(AppCommand.COPY_TO, () -> askDestination(Activity.COPY))
                 .on(AppCommand.DUPLICATE, this::duplicate)
-                .on(AppCommand.TTL, () -> askTtl(selected()))
+                .on(AppCommand.TTL, () -> ttls.ask(cluster.selection()))
                 .on(AppCommand.WRITE, this::write)
                 .on(AppCommand.FILES, this::chooseFiles);
     }
@@ -120,95 +110,12 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 true));
     }
 
-    /** Asks whether to delete the selected keys. */
-    public void deleteSelected() {
-        List<TreePath> paths = selected();
-
-        Optional<KeyNode> shown = cluster.editor()
-                .stateProperty()
-                .get()
-                .shown()
-                .filter(node -> paths.equals(List.of(node.path()))
-                        || (node instanceof KeyRow
-                                && paths.equals(List.of(node.path().asOwnKey()))));
-        if (shown.isPresent()) {
-            delete(List.of(shown.get()));
-        } else {
-            deleteReads.run(() -> read(paths), this::deleteReadable);
-        }
+    public DeleteCommands deletes() {
+        return deletes;
     }
 
-    private void deleteReadable(Reads reads) {
-        if (!reads.failures().isEmpty()) {
-            host.warn(page.text(
-                    "delete.skipped",
-                    reads.failures().size(),
-                    context.failureMessages().apply(reads.failures().getFirst())));
-        }
-        if (!reads.nodes().isEmpty()) {
-            delete(reads.nodes());
-        }
-    }
-
-    /** Asks whether to delete the given nodes, which have already been read. */
-    public void delete(List<KeyNode> nodes) {
-        deleteReads.cancel();
-        if (!page.safeguard().mayWrite()) {
-            return;
-        }
-        JournaledKeys keys = access.asOneEntry(
-                new TaskLabel(Activity.WRITE, nodes.getFirst().path().toString()));
-        new DeleteDialog(host.window(), nodes, keys, context, new DeleteDialog.Actions() {
-                    @Override
-                    public void deleted(KeyNode key) {
-                        done(context.texts().get("delete.done", key.path().toString()), keys.entryNumber());
-                        cluster.keys().showParentOf(key.path());
-                    }
-
-                    @Override
-                    public OptionalLong revision() throws EtcdException, InterruptedException {
-                        return cluster.session().revision();
-                    }
-
-                    @Override
-                    public boolean isOutOfSpace() {
-                        return page.availability().isOutOfSpace();
-                    }
-
-                    @Override
-                    public boolean mayRejectGuards() {
-                        return page.availability().mayRejectGuardedDeletes();
-                    }
-
-                    @Override
-                    public void deleteAll(Plan plan, boolean isUnguarded) {
-                        TreePath first = nodes.getFirst().path();
-                        Function<KeyAccess, Job> work = applying(plan, /* ignoresQuota= */ false);
-                        Runnable delete = () -> run(
-                                new TaskLabel(
-                                        Activity.DELETE, nodes.size() == 1 ? first.toString() : first + ", \u2026"),
-                                plan.tally(),
-                                task -> work.apply(isUnguarded ? task.withUnguardedDeletes() : task),
-                                () -> cluster.keys().showParentOf(first));
-                        page.safeguard().beforeWriting(plan.size().growth(), delete, delete);
-                    }
-                })
-                .show();
-    }
-
-    private Reads read(List<TreePath> paths) throws InterruptedException {
-        BulkReads<KeyAccess> bulk = access.inBulk();
-        SelectedNodes selected = SelectedNodes.prefetch(bulk, paths);
-        Queue<EtcdException> failures = new ConcurrentLinkedQueue<>();
-        List<Optional<KeyNode>> nodes = bulk.map(paths, path -> {
-            try {
-                return path.isOwnKey() ? bulk.keys().getAt(path.asPlainPath()) : selected.find(path);
-            } catch (EtcdException failure) {
-                failures.add(failure);
-                return Optional.empty();
-            }
-        });
-        return new Reads(nodes.stream().flatMap(Optional::stream).toList(), List.copyOf(failures));
+    public TtlCommands ttls() {
+        return ttls;
     }
 
     @Override
@@ -241,7 +148,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     @Override
     public void close() {
-        deleteReads.cancel();
+
         draggedFiles.close();
     }
 
@@ -286,7 +193,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         () -> run(label, plan.tally(), applying(plan, /* ignoresQuota= */ true), whenAllDone));
     }
 
-    private Function<KeyAccess, Job> applying(Plan plan, boolean ignoresQuota) {
+    Function<KeyAccess, Job> applying(Plan plan, boolean ignoresQuota) {
         return keys -> monitor -> {
             try (plan) {
                 Job job = new PlanRun(TreePlanner.destination(keys), plan, LIMITS, context.clock());
@@ -375,44 +282,10 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    /** Asks for a new TTL for the given paths. */
-    public void askTtl(List<TreePath> paths) {
-        if (!paths.isEmpty() && page.safeguard().mayWrite()) {
-            var _ = context.background()
-                    .request(
-                            () -> ExpiringKeys.find(access, paths),
-                            expiring -> askTtl(paths, expiring.mayExist()),
-                            failure -> host.warn(context.failureMessages().apply(failure)));
-        }
-    }
-
-    private void askTtl(List<TreePath> paths, boolean hasTtl) {
-        TtlDialog.show(
-                host.window(),
-                paths,
-                hasTtl,
-                cluster.session().has(Trait.SILENT_REFRESH),
-                context.texts(),
-                (change, notice) -> changeTtl(paths, change, notice));
-    }
-
-    /** Sets, extends or removes the TTL of the given paths. */
-    public void changeTtl(List<TreePath> paths, TtlRun.Change change, TtlRun.Notice notice) {
-        if (paths.isEmpty() || !page.safeguard().mayWrite()) {
-            return;
-        }
-        TreePath first = paths.getFirst();
-        TaskLabel label = new TaskLabel(Activity.TTL, paths.size() == 1 ? first.toString() : first + ", \u2026");
-        Function<KeyAccess, Job> work = keys -> new TtlRun(keys, paths, change, notice, LIMITS, context.clock());
-        page.safeguard()
-                .beforeDetaching(
-                        paths, () -> run(label, KeyTally.of(KeyTally.Effect.UPDATE, paths.size()), work, () -> {}));
-    }
-
     private void write() {
         if (cluster.isKeyRowSelected()) {
-            page.withSelectedNode(row ->
-                    new WriteDialog(page, row.path(), Optional.of(row), access, node -> delete(List.of(node))).show());
+            page.withSelectedNode(
+                    row -> new WriteDialog(page, row.path(), Optional.of(row), access, deletes::ask).show());
             return;
         }
         TreePath path = cluster.keys().selectedProperty().get().orElse(TreePath.ROOT);
@@ -421,7 +294,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .get()
                 .shown()
                 .filter(node -> node.path().equals(path));
-        new WriteDialog(page, path, shown, access, node -> delete(List.of(node))).show();
+        new WriteDialog(page, path, shown, access, deletes::ask).show();
     }
 
     /** Asks where to copy keys from another cluster, or from this cluster's other API. */
@@ -475,9 +348,12 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void showTransferDialog(TransferDialog.Request request) {
+        ShownRevisions shown = ShownRevisions.of(cluster.selection().modRevisions());
 
         showTransferDialog(
-                request, (transfer, progress) -> planner.withProgress(progress).plan(transfer));
+                request,
+                (transfer, progress) ->
+                        shown.mark(planner.withProgress(progress).plan(transfer)));
     }
 
     private void showTransferDialog(TransferDialog.Request request, TransferDialog.PlanSource importPlanner) {
@@ -519,7 +395,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         return withoutRoot(cluster.keys().selectedKeys());
     }
 
-    private static List<TreePath> withoutRoot(List<TreePath> keys) {
+    static List<TreePath> withoutRoot(List<TreePath> keys) {
         return Transfer.outermost(keys.stream().filter(key -> !key.isRoot()).toList());
     }
 

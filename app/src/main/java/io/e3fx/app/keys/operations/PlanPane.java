@@ -40,6 +40,7 @@ final class PlanPane extends VBox implements AutoCloseable {
     private final Texts texts;
     private final EncryptionKeys encryption;
     private final int directoryCount;
+    private final BitSet modified;
     private final ToggleGroup choices = new ToggleGroup();
     private final ClearedRows cleared = new ClearedRows();
     private final CheckBox includesLeased = new CheckBox();
@@ -57,7 +58,9 @@ final class PlanPane extends VBox implements AutoCloseable {
         summary.setId("plan-summary");
         atomicity.setId("plan-atomicity");
         cleared.set(plan.rowsNeedingConsent());
-        PagedList<KeyCheckList.Line> lines = new PagedList<>(context.background(), rows.size(), i -> line(rows.get(i)));
+        modified = plan.modifiedRows();
+        cleared.select(modified, false);
+        PagedList<KeyCheckList.Line> lines = new PagedList<>(context.background(), rows.size(), i -> line(rows, i));
         KeyCheckList list = new KeyCheckList("plan", lines, cleared, texts);
         getChildren().addAll(summary, list);
         if (plan.count(TargetState.TAKEN) > 0) {
@@ -119,6 +122,9 @@ final class PlanPane extends VBox implements AutoCloseable {
         String warnings = PlanWarnings.of(plan, texts);
         if (!warnings.isEmpty()) {
             getChildren().add(message(warnings));
+        }
+        if (!modified.isEmpty()) {
+            getChildren().add(message(texts.get("modified.deselected", modified.cardinality())));
         }
         BitSet leased = plan.rowsNeedingConsent();
         if (!leased.isEmpty()) {
@@ -186,7 +192,8 @@ final class PlanPane extends VBox implements AutoCloseable {
     }
 
     /** Called in the background. */
-    private KeyCheckList.Line line(PlanRows.Row row) {
+    private KeyCheckList.Line line(List<PlanRows.Row> rows, int index) {
+        PlanRows.Row row = rows.get(index);
         PlanItem<?> item = row.item();
         String note = switch (item.targetState()) {
             case FREE -> "";
@@ -199,7 +206,8 @@ final class PlanPane extends VBox implements AutoCloseable {
         String change = values(item)
                 .map(both -> "   " + ChangeText.between(both.before(), both.after(), texts))
                 .orElse("");
-        String text = row.target()
+        boolean isModified = row.putIndex().stream().anyMatch(modified::get);
+        String text = (isModified ? KeyLines.modified(item.source(), texts) : "")
                 + note
                 + plan.restoredLease(item)
                         .map(lease -> "   " + RestoredLeaseTexts.row(lease, texts))
@@ -210,6 +218,12 @@ final class PlanPane extends VBox implements AutoCloseable {
             case TAKEN -> Icon.WARNING;
             case BLOCKED -> Icon.ERROR;
         };
-        return new KeyCheckList.Line(text, icon, item.isWritable() ? row.putIndex() : OptionalInt.empty());
+        return KeyCheckList.Line.of(
+                index,
+                rows.size(),
+                i -> rows.get(i).target().toString(),
+                text,
+                icon,
+                item.isWritable() ? row.putIndex() : OptionalInt.empty());
     }
 }

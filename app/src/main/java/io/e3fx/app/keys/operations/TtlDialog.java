@@ -3,6 +3,7 @@ package io.e3fx.app.keys.operations;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.TtlText;
 import io.e3fx.client.tree.TreePath;
@@ -58,12 +59,12 @@ final class TtlDialog {
                 ? Optional.of(new Change.Remove())
                 : TtlText.parse(time.getText())
                         .map(typed -> extend.isSelected() ? new Change.Extend(typed) : new Change.To(typed));
-        String subject = paths.size() == 1 ? paths.getFirst().toString() : ui.text("many", paths.size());
+
         Label notAtomic = Nodes.paragraph(texts.get("plan.notAtomic"), "dialog-sentence");
         // Only v2 has silent refreshes, and it has no transactions.
         Nodes.show(notAtomic, paths.size() > (hasSilentRefresh ? 1 : Plan.MAX_TXN_OPS));
         new Form(owner, Icon.CLOCK, texts, "ttl.dialog", paths.size())
-                .add(Nodes.paragraph(subject, "dialog-path"))
+                .add(RequestDialog.paths(paths, texts))
                 .add(Nodes.column("dialog-choices", set, extend, remove))
                 .input(texts.get("ttl.typed"), time)
                 .add(quiet)

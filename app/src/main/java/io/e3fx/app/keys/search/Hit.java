@@ -64,14 +64,9 @@ public record Hit(
                 key, isDirectory, "", isDirectory ? 0 : TreeEntry.UNKNOWN_SIZE, expiration, lease, modRevision, 0);
     }
 
-    /**
-     * Returns a copy with the key's current expiration, lease and mod revision, or empty if the key no longer expires.
-     */
-    Optional<Hit> after(KeyNode now) {
-        Optional<Instant> newExpiration = now.expiration().or(() -> expiration.filter(_ -> now.lease() == lease));
-        return now.expires()
-                ? Optional.of(new Hit(key, isDirectory, excerpt, match, newExpiration, now.lease(), now.modRevision()))
-                : Optional.empty();
+    /** Keeps the old hit's expiration if the lease is the same, because a v3 watch event has no TTL. */
+    Hit replacing(Hit old) {
+        return lease != 0 && lease == old.lease ? withExpiration(expiration.or(old::expiration)) : this;
     }
 
     Hit withExpiration(Optional<Instant> newExpiration) {

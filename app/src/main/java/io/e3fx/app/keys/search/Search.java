@@ -79,6 +79,9 @@ final class Search implements TreeSink {
     private final Runnable progressed;
     private final NavigableMap<TreePath, Hit> found = new ConcurrentSkipListMap<>();
     private final Set<TreePath> directories = ConcurrentHashMap.newKeySet();
+    /** The new versions of hits, until they have been matched again. Such a hit keeps its old mod revision. */
+    private final NavigableMap<TreePath, KeyNode> modified = new ConcurrentSkipListMap<>();
+
     private final AtomicLong scanned = new AtomicLong();
     private final AtomicLong encrypted = new AtomicLong();
     private long maxKeys = Long.MAX_VALUE;
@@ -375,14 +378,45 @@ final class Search implements TreeSink {
             match(event.node().withPath(listed));
             return query.glob().isEmpty() || matchParents(key);
         }
-        if (query.wantsTtl()) {
-            found.computeIfPresent(listed, (_, hit) -> hit.after(event.node()).orElse(null));
-        } else if (!query.wantsValues()) {
+        if (query.wantsValues()) {
+            if (found.containsKey(listed)) {
+                modified.put(listed, event.node());
+            }
+        } else {
             // The new revision makes the list read the value again.
             found.computeIfPresent(
                     listed, (_, hit) -> hit.withModRevision(event.node().modRevision()));
         }
         return !query.wantsValues() && query.filter().changedAfter() == 0 && event.isUpdate();
+    }
+
+    boolean hasModifiedHits() {
+        return !modified.isEmpty();
+    }
+
+    /** Updates the hits whose keys have changed, and removes those that no longer match. Blocks, but sends no request. */
+    void rematchModified() {
+        for (TreePath path : List.copyOf(modified.keySet())) {
+            KeyNode node = modified.remove(path);
+            if (node != null && !Thread.currentThread().isInterrupted()) {
+                found.computeIfPresent(
+                        path, (_, hit) -> rematch(hit, node.withPath(path)).orElse(null));
+            }
+        }
+    }
+
+    private Optional<Hit> rematch(Hit old, KeyNode now) {
+        if (now.modRevision() < old.modRevision()) {
+            return Optional.of(old);
+        }
+        if (query.wantsTtl() && !now.expires()) {
+            return Optional.empty();
+        }
+        try {
+            return query.hitIgnoringTtl(now).map(hit -> hit.replacing(old));
+        } catch (Query.TooSlowException _) {
+            return Optional.empty();
+        }
     }
 
     /** Matches the directories that a new key may have created. Returns false if the list of hits is full. */

@@ -19,6 +19,7 @@ import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -95,20 +96,26 @@ final class SearchView extends BorderPane {
                         action(
                                 "extend",
                                 AppCommand.TTL,
-                                () -> operations.changeTtl(
-                                        keys.selectedKeys(),
-                                        new TtlRun.Change.Extend(TTL_EXTENSION),
-                                        TtlRun.Notice.QUIET)),
+                                () -> operations
+                                        .ttls()
+                                        .change(
+                                                page.cluster().selection(),
+                                                new TtlRun.Change.Extend(TTL_EXTENSION),
+                                                TtlRun.Notice.QUIET)),
                         hasTtls),
                 Nodes.shownWhen(
                         action(
                                 "keep",
                                 AppCommand.TTL,
-                                () -> operations.changeTtl(
-                                        keys.selectedKeys(), new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY)),
+                                () -> operations
+                                        .ttls()
+                                        .change(
+                                                page.cluster().selection(),
+                                                new TtlRun.Change.Remove(),
+                                                TtlRun.Notice.NOTIFY)),
                         hasTtls),
                 action("copy", AppCommand.COPY_PATH, this::copy),
-                action("time", AppCommand.TTL, () -> operations.askTtl(keys.selectedKeys())),
+                action("time", AppCommand.TTL, () -> commands.run(AppCommand.TTL)),
                 action("delete", AppCommand.DELETE, () -> commands.run(AppCommand.DELETE)));
         actions.getStyleClass().add("search-actions");
         setTop(new SearchStatus(page, model, form));
@@ -150,7 +157,7 @@ final class SearchView extends BorderPane {
         if (hits.equals(list.getItems())) {
             return;
         }
-        Set<TreePath> before = selectedRows();
+        Map<TreePath, Long> before = selectedRows();
         Set<TreePath> ids = selection.getSelectedItems().stream().map(Hit::id).collect(Collectors.toSet());
         Optional<TreePath> shown = keys.selectedProperty().get();
         selection.clearSelection();
@@ -186,8 +193,9 @@ final class SearchView extends BorderPane {
         }
     }
 
-    private Set<TreePath> selectedRows() {
-        return selection.getSelectedItems().stream().map(Hit::key).collect(Collectors.toSet());
+    /** The selected hits with their mod revisions, which guard the commands. */
+    private Map<TreePath, Long> selectedRows() {
+        return selection.getSelectedItems().stream().collect(Collectors.toMap(Hit::key, Hit::modRevision, Math::min));
     }
 
     private HitCell cell() {

@@ -84,6 +84,7 @@ final class SearchViewModel implements AutoCloseable {
     private final Latest reads;
     private final Latest release;
     private final Latest lookup;
+    private final Latest rematching;
     private final LeaseCountdowns leases;
     private final FxBatch<Boolean> progress;
     private final ReadOnlyObjectWrapper<Results> results =
@@ -104,6 +105,7 @@ final class SearchViewModel implements AutoCloseable {
     private boolean isNarrowed;
 
     private boolean isOutdated;
+    private boolean isRematching;
     private List<Long> shownLeases = List.of();
     private boolean hasTtlFilter;
     private boolean isCheapToMatch;
@@ -124,6 +126,7 @@ final class SearchViewModel implements AutoCloseable {
         reads = new Latest(background);
         release = new Latest(background);
         lookup = new Latest(background);
+        rematching = new Latest(background);
         leases = new LeaseCountdowns(ids -> source.get().keys().leaseTimes(ids), background, this::loadTtls);
         progress = FxBatch.throttled(background.mailbox(), _ -> update());
     }
@@ -337,6 +340,7 @@ final class SearchViewModel implements AutoCloseable {
             boolean addsHits = isCheapToMatch && state instanceof State.Ended(End.Done _);
             pending.forEach(event -> isOutdated |= !search.orElseThrow().apply(event, addsHits));
             pending.clear();
+            search.ifPresent(this::rematch);
         }
         List<Hit> hits = search.map(Search::hits).orElse(List.of()).stream()
                 .map(hit -> hasTtlFilter
@@ -351,7 +355,26 @@ final class SearchViewModel implements AutoCloseable {
                 isOutdated));
     }
 
+    /** Matches in the background, because a value may be large and a pattern slow. */
+    private void rematch(Search current) {
+        if (isRematching || !current.hasModifiedHits()) {
+            return;
+        }
+        isRematching = true;
+        rematching.run(
+                () -> {
+                    current.rematchModified();
+                    return true;
+                },
+                _ -> {
+                    isRematching = false;
+                    update();
+                });
+    }
+
     private void reset() {
+        rematching.cancel();
+        isRematching = false;
         reads.cancel();
         pending.clear();
         search = Optional.empty();

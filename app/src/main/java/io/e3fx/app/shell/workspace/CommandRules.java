@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.keys.editor.EditState;
+import io.e3fx.app.keys.operations.TtlCommands;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.Selection;
@@ -161,6 +162,13 @@ final class CommandRules {
                 AppCommand.DUPLICATE,
                 AppCommand.TTL,
                 AppCommand.DELETE);
+        require(
+                computed(
+                        () -> keys.selectionProperty().get().keys().stream()
+                                .anyMatch(path -> TtlCommands.canExpire(cluster, path)),
+                        keys.selectionProperty(),
+                        keys.treeProperty()),
+                AppCommand.TTL);
         require(
                 cluster.tabs()
                         .tabsProperty()

@@ -19,7 +19,6 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.undo.JournaledKeys;
-import java.util.List;
 import java.util.Optional;
 import javafx.scene.layout.BorderPane;
 
@@ -59,7 +58,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         new CopyCommands(page).register(table);
         table.on(AppCommand.NEW_KEY, () -> newKey(cluster.selectedDirectory()))
                 .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.selectedDirectory()))
-                .on(AppCommand.DELETE, operations::deleteSelected)
+                .on(AppCommand.DELETE, this::deleteSelected)
                 .on(AppCommand.REFRESH, this::refresh)
                 .on(AppCommand.LOAD_SAMPLES, this::loadSamples);
         if (hasDirectories()) {
@@ -94,7 +93,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     @Override
     public void deleteSelected() {
-        operations.deleteSelected();
+        operations.deletes().ask(cluster.selection());
     }
 
     @Override
@@ -109,7 +108,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     @Override
     public void delete(KeyNode node) {
-        operations.delete(List.of(node));
+        operations.deletes().ask(node);
     }
 
     @Override

@@ -25,6 +25,7 @@ import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.run.JournalFolder;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.tree.FileImportPlanner;
+import io.e3fx.keyspace.tree.ShownRevisions;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
@@ -214,7 +215,8 @@ class DialogsTest {
     void deleteButtonShowsFullKeyCount(FxRobot robot) {
         keys.putMany(5000, number -> "/d/" + number, "1");
         KeyNode directory = keys.node("/d").orElseThrow();
-        robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, new Nothing()).show());
+        robot.interact(() ->
+                new DeleteDialog(stage, List.of(directory), ShownRevisions.NONE, keys, context, new Nothing()).show());
         assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 5,000 keys");
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty());
     }
@@ -225,7 +227,8 @@ class DialogsTest {
         keys.putMany(10_001, number -> "/d/" + number, "1");
         KeyNode directory = keys.node("/d").orElseThrow();
         var actions = new Nothing(OptionalLong.of(Long.MAX_VALUE));
-        robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, actions).show());
+        robot.interact(
+                () -> new DeleteDialog(stage, List.of(directory), ShownRevisions.NONE, keys, context, actions).show());
         assertThat(robot.lookup("#delete-sentence").queryLabeled().getText())
                 .contains("10,001 keys", "in batches")
                 .doesNotContain("cannot be undone");
@@ -247,7 +250,8 @@ class DialogsTest {
     void deleteButtonIsNeitherFocusedNorDefaultAfterKeysAreCounted(FxRobot robot) {
         keys.put("/d/a", "1");
         KeyNode directory = keys.node("/d").orElseThrow();
-        robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, new Nothing()).show());
+        robot.interact(() ->
+                new DeleteDialog(stage, List.of(directory), ShownRevisions.NONE, keys, context, new Nothing()).show());
         Button delete = robot.lookup("#dialog-action").queryButton();
         assertThat(delete.getText()).isEqualTo("Delete 1 key");
         assertThat(delete.isDefaultButton()).isFalse();
@@ -260,7 +264,7 @@ class DialogsTest {
         keys.put("/b", "1");
         List<KeyNode> both =
                 List.of(keys.node("/a").orElseThrow(), keys.node("/b").orElseThrow());
-        robot.interact(() -> new DeleteDialog(stage, both, keys, context, new Nothing()).show());
+        robot.interact(() -> new DeleteDialog(stage, both, ShownRevisions.NONE, keys, context, new Nothing()).show());
         assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 2 keys");
     }
 

@@ -77,8 +77,20 @@ public final class Plan implements AutoCloseable {
     private final PlannedDeletes deletes;
     private final OnExisting onExisting;
     private final DiskLists files;
+    private final BitSet modifiedRows;
 
     Plan(PlanOrigin origin, PlannedPuts puts, PlannedDeletes deletes, OnExisting onExisting, DiskLists files) {
+        this(origin, puts, deletes, onExisting, files, new BitSet());
+    }
+
+    private Plan(
+            PlanOrigin origin,
+            PlannedPuts puts,
+            PlannedDeletes deletes,
+            OnExisting onExisting,
+            DiskLists files,
+            BitSet modifiedRows) {
+        this.modifiedRows = modifiedRows;
         this.origin = origin;
         this.puts = puts;
         this.deletes = deletes;
@@ -122,21 +134,30 @@ public final class Plan implements AutoCloseable {
     }
 
     public Plan with(DeleteCount count) {
-        return new Plan(origin, puts, deletes.with(count), onExisting, files);
+        return new Plan(origin, puts, deletes.with(count), onExisting, files, modifiedRows);
     }
 
     /** Returns a plan with other directories. The targets must have the same puts. */
     public Plan with(Targets newTargets) {
-        return new Plan(origin, puts.with(newTargets), deletes, onExisting, files);
+        return new Plan(origin, puts.with(newTargets), deletes, onExisting, files, modifiedRows);
     }
 
     public Plan with(OnExisting policy) {
-        return new Plan(origin, puts, deletes, policy, files);
+        return new Plan(origin, puts, deletes, policy, files, modifiedRows);
     }
 
     /** Returns a plan that deletes even large directories atomically, instead of in batches. */
     public Plan inOneTransaction() {
-        return new Plan(origin, puts, deletes.inOneTransaction(), onExisting, files);
+        return new Plan(origin, puts, deletes.inOneTransaction(), onExisting, files, modifiedRows);
+    }
+
+    public Plan withModifiedRows(BitSet rows) {
+        return new Plan(origin, puts, deletes, onExisting, files, (BitSet) rows.clone());
+    }
+
+    /** Returns the rows whose source has changed since the user saw it. No preview may preselect them. */
+    public BitSet modifiedRows() {
+        return (BitSet) modifiedRows.clone();
     }
 
     boolean forcesOneTransaction() {
@@ -144,17 +165,17 @@ public final class Plan implements AutoCloseable {
     }
 
     Plan withUnreadableTargets(List<KeyRange> ranges) {
-        return new Plan(origin.withUnreadableTargets(ranges), puts, deletes, onExisting, files);
+        return new Plan(origin.withUnreadableTargets(ranges), puts, deletes, onExisting, files, modifiedRows);
     }
 
     /** Returns this plan without some rows. A row is an index into the {@link #puts} of the complete plan. */
     public Plan without(BitSet rows) {
-        return new Plan(origin, puts.without(rows), deletes, onExisting, files);
+        return new Plan(origin, puts.without(rows), deletes, onExisting, files, modifiedRows);
     }
 
     /** Returns a plan that creates or overwrites only the targets in the given rows, and then deletes keys. */
     Plan only(BitSet rows, PlannedDeletes deleted) {
-        return new Plan(origin, puts.only(rows), deleted, OnExisting.OVERWRITE, files);
+        return new Plan(origin, puts.only(rows), deleted, OnExisting.OVERWRITE, files, modifiedRows);
     }
 
     public Kind kind() {
@@ -391,6 +412,7 @@ public final class Plan implements AutoCloseable {
                 && keysWithLostBytes().isEmpty()
                 && unreadable().files().isEmpty()
                 && unrenewedCount() == 0
+                && modifiedRows.isEmpty()
                 && rowsNeedingConsent().isEmpty();
     }
 

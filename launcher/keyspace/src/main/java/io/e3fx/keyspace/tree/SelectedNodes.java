@@ -25,14 +25,16 @@ public final class SelectedNodes {
         this.plainKeys = plainKeys;
     }
 
-    /** Reads, in batches, those of the paths that are v3 keys with nothing below them. Blocks. */
+    /** Reads, in batches, those of the paths that are v3 own keys, or keys with nothing below them. Blocks. */
     public static SelectedNodes prefetch(BulkReads<KeyAccess> bulk, List<TreePath> paths) throws InterruptedException {
         if (paths.size() < 2 || bulk.keys().revisions().isEmpty()) {
             return new SelectedNodes(bulk.keys(), Map.of());
         }
         try {
             KeyLookup lookup = new KeyLookup(bulk);
-            Set<TreePath> mayBeDirectories = Set.copyOf(lookup.withoutEmpty(paths, TreePath::range));
+            List<TreePath> unrestricted =
+                    paths.stream().filter(path -> !path.isOwnKey()).toList();
+            Set<TreePath> mayBeDirectories = Set.copyOf(lookup.withoutEmpty(unrestricted, TreePath::range));
             List<Key> plain = paths.stream()
                     .filter(path -> !mayBeDirectories.contains(path))
                     .map(TreePath::key)

@@ -62,6 +62,7 @@ public final class TtlRun implements Job {
     private final Notice notice;
     private final OperationLimits limits;
     private final Scheduler clock;
+    private final ShownRevisions shown;
 
     public TtlRun(
             KeyAccess keys,
@@ -70,6 +71,19 @@ public final class TtlRun implements Job {
             Notice notice,
             OperationLimits limits,
             Scheduler clock) {
+        this(keys, targets, ShownRevisions.NONE, change, notice, limits, clock);
+    }
+
+    /** Creates a run that reports a conflict for each key that has changed since it was shown. */
+    public TtlRun(
+            KeyAccess keys,
+            List<TreePath> targets,
+            ShownRevisions shown,
+            Change change,
+            Notice notice,
+            OperationLimits limits,
+            Scheduler clock) {
+        this.shown = shown;
         this.keys = keys;
         this.targets = List.copyOf(targets);
         this.change = change;
@@ -151,6 +165,9 @@ public final class TtlRun implements Job {
 
     private Optional<TaskFailure> blocker(KeyNode node) {
         Key key = node.path().key();
+        if (shown.isModified(node)) {
+            return Optional.of(TaskFailure.conflict(key, Optional.empty(), Optional.of(node.stored())));
+        }
         if (change instanceof Change.Extend && node.expiration().isEmpty()) {
             return Optional.of(node.expires() ? new TaskFailure.UnknownTtl(key) : new TaskFailure.Permanent(key));
         }

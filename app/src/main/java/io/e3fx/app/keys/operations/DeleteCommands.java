@@ -1,0 +1,128 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.SelectedKeys;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.tree.CurrentNodes;
+import io.e3fx.keyspace.tree.ShownRevisions;
+import io.e3fx.keyspace.undo.JournaledKeys;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/** Confirms and runs deletes, guarded by what the user was shown. Confined to the FX thread. */
+public final class DeleteCommands {
+    private final Page page;
+    private final ShownCluster cluster;
+    private final PageContext context;
+    private final JournaledKeys access;
+    private final OperationCommands operations;
+    private final Latest deleteReads;
+
+    DeleteCommands(Page page, JournaledKeys access, OperationCommands operations) {
+        this.page = page;
+        this.access = access;
+        this.operations = operations;
+        cluster = page.cluster();
+        context = page.context();
+        deleteReads = new Latest(context.background());
+        page.scope().add(deleteReads::cancel);
+    }
+
+    /** Asks whether to delete the selected keys. */
+    public void ask(SelectedKeys selection) {
+        List<TreePath> paths = OperationCommands.withoutRoot(selection.paths());
+        ShownRevisions shown = ShownRevisions.of(selection.modRevisions());
+        Optional<KeyNode> loaded = cluster.editor()
+                .stateProperty()
+                .get()
+                .shown()
+                .filter(node -> isOnly(node, paths) && !shown.isModified(node));
+        if (loaded.isPresent()) {
+            ask(loaded.get());
+        } else {
+            deleteReads.run(() -> CurrentNodes.read(access, paths), reads -> deleteReadable(reads, shown));
+        }
+    }
+
+    /** Asks whether to delete a node in the version that the user sees. */
+    public void ask(KeyNode node) {
+        confirm(List.of(node), ShownRevisions.NONE);
+    }
+
+    private static boolean isOnly(KeyNode node, List<TreePath> paths) {
+        return paths.equals(List.of(node.path()))
+                || (node instanceof KeyRow && paths.equals(List.of(node.path().asOwnKey())));
+    }
+
+    private void deleteReadable(CurrentNodes reads, ShownRevisions shown) {
+        if (!reads.failures().isEmpty()) {
+            page.host()
+                    .warn(page.text(
+                            "delete.skipped",
+                            reads.failures().size(),
+                            context.failureMessages().apply(reads.failures().getFirst())));
+        }
+        if (!reads.nodes().isEmpty()) {
+            confirm(reads.nodes(), shown);
+        }
+    }
+
+    private void confirm(List<KeyNode> nodes, ShownRevisions shown) {
+        deleteReads.cancel();
+        if (!page.safeguard().mayWrite()) {
+            return;
+        }
+        JournaledKeys keys = access.asOneEntry(
+                new TaskLabel(Activity.WRITE, nodes.getFirst().path().toString()));
+        new DeleteDialog(page.host().window(), nodes, shown, keys, context, new DeleteDialog.Actions() {
+                    @Override
+                    public void deleted(KeyNode key) {
+                        operations.done(
+                                context.texts().get("delete.done", key.path().toString()), keys.entryNumber());
+                        cluster.keys().showParentOf(key.path());
+                    }
+
+                    @Override
+                    public OptionalLong revision() throws EtcdException, InterruptedException {
+                        return cluster.session().revision();
+                    }
+
+                    @Override
+                    public boolean isOutOfSpace() {
+                        return page.availability().isOutOfSpace();
+                    }
+
+                    @Override
+                    public boolean mayRejectGuards() {
+                        return page.availability().mayRejectGuardedDeletes();
+                    }
+
+                    @Override
+                    public void deleteAll(Plan plan, boolean isUnguarded) {
+                        TreePath first = nodes.getFirst().path();
+                        Function<KeyAccess, Job> work = operations.applying(plan, /* ignoresQuota= */ false);
+                        Runnable delete = () -> operations.run(
+                                new TaskLabel(
+                                        Activity.DELETE, nodes.size() == 1 ? first.toString() : first + ", \u2026"),
+                                plan.tally(),
+                                task -> work.apply(isUnguarded ? task.withUnguardedDeletes() : task),
+                                () -> cluster.keys().showParentOf(first));
+                        page.safeguard().beforeWriting(plan.size().growth(), delete, delete);
+                    }
+                })
+                .show();
+    }
+}

@@ -9,6 +9,7 @@ import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.KeepRunningItem;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PaletteAction;
+import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
@@ -118,6 +119,7 @@ class EveryCommandTest extends KitWindow {
             driver.choose(AppCommand.OTHER_API);
         }
         Workspace page = driver.workspace();
+        driver.robot().interact(((ToolPanes) page.getCenter())::showKeys);
         if (FxExtension.onFx(() -> page.lookup("#search-close")) instanceof Button close
                 && FxExtension.onFx(close::isVisible)) {
             driver.robot().interact(close::fire);

@@ -2,10 +2,12 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.browser.ChildTable;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.MouseDrag;
+import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -171,6 +173,49 @@ class TableWindowTest extends EditorWindow {
         driver.expect("the table", () -> names().size() == 3);
         driver.robot().doubleClickOn(row("a"));
         driver.expect("the opened key", () -> driver.value().equals("first"));
+    }
+
+    @Test
+    void backReturnsToTheSameRowsAfterASiblingChanged() {
+        IntStream.range(100, 200).forEach(n -> put("/d/k" + n, "1"));
+        connect();
+        driver.reveal("/d");
+        driver.click(".child-names .child-revision");
+        driver.robot().interact(() -> ((ChildTable) node("#directory-table")).scrollBy(1000));
+        driver.expect("later rows", () -> !names().contains("k100"));
+        List<String> before = FxExtension.onFx(this::names);
+        driver.robot().doubleClickOn(row(before.get(3)));
+        put("/d/k100", "2");
+        driver.expect("the key", () -> driver.value().equals("1"));
+
+        run(AppCommand.BACK);
+
+        driver.expect("the same rows", () -> names().equals(before));
+        assertThat(driver.workspace().keys().selectedKeys()).containsExactly(TreePath.of("/d/" + before.get(3)));
+    }
+
+    @Test
+    void renameStaysInTheTableAndOtherPagesDisableKeyCommands() {
+        List.of("/d/a", "/d/b").forEach(key -> put(key, "1"));
+        connect();
+        driver.reveal("/d");
+        driver.expect("the table", () -> names().size() == 2);
+        driver.robot().clickOn(row("a"));
+        run(AppCommand.RENAME);
+        driver.enter("#transfer-place", "/d/c");
+        driver.click("#dialog-action");
+        driver.expect("the new name", () -> names().equals(List.of("b", "c")));
+
+        driver.robot().clickOn(row("b"));
+        run(AppCommand.CLUSTER_PAGE);
+        assertThat(driver.menuItem(AppCommand.DELETE).isDisable()).isTrue();
+        run(AppCommand.KEYS_PAGE);
+        assertThat(driver.menuItem(AppCommand.DELETE).isDisable()).isFalse();
+
+        put("/d/b/below", "1");
+        driver.expect(
+                "the key that became a directory is deselected",
+                () -> driver.workspace().cluster().selection().isEmpty());
     }
 
     private void addColumn(String field) {

@@ -88,7 +88,7 @@ public record CopyCommands(Page page) {
     }
 
     private void copyPath() {
-        List<TreePath> paths = page.cluster().keys().selectedKeys();
+        List<TreePath> paths = page.cluster().selection().paths();
         if (paths.size() > 1) {
             copy(paths.stream().map(TreePath::text).collect(Collectors.joining("\n")), "copied.path");
             return;

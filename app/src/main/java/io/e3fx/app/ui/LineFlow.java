@@ -125,6 +125,10 @@ public abstract class LineFlow<C extends Region> extends Region {
         scrollTo(next);
     }
 
+    protected final double offsetPixels() {
+        return top;
+    }
+
     protected final boolean isAtTop() {
         return top == 0;
     }

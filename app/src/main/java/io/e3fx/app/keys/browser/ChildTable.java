@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import javafx.scene.input.KeyEvent;
@@ -24,6 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A table of a directory's children. It shows and sets the selection of the tab. Confined to the FX thread. */
 public final class ChildTable extends LineFlow<ChildRow> {
+
+    /** A scroll position, with the visible rows and the index of the first, so that it survives changes to other rows. */
+    record Position(double offsetPixels, int firstIndex, List<TreePath> visible) {}
+
+    private static final PseudoClass CURSOR = PseudoClass.getPseudoClass("cursor");
 
     private final KeyTreeViewModel keys;
     private final Texts texts;
@@ -76,6 +83,30 @@ public final class ChildTable extends LineFlow<ChildRow> {
         linesChanged(before.size(), index -> hasNewOrder || isAtTop() ? index : stayingIndex(before, index));
     }
 
+    Position position() {
+        int first = indexAt(0);
+        return new Position(
+                offsetPixels(),
+                first,
+                IntStream.range(first, Math.min(rows.size(), first + visibleLineCount()))
+                        .mapToObj(index -> rows.get(index).key())
+                        .toList());
+    }
+
+    /** Scrolls back to the first of the position's rows that is still before its neighbour. */
+    void restore(Position position) {
+        List<Integer> indexes = position.visible().stream().map(rows::indexOf).toList();
+        int shift = 0;
+        for (int row = 0; position.offsetPixels() > 0 && row + 1 < indexes.size(); row++) {
+            int index = indexes.get(row);
+            if (index >= 0 && indexes.get(row + 1) == index + 1) {
+                shift = index - position.firstIndex() - row;
+                break;
+            }
+        }
+        scrollBy(position.offsetPixels() + shift * lineHeight() - offsetPixels());
+    }
+
     /** A row that a change has moved elsewhere must not take the view with it. */
     private int stayingIndex(EntryList before, int index) {
         int now = rows.indexOf(before.get(index).key());
@@ -119,6 +150,7 @@ public final class ChildTable extends LineFlow<ChildRow> {
                 .orElseGet(() -> keys.previews().complete(listed));
         row.setColumnWidths(columns, fieldWidths);
         row.show(entry, fields.apply(listed), keys, index);
+        row.pseudoClassStateChanged(CURSOR, cursor().equals(Optional.of(listed.key())));
     }
 
     @Override
@@ -197,8 +229,7 @@ public final class ChildTable extends LineFlow<ChildRow> {
         boolean isPrimary = press.getButton() == MouseButton.PRIMARY;
         isDragSelecting = isPrimary && index < rows.size() && !press.isShortcutDown();
         if (index >= rows.size()) {
-            // Below the last row is the directory itself.
-            keys.select(keys.shownProperty().get());
+            keys.selection().clear();
         } else if (isPrimary && (press.isShiftDown() || press.isShortcutDown())) {
             select(index, press.isShiftDown() ? SelectMode.EXTEND : SelectMode.TOGGLE);
         } else if (isPrimary

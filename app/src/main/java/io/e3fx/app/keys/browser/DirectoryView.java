@@ -23,8 +23,10 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Sizes;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
@@ -92,6 +94,9 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     /** The directory and the order of the rows in the table. */
     private List<Object> shownOrder = List.of();
 
+    /** Where the user left each table. An entry is removed when its table is back in its order. */
+    private final SequencedMap<TreePath, ChildTable.Position> positions = new LinkedHashMap<>();
+
     /**
      * Creates an empty table.
      *
@@ -145,7 +150,12 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         subscriptions.add(menu::hide);
         subscriptions.add(rows::close);
         subscriptions.add(() -> copying.unsubscribe());
-        subscriptions.add(isOnScreen.subscribe((_, _) -> refresh()));
+        subscriptions.add(isOnScreen.subscribe((_, isShown) -> {
+            if (!isShown) {
+                rememberPosition();
+            }
+            refresh();
+        }));
         subscriptions.add(model.selectionProperty().subscribe((_, _) -> showSelection()));
         subscriptions.add(columnHeader.follow());
         children = new VBox(columnHeader, table);
@@ -162,12 +172,20 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         if (shown.equals(Optional.of(directory))) {
             return;
         }
+        rememberPosition();
         shown = Optional.of(directory);
         breadcrumb.show(directory);
         rows.show(directory);
         columnHeader.forgetFit();
         showSelection();
         refresh();
+    }
+
+    private void rememberPosition() {
+        shown.ifPresent(directory -> positions.putIfAbsent(directory, table.position()));
+        if (positions.size() > Browsing.MAX_DIRECTORIES) {
+            positions.pollFirstEntry();
+        }
     }
 
     /** The delete button acts on the selection, and says what that is. */
@@ -252,6 +270,9 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         List<Object> order = List.of(directory, rows.order().filter(_ -> isSorted));
         table.show(rows.rows(), !order.equals(shownOrder));
         shownOrder = order;
+        if (isOnScreen.getValue() && rows.status() != DirectoryTableViewModel.Status.READING) {
+            Optional.ofNullable(positions.remove(directory)).ifPresent(table::restore);
+        }
         columnHeader.update();
         sorting.setText(sortingText());
         Nodes.toggleStyleClass(

@@ -94,7 +94,7 @@ public final class HistoryCommands {
     }
 
     private void travelTo(TreePath path, long revision) {
-        travel.open(revision, () -> cluster.keys().reveal(path));
+        travel.open(revision, () -> cluster.keys().display(path));
     }
 
     /**
@@ -128,9 +128,6 @@ public final class HistoryCommands {
         TreePath path = paths.stream().reduce(first, DeletedDialog::commonPath);
 
         cluster.readLive();
-        operations.run(
-                new TaskLabel(Activity.RESTORE, path.toString()),
-                plan,
-                () -> cluster.keys().reveal(first));
+        operations.run(new TaskLabel(Activity.RESTORE, path.toString()), plan, () -> {});
     }
 }

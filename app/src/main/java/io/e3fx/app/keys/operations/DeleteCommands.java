@@ -92,7 +92,6 @@ public final class DeleteCommands {
                     public void deleted(KeyNode key) {
                         operations.done(
                                 context.texts().get("delete.done", key.path().toString()), keys.entryNumber());
-                        cluster.keys().showParentOf(key.path());
                     }
 
                     @Override
@@ -119,7 +118,7 @@ public final class DeleteCommands {
                                         Activity.DELETE, nodes.size() == 1 ? first.toString() : first + ", \u2026"),
                                 plan.tally(),
                                 task -> work.apply(isUnguarded ? task.withUnguardedDeletes() : task),
-                                () -> cluster.keys().showParentOf(first));
+                                () -> {});
                         page.safeguard().beforeWriting(plan.size().growth(), delete, delete);
                     }
                 })

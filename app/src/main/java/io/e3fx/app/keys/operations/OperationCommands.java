@@ -383,7 +383,19 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         + (request.isDestinationFullPath() ? " \u2192 " : ", \u2026 \u2192 ")
                         + request.targetCluster().map(title -> title + " ").orElse("")
                         + (request.isDestinationFullPath() ? target : target.parent()));
-        run(label, plan, () -> cluster.keys().reveal(target));
+        run(label, plan, () -> {
+            if (request.activity() == Activity.MOVE && request.sources().size() == 1) {
+                followMove(request.sources().getFirst(), target);
+            }
+        });
+    }
+
+    /** If the user is still viewing the path that has moved, shows it under its new name. */
+    private void followMove(TreePath source, TreePath target) {
+        boolean isEditing = cluster.editor().stateProperty().get().typed().isPresent();
+        if (cluster.keys().selection().isOnlyInTree(source) && !isEditing) {
+            cluster.keys().display(target);
+        }
     }
 
     private ConnectionSettings connection() {
@@ -392,7 +404,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     /** Returns the selected keys and directories, except the root and those inside another selected directory. */
     public List<TreePath> selected() {
-        return withoutRoot(cluster.keys().selectedKeys());
+        return withoutRoot(cluster.selection().paths());
     }
 
     static List<TreePath> withoutRoot(List<TreePath> keys) {

@@ -82,11 +82,7 @@ public final class SearchTool {
         form.field().addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         form.addEventFilter(KeyEvent.KEY_PRESSED, this::escape);
         view.addEventFilter(KeyEvent.KEY_PRESSED, this::escape);
-        view.visibleProperty()
-                .subscribe((_, isShown) -> keys.selectedProperty()
-                        .get()
-                        .filter(_ -> !isShown && !keys.selection().isInTable())
-                        .ifPresent(keys::reveal));
+        view.visibleProperty().subscribe(keys::setCovered);
         model.resultsProperty().subscribe((_, _) -> openIfPending());
         cluster.onWatchUpdates(model::accept);
         cluster.onRecovery(() -> {

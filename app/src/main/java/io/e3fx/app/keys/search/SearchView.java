@@ -185,11 +185,8 @@ final class SearchView extends BorderPane {
                     .selectFound(
                             hits.stream().map(Hit::entry).toList(),
                             (lead != null && hits.contains(lead) ? lead : hits.getLast()).key());
-        } else if (keys.selectionProperty().get().keys().size() > 1
-                && !keys.selection().isInTable()) {
-            // No hit is selected any more. Reduce the page's selection to one key, so that commands do not act on a
-            // selection that the user cannot see.
-            keys.select(keys.selectedProperty().get());
+        } else {
+            keys.selection().clearFound();
         }
     }
 

@@ -54,6 +54,6 @@ final class KeyNavigation {
 
     private void move(int steps) {
         visited.set(visited.get().move(steps));
-        keys.reveal(visited.get().current());
+        keys.display(visited.get().current());
     }
 }

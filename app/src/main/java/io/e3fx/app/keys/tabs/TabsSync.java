@@ -37,7 +37,7 @@ public final class TabsSync {
         editor.keepOpen(tabs.paths());
         editor.select(now.shown());
         if (!now.shown().equals(keys.shownProperty().get())) {
-            now.shown().ifPresentOrElse(keys::reveal, () -> keys.select(Optional.empty()));
+            now.shown().ifPresentOrElse(keys::display, () -> keys.select(Optional.empty()));
         }
     }
 }

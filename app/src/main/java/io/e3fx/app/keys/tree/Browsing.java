@@ -19,7 +19,7 @@ public record Browsing(List<TreePath> expanded, Map<TreePath, List<String>> fiel
     /** Each restored directory costs a listing when the cluster is opened. */
     static final int MAX_EXPANDED = 50;
 
-    static final int MAX_DIRECTORIES = 100;
+    public static final int MAX_DIRECTORIES = 100;
 
     /** More columns would not be readable. */
     public static final int MAX_FIELDS = 6;

@@ -91,6 +91,7 @@ public final class KeyTreeViewModel {
 
         source = new AtomicReference<>(access);
         selection = new TreeSelection(top, access.revisions().isPresent(), tree::get, lines::get);
+        tree.subscribe(selection::treeChanged);
         valueListeners.add(new ValueListener(selection::accept, () -> {}));
         loader = new TreeLoader(
                 top,
@@ -123,12 +124,12 @@ public final class KeyTreeViewModel {
         return lines.getReadOnlyProperty();
     }
 
-    /** The path that is shown beside the tree. It is the selected one, unless rows of its table are selected. */
+    /** The path that is shown beside the tree. It need not be selected. */
     public ReadOnlyObjectProperty<Optional<TreePath>> shownProperty() {
         return selection.shownProperty();
     }
 
-    /** The most recently selected path, which the commands for one key act on. */
+    /** The most recently selected row of a table, or else the shown path. Commands such as History refer to it. */
     public ReadOnlyObjectProperty<Optional<TreePath>> selectedProperty() {
         return selection.selectedProperty();
     }
@@ -191,6 +192,25 @@ public final class KeyTreeViewModel {
      * watch does not report them.
      */
     public void reveal(TreePath key) {
+        openAncestors(key);
+        select(Optional.of(key));
+    }
+
+    /** Like {@link #reveal}, but never selects a directory. It is for navigation in which the user picks no row. */
+    public void display(TreePath path) {
+        openAncestors(path);
+        selection.display(path);
+    }
+
+    /** Sets whether search results replace the tree. When they close, the tree takes over the shown result. */
+    public void setCovered(boolean isCovered) {
+        if (!isCovered) {
+            selection.shownResult().ifPresent(this::reveal);
+        }
+        selection.setTreeCovered(isCovered);
+    }
+
+    private void openAncestors(TreePath key) {
         List<TreePath> above = key.ancestors().stream()
                 .filter(directory -> directory.isAtOrBelow(top))
                 .toList();
@@ -198,7 +218,6 @@ public final class KeyTreeViewModel {
                 .filter(tree.get()::isHidden)
                 .forEach(loader.rereads()::track);
         above.forEach(this::open);
-        select(Optional.of(key));
     }
 
     public boolean isOpen(TreePath directory) {
@@ -242,13 +261,6 @@ public final class KeyTreeViewModel {
         directories.stream().filter(path -> path.isAtOrBelow(top)).forEach(expanded::expand);
         tree.get().loadedDirectories().forEach(this::listed);
         showLines();
-    }
-
-    /** Shows the directory of a path that the user has deleted, unless its table is already shown. */
-    public void showParentOf(TreePath deleted) {
-        if (!selection.isInTable() || !isDirectory(deleted.parent())) {
-            reveal(deleted.parent());
-        }
     }
 
     /** See {@link Children#sharedPrefix}. */

@@ -6,7 +6,9 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /**
  * The selection of a cluster's tab. It stores paths rather than indexes, so it is stable when lines are added or removed.
@@ -41,6 +43,14 @@ public record Selection(
 
     Selection withCursor(LineId id) {
         return new Selection(Optional.of(id), anchor, keys, omittedCount, isPartial);
+    }
+
+    /** Deselects the other keys, without moving the cursor. */
+    Selection retaining(Predicate<TreePath> stays) {
+        Set<TreePath> next = keys.stream().filter(stays).collect(Collectors.toSet());
+        return next.isEmpty()
+                ? new Selection(cursor, anchor, next, 0, false)
+                : new Selection(cursor, anchor, next, omittedCount, isPartial);
     }
 
     /** Adds the key to the selection, or removes it if it is already selected. */

@@ -5,10 +5,14 @@ import io.e3fx.client.tree.TreePath;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -47,6 +51,23 @@ public final class TreeSelection {
 
     /** The selected search results that have been deleted since. The tree may not have loaded them. */
     private final Set<TreePath> deleted = new HashSet<>();
+
+    /** What the user has chosen. It is not the selection while search results cover its rows in the tree. */
+    private Selection chosen = Selection.none();
+
+    private boolean isTreeCovered;
+
+/** Caches {@link #count}, which looks up every row, until the selection or the tree changes. */
+private OptionalInt rowCount = OptionalInt.empty();
+
+    /** The chosen paths that have been keys. One that becomes a directory leaves the selection. */
+    private final Set<TreePath> chosenAsKeys = new HashSet<>();
+
+    /** Whether the shown path will be selected if its row turns out to be a key. */
+    private boolean awaitsShownKey;
+
+    /** The rows that were selected when the user left a directory's table. */
+    private final SequencedMap<TreePath, Selection> earlierRows = new LinkedHashMap<>();
 
     TreeSelection(TreePath top, boolean isFlat, Supplier<KeyTree> tree, Supplier<TreeLines> lines) {
         this.top = top;
@@ -104,7 +125,7 @@ public final class TreeSelection {
         deleted.clear();
         found = entries.stream().collect(Collectors.toMap(TreeEntry::key, entry -> entry));
         show(Optional.of(current));
-        selection.set(new Selection(Optional.of(LineId.of(current)), Optional.empty(), found.keySet(), 0, false));
+        choose(new Selection(Optional.of(LineId.of(current)), Optional.empty(), found.keySet(), 0, false));
     }
 
     ReadOnlyObjectProperty<Optional<TreePath>> selectedProperty() {
@@ -119,13 +140,131 @@ public final class TreeSelection {
     void select(Optional<TreePath> key) {
         found = Map.of();
         show(key);
-        selection.set(key.map(Selection::only).orElse(Selection.none()));
+        choose(key.map(Selection::only).orElse(Selection.none()));
+    }
+
+    /** Shows a path without ever selecting a directory. A key is selected, and a table gets its selected keys back. */
+    void display(TreePath path) {
+        found = Map.of();
+        show(Optional.of(path));
+        Selection rows = earlierRows.get(path);
+        if (rows != null) {
+            isInTable = true;
+            Selection remaining = rows.retaining(this::isKey);
+            followRemaining(remaining);
+            choose(remaining);
+        } else if (isKey(path)) {
+            choose(Selection.only(path));
+        } else {
+            clear();
+            awaitsShownKey = tree.get().entry(path).isEmpty();
+        }
+    }
+
+    /** Selects nothing. The shown path stays, and has the cursor. */
+    public void clear() {
+        found = Map.of();
+        isInTable = false;
+        selected.set(shown.get());
+        choose(shown.get().map(Selection::only).orElse(Selection.none()).retaining(_ -> false));
+    }
+
+    /** Clears the selection if it consists of search results. */
+    public void clearFound() {
+        if (!found.isEmpty()) {
+            clear();
+        }
+    }
+
+    /** Sets whether search results are displayed in place of the tree. */
+    void setTreeCovered(boolean isCovered) {
+        isTreeCovered = isCovered;
+        publish(chosen);
+    }
+
+    /** Whether this path, and no other, is selected in the tree. */
+    public boolean isOnlyInTree(TreePath path) {
+        return !isInTable && found.isEmpty() && selection.get().keys().equals(Set.of(path));
+    }
+
+    /** The search result that is shown, if it is selected. */
+    Optional<TreePath> shownResult() {
+        return shown.get().filter(found::containsKey);
+    }
+
+    /** Deselects the rows that have disappeared, and the keys that have become directories. */
+    void treeChanged(KeyTree before, KeyTree now) {
+        rowCount = OptionalInt.empty();
+if (awaitsShownKey) {
+            shown.get().filter(this::isKey).map(Selection::only).ifPresent(this::choose);
+        } else if (found.isEmpty()) {
+            retain(path -> stays(path, before, now));
+        }
+    }
+
+    private boolean stays(TreePath path, KeyTree before, KeyTree now) {
+        Optional<TreeEntry> row = now.entry(path);
+        if (row.isPresent() && !row.get().isDirectory()) {
+            return true;
+        }
+        Optional<TreeEntry> earlier = before.entry(path);
+        if (earlier.isPresent() && !earlier.get().isDirectory()) {
+            chosenAsKeys.add(path);
+        }
+        if (row.isPresent()) {
+            return !chosenAsKeys.contains(path);
+        }
+        // The shown path may be ahead of the watch, and a time travel empties the tree before it loads the rows again.
+        boolean isAwaited =
+                shown.get().equals(Optional.of(path)) || now.loadedDirectories().isEmpty();
+        boolean isGone = earlier.isPresent() || now.directory(path.parent()).isPresent();
+        return path.equals(top) || isAwaited || !isGone;
+    }
+
+    private boolean isKey(TreePath path) {
+        return tree.get().entry(path).filter(entry -> !entry.isDirectory()).isPresent();
+    }
+
+    private void retain(Predicate<TreePath> stays) {
+        if (!chosen.keys().stream().allMatch(stays)) {
+            Selection next = chosen.retaining(stays);
+            if (isInTable) {
+                followRemaining(next);
+            }
+            publish(next);
+        }
+    }
+
+    private void choose(Selection next) {
+        awaitsShownKey = false;
+        chosenAsKeys.clear();
+        publish(next);
+    }
+
+    private void publish(Selection next) {
+        chosen = next;
+rowCount = OptionalInt.empty();
+        boolean isCovered = isTreeCovered && !isInTable && found.isEmpty();
+        selection.set(isCovered ? next.retaining(_ -> false) : next);
+    }
+
+    private void rememberRows(TreePath directory) {
+        earlierRows.remove(directory);
+        if (isInTable) {
+            earlierRows.putLast(directory, chosen);
+        }
+        if (earlierRows.size() > Browsing.MAX_DIRECTORIES) {
+            earlierRows.pollFirstEntry();
+        }
     }
 
     /** Selects a visible line. For a placeholder row, only moves the cursor. */
     public void selectLine(LineId id, SelectMode how) {
         found = Map.of();
-        Selection before = selection.get();
+        // The table is about to be replaced, so only those of its rows stay that the tree shows too.
+        Selection before = isInTable && how == SelectMode.TOGGLE
+                ? chosen.retaining(path -> lines.get().indexOf(LineId.of(path)) >= 0)
+                : chosen;
         Selection next = switch (how) {
             case EXTEND -> before.extendedTo(id, lines.get());
             case ONLY -> id.isPlaceholder() ? before.withCursor(id) : Selection.only(id.key());
@@ -136,7 +275,7 @@ public final class TreeSelection {
         } else if (!id.isPlaceholder()) {
             followRemaining(next);
         }
-        selection.set(next);
+        choose(next);
     }
 
     /** Selects a row of the shown directory's table, which stays shown. */
@@ -154,14 +293,14 @@ public final class TreeSelection {
         } else {
             followRemaining(next);
         }
-        selection.set(next);
+        choose(next);
     }
 
     /** Selects all rows of the shown directory's table. */
     public void selectAllRows(EntryList rows) {
         shown.get().flatMap(tree.get()::listed).filter(_ -> rows.size() > 0).ifPresent(directory -> {
             selectRow(rows.get(0).key(), SelectMode.ONLY, rows);
-            selection.set(selection.get().allOf(directory));
+            choose(selection.get().allOf(directory));
         });
     }
 
@@ -184,11 +323,9 @@ public final class TreeSelection {
 
     /** The number of selected paths that still exist. */
     public int count() {
-        return found.isEmpty()
-                ? (int) selection.get().keys().stream()
-                        .filter(tree.get()::mayExist)
-                        .count()
-                : found.size() - deleted.size();
+if (!found.isEmpty()) { return found.size() - deleted.size(); }
+if (rowCount.isEmpty()) { rowCount = OptionalInt.of((int) selection.get().keys().stream().filter(tree.get()::mayExist).count()); }
+return rowCount.getAsInt();
     }
 
     void accept(List<Event> events) {
@@ -207,6 +344,7 @@ public final class TreeSelection {
     }
 
     private void show(Optional<TreePath> key) {
+        shown.get().ifPresent(this::rememberRows);
         isInTable = false;
         shown.set(key);
         selected.set(key);
@@ -220,11 +358,15 @@ public final class TreeSelection {
                 .filter(cursor -> !cursor.isPlaceholder() && !cursor.key().equals(top))
                 .map(cursor -> cursor.key().parent())
                 .flatMap(tree.get()::listed)
-                .ifPresent(children -> selection.set(selection.get().allOf(children)));
+                .ifPresent(children -> choose(selection.get().allOf(children)));
     }
 
-    /** Moves the selection to a newly collapsed directory if the cursor was inside that directory. */
+    /** Deselects the lines that a collapsed directory hides. If the cursor was on one, shows that directory. */
     void closed(TreePath directory) {
+        if (isInTable || !found.isEmpty()) {
+            return;
+        }
+        retain(path -> path.equals(directory) || !path.isAtOrBelow(directory));
         boolean isCursorBelow = selection
                 .get()
                 .cursor()
@@ -232,7 +374,9 @@ public final class TreeSelection {
                         !cursor.equals(LineId.of(directory)) && cursor.key().isAtOrBelow(directory))
                 .isPresent();
         if (isCursorBelow) {
-            select(Optional.of(directory));
+            show(Optional.of(directory));
+            followRemaining(chosen);
+            choose(chosen.withCursor(LineId.of(directory)));
         }
     }
 }

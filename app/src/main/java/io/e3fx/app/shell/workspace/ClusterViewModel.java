@@ -323,7 +323,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     /** Connects, and shows the start directory. */
     void start() {
         keys.open(keys.top());
-        keys.select(Optional.of(keys.top()));
+        keys.display(keys.top());
         session.start();
     }
 

@@ -2,6 +2,7 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.operations.TtlCommands;
+import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.Selection;
@@ -129,6 +130,31 @@ final class CommandRules {
         REQUESTS.forEach(command -> require(isPresent, command));
         followSelection();
         followEditor();
+    }
+
+    /** Disables the commands that act on the selection while another page hides it. */
+    void requireKeysPage(ObservableValue<Boolean> isShown) {
+        require(
+                isShown,
+                AppCommand.DELETE,
+                AppCommand.RENAME,
+                AppCommand.MOVE_TO,
+                AppCommand.COPY_TO,
+                AppCommand.DUPLICATE,
+                AppCommand.TTL,
+                AppCommand.WRITE,
+                AppCommand.EDIT,
+                AppCommand.HISTORY,
+                AppCommand.OPEN_IN_TAB,
+                AppCommand.COPY_PATH,
+                AppCommand.COPY_VALUE,
+                AppCommand.EXPORT,
+                AppCommand.COMPARE_WITH,
+                AppCommand.COPY_TO_CLUSTER,
+                AppCommand.COPY_TO_OTHER_API,
+                SearchTool.BOOKMARK,
+                EventsTool.WATCH);
+        REQUESTS.forEach(command -> require(isShown, command));
     }
 
     /** Whether the whole cluster is known to have no keys. A connection that sees only a part of it cannot tell. */

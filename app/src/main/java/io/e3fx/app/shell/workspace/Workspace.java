@@ -189,7 +189,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
         tabs.register(commands, panes.drawer(), center::focusValue);
         register(host);
-        new CommandRules(page, cluster, commands).install(counts, permissions, host.liveTabCountProperty());
+        CommandRules rules = new CommandRules(page, cluster, commands);
+        rules.requireKeysPage(panes.drawer().parentProperty().isNotNull());
+        rules.install(counts, permissions, host.liveTabCountProperty());
 
         cluster.session().snapshotSummary().ifPresent(snapshot -> registerSnapshot(snapshot, host));
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));

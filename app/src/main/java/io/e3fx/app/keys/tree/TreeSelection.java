@@ -57,8 +57,8 @@ public final class TreeSelection {
 
     private boolean isTreeCovered;
 
-/** Caches {@link #count}, which looks up every row, until the selection or the tree changes. */
-private OptionalInt rowCount = OptionalInt.empty();
+    /** Caches {@link #count}, which looks up every row, until the selection or the tree changes. */
+    private OptionalInt rowCount = OptionalInt.empty();
 
     /** The chosen paths that have been keys. One that becomes a directory leaves the selection. */
     private final Set<TreePath> chosenAsKeys = new HashSet<>();
@@ -195,7 +195,7 @@ private OptionalInt rowCount = OptionalInt.empty();
     /** Deselects the rows that have disappeared, and the keys that have become directories. */
     void treeChanged(KeyTree before, KeyTree now) {
         rowCount = OptionalInt.empty();
-if (awaitsShownKey) {
+        if (awaitsShownKey) {
             shown.get().filter(this::isKey).map(Selection::only).ifPresent(this::choose);
         } else if (found.isEmpty()) {
             retain(path -> stays(path, before, now));
@@ -243,7 +243,7 @@ if (awaitsShownKey) {
 
     private void publish(Selection next) {
         chosen = next;
-rowCount = OptionalInt.empty();
+        rowCount = OptionalInt.empty();
         boolean isCovered = isTreeCovered && !isInTable && found.isEmpty();
         selection.set(isCovered ? next.retaining(_ -> false) : next);
     }
@@ -323,9 +323,14 @@ rowCount = OptionalInt.empty();
 
     /** The number of selected paths that still exist. */
     public int count() {
-if (!found.isEmpty()) { return found.size() - deleted.size(); }
-if (rowCount.isEmpty()) { rowCount = OptionalInt.of((int) selection.get().keys().stream().filter(tree.get()::mayExist).count()); }
-return rowCount.getAsInt();
+        if (!found.isEmpty()) {
+            return found.size() - deleted.size();
+        }
+        if (rowCount.isEmpty()) {
+            rowCount = OptionalInt.of((int)
+                    selection.get().keys().stream().filter(tree.get()::mayExist).count());
+        }
+        return rowCount.getAsInt();
     }
 
     void accept(List<Event> events) {

@@ -1,8 +1,8 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.keys.editor.EditState;
-import io.e3fx.app.keys.operations.TtlCommands;
 import io.e3fx.app.keys.events.EventsTool;
+import io.e3fx.app.keys.operations.TtlCommands;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.Selection;

@@ -15,6 +15,6 @@ public sealed interface Link {
 
     record MemberLog(String member) implements Link {}
 
-    /** A link to the preview that precedes restoring keys from a snapshot. Empty {@code paths} means all keys. */
+    /** A link to the preview that precedes restoring keys from a snapshot. */
     record Restore(ShownCluster snapshot, List<TreePath> paths) implements Link {}
 }

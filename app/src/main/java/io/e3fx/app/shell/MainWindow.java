@@ -24,6 +24,7 @@ import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.PagesHost;
 import io.e3fx.app.shell.workspace.RunningTasks;
+import io.e3fx.app.shell.workspace.TreeClipboard;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Dialogs;
@@ -70,6 +71,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private static final double MIN_WIDTH = 860;
     private static final double MIN_HEIGHT = 560;
 
+    private final TreeClipboard clipboard = new TreeClipboard();
     private final Stage stage;
     private final PageContext context;
     private final LocalClusters clusters;
@@ -431,6 +433,11 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 focusPage();
             }
         });
+    }
+
+    @Override
+    public TreeClipboard clipboard() {
+        return clipboard;
     }
 
     @Override

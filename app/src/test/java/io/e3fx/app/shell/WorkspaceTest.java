@@ -27,6 +27,7 @@ import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.shell.workspace.PagesHost;
+import io.e3fx.app.shell.workspace.TreeClipboard;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
@@ -233,6 +234,11 @@ class WorkspaceTest {
 
         @Override
         public void startLocalCluster() {}
+
+        @Override
+        public TreeClipboard clipboard() {
+            return new TreeClipboard();
+        }
 
         @Override
         public ObservableValue<Integer> liveTabCountProperty() {

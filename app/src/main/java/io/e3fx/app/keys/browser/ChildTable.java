@@ -121,6 +121,12 @@ public final class ChildTable extends LineFlow<ChildRow> {
         refresh();
     }
 
+    /** The key or directory of the row at a y coordinate. */
+    public Optional<TreePath> keyAt(double y) {
+        int index = indexAt(y);
+        return index >= 0 && index < rows.size() ? Optional.of(rows.get(index).key()) : Optional.empty();
+    }
+
     /** Updates the TTL countdowns. */
     void tick() {
         if (cells().stream()

@@ -4,6 +4,7 @@ import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeLines;
 import io.e3fx.app.ui.LineFlow;
+import io.e3fx.client.tree.TreePath;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -37,6 +38,14 @@ public final class LinesPane extends LineFlow<KeyCell> {
 
     void setMenu(ContextMenu menu) {
         this.menu = Optional.of(menu);
+    }
+
+    /** The key or directory of the line at a y coordinate. */
+    public Optional<TreePath> keyAt(double y) {
+        int index = indexAt(y);
+        return index >= 0 && index < lines.size()
+                ? Optional.of(lines.get(index)).filter(TreeLine::isNode).map(TreeLine::key)
+                : Optional.empty();
     }
 
     void show(TreeLines next) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
@@ -50,7 +51,7 @@ final class ClusterSide implements ComparisonSide {
                 .findFirst()
                 .orElse(currentCluster));
         directory.setId("compare-directory");
-        directory.setText(currentCluster.selectedDirectory().toString());
+        directory.setText(suggestedDirectory(currentCluster));
     }
 
     @Override
@@ -61,9 +62,14 @@ final class ClusterSide implements ComparisonSide {
                         other.source() instanceof KeySource.Past past
                                 ? texts.get("compare.with.past", past.revision())
                                 : ""));
+        Label scope = Nodes.label("", "remark");
+        directory
+                .textProperty()
+                .subscribe(typed -> scope.setText(
+                        KeyScope.describe(access(cluster.getValue()).path(typed), texts)));
         return List.of(
                 Nodes.column("field", RequestDialog.field(texts.get("compare.with.cluster"), cluster), note),
-                RequestDialog.field(texts.get("compare.with.directory"), directory));
+                Nodes.column("field", RequestDialog.field(texts.get("compare.with.directory"), directory), scope));
     }
 
     @Override

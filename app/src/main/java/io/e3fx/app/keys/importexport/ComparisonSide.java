@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.tree.TreePlanner;
@@ -33,7 +34,7 @@ interface ComparisonSide {
 
     /** Returns the destination directory that the dialog suggests. */
     default String suggestedDirectory(ShownCluster cluster) {
-        return cluster.selectedDirectory().toString();
+        return KeyScope.of(cluster.selection()).directory().toString();
     }
 
     /** Whether the source is predetermined, so that the dialog shows the differences without asking for input. */

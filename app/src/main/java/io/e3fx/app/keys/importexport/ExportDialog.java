@@ -2,6 +2,7 @@ package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.keys.importexport.ExportViewModel.State;
 import io.e3fx.app.keys.importexport.ExportViewModel.Written;
+import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.ui.Controls;
@@ -51,15 +52,15 @@ final class ExportDialog extends RequestDialog {
     private final TextArea preview = new FormArea();
     private final SavePrompt prompt;
 
-    /** Starts reading the given keys and directories, which must not overlap. {@code omitted} is a note, or empty. */
-    ExportDialog(PageHost host, ExportViewModel model, List<TreePath> paths, String omitted, PageContext context) {
+    /** Starts reading the keys. {@code omitted} is a note, or empty. */
+    ExportDialog(PageHost host, ExportViewModel model, KeyScope keys, String omitted, PageContext context) {
         super(host.window(), Icon.SAVE, context.texts(), "export");
         this.host = host;
         this.omitted = omitted;
         this.model = model;
         this.context = context;
         this.texts = context.texts();
-        this.name = name(paths);
+        this.name = name(keys.paths());
         Controls ui = new Controls(texts, "export");
         format = ui.choice("format", model.formats());
         format.valueProperty().bindBidirectional(model.formatProperty());
@@ -79,10 +80,11 @@ final class ExportDialog extends RequestDialog {
         losses = new LossesView(texts);
 
         preview.setEditable(false);
+        append(message(keys.describe(texts)));
+        if (!keys.isDirectory()) {
+            append(paths(keys.paths(), texts));
+        }
         append(
-                Nodes.label(
-                        paths.size() == 1 ? paths.getFirst().toString() : texts.get("export.several", paths.size()),
-                        "dialog-path"),
                 field(texts.get("export.format"), format),
                 lists,
                 objects,
@@ -97,7 +99,7 @@ final class ExportDialog extends RequestDialog {
         content().getStyleClass().add("exchange");
         widen();
 
-        model.read(paths);
+        model.read(keys.paths());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.undo.TasksViewModel;
 import io.e3fx.app.keys.undo.UndoViewModel;
@@ -55,14 +56,18 @@ public final class ImportExportTool implements Tool {
                 .on(AppCommand.COMPARE_WITH, () -> show(clusterSide(), Scope.BOTH, Activity.COMPARE));
         if (page.cluster().session().past().isPresent()
                 && !page.cluster().session().isSnapshot()) {
-            commands.on(AppCommand.RESTORE_KEYS, () -> showRestore(page.cluster(), operations.selected()));
+            commands.on(
+                    AppCommand.RESTORE_KEYS,
+                    () -> showRestore(
+                            page.cluster(),
+                            KeyScope.of(page.cluster().selection()).paths()));
         }
     }
 
     /**
      * Restores keys from a snapshot into this cluster, after showing a preview.
      *
-     * @param paths the keys and directories to restore; empty for the whole snapshot
+     * @param paths the keys and directories to restore
      */
     private void restore(ShownCluster snapshot, List<TreePath> paths) {
         ConnectionSettings here = page.session().access();
@@ -76,9 +81,9 @@ public final class ImportExportTool implements Tool {
     }
 
     private void showRestore(ShownCluster from, List<TreePath> paths) {
-        List<TreePath> wanted = paths.isEmpty() ? List.of(from.keys().top()) : paths;
+
         show(
-                new RestoreSide(from.session(), from.source(), wanted, restoreMessage(from)),
+                new RestoreSide(from.session(), from.source(), paths, restoreMessage(from)),
                 Scope.SOURCE_ONLY,
                 Activity.RESTORE);
     }
@@ -95,15 +100,15 @@ public final class ImportExportTool implements Tool {
     }
 
     private void export() {
-        List<TreePath> selected = operations.selected();
+        KeyScope scope = KeyScope.of(page.cluster().selection());
 
         new ExportDialog(
                         page.host(),
                         new ExportViewModel(
-                                page.cluster().committedKeys(),
+                                scope.selection().committedKeys(),
                                 page.cluster().session().access().separator(),
                                 page.context().background()),
-                        selected.isEmpty() ? List.of(page.cluster().keys().top()) : selected,
+                        scope,
                         page.counts()
                                 .getValue()
                                 .otherKeyspaceInUse(page.session().access())

@@ -11,10 +11,13 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
+import io.e3fx.app.page.SelectedKeys;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
@@ -37,9 +40,9 @@ import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.stage.FileChooser;
 
@@ -96,6 +99,10 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     @Override
     public void transfer(List<TreePath> keys, TreePath directory, TreeDrops.Kind how) {
+        transfer(cluster.selection(), keys, directory, how);
+    }
+
+    private void transfer(SelectedKeys seen, List<TreePath> keys, TreePath directory, TreeDrops.Kind how) {
         Plan.Kind kind = how == TreeDrops.Kind.MOVE ? Plan.Kind.MOVE : Plan.Kind.COPY;
         Transfer transfer =
                 Transfer.into(kind, withoutRoot(keys), directory, connection().separator());
@@ -103,11 +110,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             return;
         }
         boolean isOne = transfer.routes().size() == 1;
-        showTransferDialog(new TransferDialog.Request(
-                activity(kind),
-                transfer.routes().stream().map(Transfer.Route::source).toList(),
-                isOne ? transfer.routes().getFirst().target() : directory,
-                true));
+        showTransferDialog(
+                seen,
+                new TransferDialog.Request(
+                        activity(kind),
+                        transfer.routes().stream().map(Transfer.Route::source).toList(),
+                        isOne ? transfer.routes().getFirst().target() : directory,
+                        true));
     }
 
     public DeleteCommands deletes() {
@@ -298,27 +307,59 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Asks where to copy keys from another cluster, or from this cluster's other API. */
-    public void copyFrom(ShownCluster other, List<TreePath> keys) {
-        List<TreePath> sources = withoutRoot(keys);
-        if (sources.isEmpty()) {
-            host.warn(text("transfer.import.none"));
-            return;
-        }
+    public void copyFrom(KeyScope scope) {
+        List<TreePath> sources = scope.paths();
         TreePath first = sources.getFirst().asPlainPath();
-        KeyAccess source = other.access();
-
+        KeyAccess source = scope.selection().committedKeys();
+        boolean isOneKey = sources.size() == 1 && !scope.isDirectory();
         showTransferDialog(
                 new TransferDialog.Request(
                         Activity.COPY,
-                        copyKind(other.session(), cluster.session()),
+                        copyKind(scope.selection().cluster().session(), cluster.session()),
                         sources,
-                        sources.size() == 1
-                                ? first.movedInto(first.parent(), connection().separator())
-                                : first.parent(),
+                        Transfer.samePath(
+                                isOneKey ? first : scope.directory(),
+                                connection().separator()),
                         true,
                         Optional.of(host.title(cluster)),
                         false),
-                (transfer, progress) -> planner.withProgress(progress).plan(source, transfer));
+                new TransferDialog.PlanSource() {
+                    @Override
+                    public Plan plan(Transfer transfer, Consumer<ReadProgress> progress)
+                            throws EtcdException, InterruptedException {
+                        return planner.withProgress(progress).plan(source, transfer);
+                    }
+
+                    @Override
+                    public String note(Plan plan, Texts messages) {
+                        return scope.describe(messages);
+                    }
+                });
+    }
+
+    /** Previews a paste into a directory. The keys may come from any tab. */
+    public void paste(CopiedKeys copied, TreePath directory) {
+        List<TreePath> sources = copied.paths();
+        if (copied.movesWithin(cluster)) {
+            transfer(copied.selection(), sources, directory, TreeDrops.Kind.MOVE);
+            return;
+        }
+        PastePlanner paste = new PastePlanner(copied, cluster.session(), planner);
+        showTransferDialog(
+                new TransferDialog.Request(
+                        Activity.COPY,
+                        paste.kind(),
+                        sources,
+                        sources.size() == 1
+                                ? sources.getFirst()
+                                        .movedInto(directory, connection().separator())
+                                : directory,
+                        true,
+                        copied.selection().cluster().equals(cluster)
+                                ? Optional.empty()
+                                : Optional.of(host.title(cluster)),
+                        false),
+                paste);
     }
 
     /** Returns the transfer kind for copying or comparing keys between the two sessions. */
@@ -329,26 +370,12 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         return from.hasSameKeys(to) ? Plan.Kind.COPY : Plan.Kind.IMPORT;
     }
 
-    /** Returns the selected keys, or the root's children if nothing below the root is selected. */
-    public List<TreePath> selectedOrAll() {
-        List<TreePath> selected = selected();
-        // A selection whose keys have expired does not stand for all keys.
-        boolean hasSelection =
-                cluster.keys().selectionProperty().get().keys().stream().anyMatch(key -> !key.isRoot());
-        if (hasSelection) {
-            return selected;
-        }
-        List<TreePath> all = new ArrayList<>();
-        cluster.keys()
-                .treeProperty()
-                .get()
-                .directory(TreePath.ROOT)
-                .ifPresent(root -> root.children().forEach(entry -> all.add(entry.key())));
-        return all;
+    private void showTransferDialog(TransferDialog.Request request) {
+        showTransferDialog(cluster.selection(), request);
     }
 
-    private void showTransferDialog(TransferDialog.Request request) {
-        ShownRevisions shown = ShownRevisions.of(cluster.selection().modRevisions());
+    private void showTransferDialog(SelectedKeys seen, TransferDialog.Request request) {
+        ShownRevisions shown = ShownRevisions.of(seen.modRevisions());
 
         showTransferDialog(
                 request,

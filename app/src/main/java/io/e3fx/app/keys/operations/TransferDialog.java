@@ -81,13 +81,18 @@ final class TransferDialog extends RequestDialog {
 
         /** Whether the destination is the full new path, rather than a directory to put the keys in. */
         boolean isDestinationFullPath() {
-            return sources.size() == 1 && activity != Activity.FILES;
+            return sources.size() == 1
+                    && activity != Activity.FILES
+                    && !sources.getFirst().isRoot();
         }
 
         Transfer transfer(String typed, ConnectionSettings targetSettings) {
             TreePath destination = targetSettings.path(typed);
-            return isDestinationFullPath()
-                    ? Transfer.to(kind, sources.getFirst(), destination)
+            if (isDestinationFullPath()) {
+                return Transfer.to(kind, sources.getFirst(), destination);
+            }
+            return targetCluster.isPresent()
+                    ? Transfer.keepingPaths(kind, sources, destination, targetSettings.separator())
                     : Transfer.into(kind, sources, destination, targetSettings.separator());
         }
     }
@@ -95,9 +100,20 @@ final class TransferDialog extends RequestDialog {
     /** Plans a transfer. Blocks. */
     interface PlanSource {
         Plan plan(Transfer transfer, Consumer<ReadProgress> progress) throws EtcdException, InterruptedException;
+
+        /** Returns what the user should know about the plan's source; empty if there is nothing. Blocks. */
+        default String note(Plan plan, Texts texts) {
+            return "";
+        }
+
+        /** Explains why planning failed. */
+        default String describe(EtcdException failure, PageContext context) {
+            return PlanWarnings.failure(failure, context);
+        }
     }
 
-    private record Preview(Plan plan, List<PlanRows.Row> rows, TreePath firstTarget, RestoreHazards hazards) {}
+    private record Preview(
+            Plan plan, List<PlanRows.Row> rows, TreePath firstTarget, RestoreHazards hazards, String note) {}
 
     private final Request request;
     private final ConnectionSettings targetSettings;
@@ -253,7 +269,7 @@ final class TransferDialog extends RequestDialog {
                                             .get(
                                                     "files.tooMany",
                                                     OperationCommands.limits().maxFiles())
-                                    : PlanWarnings.failure(failure, context));
+                                    : computePlan.describe(failure, context));
                 });
     }
 
@@ -270,7 +286,8 @@ final class TransferDialog extends RequestDialog {
                 hasTree
                         ? rows.getFirst().target()
                         : transfer.routes().getFirst().target(),
-                hazards.of(plan));
+                hazards.of(plan),
+                computePlan.note(plan, context.texts()));
     }
 
     private void endReading() {
@@ -286,6 +303,9 @@ final class TransferDialog extends RequestDialog {
             accept(preview.plan().with(OnExisting.STOP));
         } else {
             show(preview.plan(), preview.rows());
+            if (!preview.note().isEmpty()) {
+                shown.getChildren().addFirst(message(preview.note()));
+            }
             if (!preview.hazards().isEmpty()) {
                 showHazards(preview.hazards());
             }

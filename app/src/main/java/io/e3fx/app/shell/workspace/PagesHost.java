@@ -12,6 +12,9 @@ public interface PagesHost extends PageHost {
     /** The number of tabs that show a cluster and not a snapshot. */
     ObservableValue<Integer> liveTabCountProperty();
 
+    /** The cut or copied keys, which all tabs share. */
+    TreeClipboard clipboard();
+
     /** Starts the local cluster of the selected tab. */
     void startLocalCluster();
 

@@ -3,23 +3,29 @@ package io.e3fx.app.shell.workspace;
 import io.e3fx.app.keys.browser.ChildTable;
 import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.browser.KeyTreeView;
-import io.e3fx.app.keys.browser.TreeClipboard;
 import io.e3fx.app.keys.browser.TreeDrops;
+import io.e3fx.app.keys.operations.KeyScope;
+import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.keys.search.Hit;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
-import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
+import java.util.function.Function;
+import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
+import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
@@ -37,6 +43,8 @@ final class TreeMenu {
     private static final KeyCombination CUT = new KeyCodeCombination(KeyCode.X, KeyCombination.SHORTCUT_DOWN);
     private static final KeyCombination PASTE = new KeyCodeCombination(KeyCode.V, KeyCombination.SHORTCUT_DOWN);
 
+    private final ShownCluster cluster;
+    private final OperationCommands operations;
     private final KeyTreeViewModel model;
     private final CommandTable commands;
     private final MenuItems factory;
@@ -50,34 +58,41 @@ final class TreeMenu {
     private final MenuItem cut;
     private Runnable copyRows = () -> {};
 
+    /** The row on which the mouse opened the menu. It may be any one of several selected rows. */
+    private Optional<TreePath> clicked = Optional.empty();
+
     TreeMenu(
             KeyTreeView tree,
-            KeyTreeViewModel model,
-            KeyspaceSession session,
+            ShownCluster cluster,
             CommandTable commands,
-            TreeDrops drops,
+            OperationCommands operations,
+            TreeClipboard clipboard,
             Texts texts) {
-        this.model = model;
+        this.cluster = cluster;
+        this.model = cluster.keys();
+        this.operations = operations;
         this.commands = commands;
         this.texts = texts;
         factory = new MenuItems(texts, commands);
-        clipboard = new TreeClipboard(model, drops);
+        this.clipboard = clipboard;
         open = item("tree.menu.open", this::open);
-        paste = item("tree.menu.paste", PASTE, clipboard::paste);
+        paste = item("tree.menu.paste", PASTE, this::paste);
         openAll = item("tree.menu.openAll", () -> selectedDirectory().ifPresent(model::openLoaded));
         closeAll = item("tree.menu.closeAll", () -> selectedDirectory().ifPresent(model::closeAll));
-        cut = item("tree.menu.cut", CUT, clipboard::cut);
-        popup = session.isSnapshot() ? snapshotMenu() : clusterMenu();
+        cut = item("tree.menu.cut", CUT, this::cut);
+        popup = cluster.session().isSnapshot() ? snapshotMenu() : clusterMenu();
         popup.setOnShowing(_ -> {
             update();
             MenuItems.hideRedundantItems(popup.getItems());
         });
         tree.setMenu(popup);
+        noteClicks(tree.control(), request -> tree.control().keyAt(request.getY()));
         tree.control().addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
 
     /** Offers the tree's context menu for the selected search results. */
-    void attachTo(ListView<?> results) {
+    void attachTo(ListView<Hit> results) {
+        noteClicks(results, TreeMenu::resultAt);
         results.setOnContextMenuRequested(request -> {
             if (!results.getSelectionModel().isEmpty()) {
                 popup.show(results, request.getScreenX(), request.getScreenY());
@@ -95,6 +110,7 @@ final class TreeMenu {
     void attachTo(DirectoryView directory) {
         copyRows = directory::copyRows;
         ChildTable table = directory.table();
+        noteClicks(table, request -> table.keyAt(request.getY()));
         table.setOnContextMenuRequested(request -> {
             popup.show(table, request.getScreenX(), request.getScreenY());
             request.consume();
@@ -107,9 +123,44 @@ final class TreeMenu {
         });
     }
 
+    /** Lets the user paste into the placeholder of an empty cluster. */
+    void pasteIn(Node placeholder) {
+        placeholder.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (PASTE.match(press)) {
+                pressed(press);
+            }
+        });
+    }
+
+    private void noteClicks(Node list, Function<ContextMenuEvent, Optional<TreePath>> rowAt) {
+        list.addEventFilter(
+                ContextMenuEvent.CONTEXT_MENU_REQUESTED,
+                request -> clicked = request.isKeyboardTrigger() ? Optional.empty() : rowAt.apply(request));
+    }
+
+    private static Optional<TreePath> resultAt(ContextMenuEvent request) {
+        for (Node node = request.getPickResult().getIntersectedNode(); node != null; node = node.getParent()) {
+            if (node instanceof ListCell<?> cell && cell.getItem() instanceof Hit hit) {
+                return Optional.of(hit.key());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void cut() {
+        if (commands.enabledProperty(AppCommand.MOVE_TO).get()) {
+            clipboard.hold(cluster.selection(), TreeDrops.Kind.MOVE);
+        }
+    }
+
+    private void paste() {
+        TreePath directory = KeyScope.of(cluster.selection()).directory();
+        clipboard.takeFor(cluster).ifPresent(keys -> operations.paste(keys, directory));
+    }
+
     /** Other programs get the rows of a table, and otherwise the paths. */
     private void copy() {
-        clipboard.copy();
+        clipboard.hold(cluster.selection(), TreeDrops.Kind.COPY);
         if (model.selection().isInTable()) {
             copyRows.run();
         }
@@ -141,6 +192,7 @@ final class TreeMenu {
                         item(AppCommand.RENAME),
                         item(AppCommand.DUPLICATE),
                         item(AppCommand.TTL),
+                        item(AppCommand.EXPORT),
                         history(),
                         more(),
                         new SeparatorMenuItem(),
@@ -176,7 +228,7 @@ final class TreeMenu {
                 .addAll(
                         new SeparatorMenuItem(),
                         item(AppCommand.COPY_PATH),
-                        item("tree.menu.copyName", clipboard::copyNames),
+                        item("tree.menu.copyName", () -> TreeClipboard.copyNames(cluster.selection())),
                         item(AppCommand.COPY_VALUE));
         return copyAs;
     }
@@ -224,9 +276,9 @@ final class TreeMenu {
         } else if (COPY.match(press)) {
             copy();
         } else if (CUT.match(press)) {
-            clipboard.cut();
+            cut();
         } else if (PASTE.match(press)) {
-            clipboard.paste();
+            paste();
         } else {
             return;
         }
@@ -234,7 +286,9 @@ final class TreeMenu {
     }
 
     private void open() {
-        if (model.selection().isInTable()) {
+        if (clicked.isPresent() && cluster.selection().paths().size() > 1) {
+            model.reveal(clicked.get());
+        } else if (model.selection().isInTable()) {
             model.selectedProperty().get().ifPresent(model::reveal);
         }
         Optional<TreePath> directory = selectedDirectory();

@@ -3,7 +3,7 @@ package io.e3fx.app.shell.workspace;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.browser.KeyTreeView;
-import io.e3fx.app.keys.browser.TreeDrops;
+import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTree;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
@@ -68,7 +68,8 @@ final class TreePane extends BorderPane implements AutoCloseable {
             ObservableValue<KeyCounts> counts,
             CommandTable commands,
             SearchTool search,
-            TreeDrops drops,
+            OperationCommands drops,
+            TreeClipboard clipboard,
             PageContext context) {
         this.model = cluster.keys();
         this.api = cluster.session().access().api();
@@ -81,7 +82,8 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.setDrops(drops);
         tree.setOpener(_ -> commands.run(AppCommand.OPEN_IN_TAB));
         boolean hasDirectories = cluster.session().has(Trait.DIRECTORIES);
-        menu = new TreeMenu(tree, model, cluster.session(), commands, drops, texts);
+        menu = new TreeMenu(tree, cluster, commands, drops, clipboard, texts);
+        menu.pasteIn(empty);
         menu.attachTo(search.list());
         Runnable switchKeyspace = () -> commands.run(AppCommand.OTHER_API);
         Button newKey = button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY);

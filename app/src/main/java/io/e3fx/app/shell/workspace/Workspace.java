@@ -10,6 +10,7 @@ import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.editor.RecentHistoryPane;
 import io.e3fx.app.keys.editor.TtlPane;
 import io.e3fx.app.keys.editor.TtlViewModel;
+import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tabs.TabCommands;
@@ -134,7 +135,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 () -> commands.run(AppCommand.REFRESH),
                 context);
         recovery = new ConnectionRecovery(page, () -> follow(new Link.SignIn()), reopen);
-        treePane = new TreePane(cluster, counts, commands, search, operations, context);
+        treePane = new TreePane(cluster, counts, commands, search, operations, host.clipboard(), context);
+        subscriptions.add(() -> host.clipboard().release(cluster));
         tabs = new TabCommands(page, cluster.tabs());
         center = new CenterPane(cluster, tabs.view(), keyCommands, settingsStore.columnsProperty(), context);
         detailsView = new DetailsView(
@@ -373,7 +375,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private void registerSnapshot(SnapshotSummary snapshot, PagesHost host) {
         commands.on(AppCommand.LOCAL_COPY, () -> host.startLocalCopy(snapshot.path(), snapshot.requestedRevision()))
                 .on(AppCommand.RESTORE_KEYS, () -> {
-                    List<TreePath> keys = operations.selected();
+                    List<TreePath> keys = KeyScope.of(cluster.selection()).paths();
                     host.onOtherCluster(this, other -> other.follow(new Link.Restore(cluster, keys)));
                 });
     }
@@ -448,33 +450,18 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     /** Copies keys to the other API. The destination page runs the copy, so that its journal records the writes. */
     private void copyToOtherApi(PagesHost host) {
-        if (rejectsCopyOfAll(host)) {
-            return;
-        }
-        List<TreePath> keys = operations.selectedOrAll();
+        KeyScope scope = KeyScope.of(cluster.selection());
         host.onOtherApi(other -> {
             other.availability.forgetAlarms();
-            other.operations.copyFrom(cluster, keys);
+            other.operations.copyFrom(scope);
         });
     }
 
-    /** Without a selection, a copy takes the root's rows. These may lack keys while the watch is narrowed. */
-    private boolean rejectsCopyOfAll(PagesHost host) {
-        boolean isIncomplete = operations.selected().isEmpty() && cluster.keys().isNarrowed();
-        if (isIncomplete) {
-            host.warn(texts().get("transfer.narrowed"));
-        }
-        return isIncomplete;
-    }
-
     private void copyToCluster(PagesHost host) {
-        if (rejectsCopyOfAll(host)) {
-            return;
-        }
-        List<TreePath> keys = operations.selectedOrAll();
+        KeyScope scope = KeyScope.of(cluster.selection());
         host.onOtherCluster(this, other -> {
             other.panes.showKeys();
-            other.operations.copyFrom(cluster, keys);
+            other.operations.copyFrom(scope);
         });
     }
 

@@ -53,6 +53,9 @@ public final class PlanRows {
         for (TreeSource source : TreeSource.of(plan.sources())) {
             for (KeyNode node : DirectoryTree.of(source.subtree(), source.top())) {
                 TreePath target = source.targetOf(node);
+                if (target.isRoot()) {
+                    continue;
+                }
                 Integer index = keys.get(node.path().key());
                 PlanItem<?> stored = directories.get(node.path().key());
                 if (node instanceof KeyRow && index != null) {

@@ -3,6 +3,7 @@ package io.e3fx.keyspace.tree;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.Plan.Kind;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,45 @@ public record Transfer(Kind kind, List<Route> routes) {
                         .toList());
     }
 
+    /** Like {@link #into}, but the sources keep their paths below their {@link #commonAncestor}. */
+    public static Transfer keepingPaths(Kind kind, List<TreePath> sources, TreePath directory, char separator) {
+        List<TreePath> tops = outermost(sources);
+        TreePath ancestor = commonAncestor(tops);
+        return new Transfer(
+                kind,
+                tops.stream()
+                        .map(source -> new Route(source, rebased(source, ancestor, directory, separator)))
+                        .toList());
+    }
+
+    /** Returns the path with the same names in a tree that has the given separator. */
+    public static TreePath samePath(TreePath path, char separator) {
+        return rebased(path, TreePath.ROOT, TreePath.ROOT, separator);
+    }
+
+    private static TreePath rebased(TreePath path, TreePath ancestor, TreePath directory, char separator) {
+        List<TreePath> steps = new ArrayList<>();
+        for (TreePath step = path.asPlainPath(); !step.equals(ancestor); step = step.parent()) {
+            steps.add(step);
+        }
+        TreePath target = directory;
+        for (TreePath step : steps.reversed()) {
+            target = step.movedInto(target, separator);
+        }
+        return target;
+    }
+
+    /** Returns the innermost directory above all the paths, of which there must be at least one. */
+    public static TreePath commonAncestor(List<TreePath> paths) {
+        TreePath ancestor = paths.getFirst().asPlainPath().parent();
+        for (TreePath path : paths) {
+            while (!path.asPlainPath().parent().isAtOrBelow(ancestor)) {
+                ancestor = ancestor.parent();
+            }
+        }
+        return ancestor;
+    }
+
     /** Returns a transfer of one key or directory to the given path. */
     public static Transfer to(Kind kind, TreePath source, TreePath target) {
         return new Transfer(kind, List.of(new Route(source, target)));
@@ -94,11 +134,13 @@ public record Transfer(Kind kind, List<Route> routes) {
      */
     public Optional<Fault> validate(Predicate<TreePath> isDirectory) {
         Set<TreePath> targets = new HashSet<>();
+        boolean isOneStore = kind == Kind.MOVE || kind == Kind.COPY;
         for (Route route : routes) {
-            if (route.source().isRoot() || route.target().isRoot()) {
+            boolean movesOrReplacesRoot =
+                    route.source().isRoot() ? isOneStore : route.target().isRoot();
+            if (movesOrReplacesRoot) {
                 return Optional.of(Fault.ROOT);
             }
-            boolean isOneStore = kind == Kind.MOVE || kind == Kind.COPY || kind == Kind.RESTORE;
             if (isOneStore && route.source().bytes().equals(route.target().bytes())) {
                 return Optional.of(Fault.SAME_PLACE);
             }

@@ -12,6 +12,25 @@ import org.junit.jupiter.api.Test;
 class TransferTest {
 
     @Test
+    void keepsPathsBelowTheCommonAncestor() {
+        List<TreePath> keys = List.of(TreePath.of("/c/a").asOwnKey(), TreePath.of("/c/a/k"), TreePath.of("/c/ab/k"));
+        assertThat(Transfer.commonAncestor(keys)).isEqualTo(TreePath.of("/c"));
+        assertThat(Transfer.keepingPaths(Kind.IMPORT, keys, TreePath.of("/t"), '/')
+                        .routes())
+                .map(route -> route.target().text())
+                .containsExactly("/t/a", "/t/a/k", "/t/ab/k");
+    }
+
+    @Test
+    void copyToTheCommonAncestorKeepsUnusualNames() {
+        List<TreePath> keys = List.of(TreePath.of("//a"), TreePath.of("/b//c/"), TreePath.of("d/e"));
+        assertThat(Transfer.keepingPaths(Kind.IMPORT, keys, Transfer.commonAncestor(keys), '/')
+                        .routes())
+                .map(Route::target)
+                .isEqualTo(keys);
+    }
+
+    @Test
     void transferIntoDirectoryKeepsNamesAndNestedSourceGetsNoSeparateRoute() {
         assertThat(Transfer.into(
                                 Kind.MOVE,

@@ -1,0 +1,43 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.page.SelectedKeys;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.tree.Transfer;
+import java.util.List;
+
+/**
+ * What an export, a comparison, a restore or a copy to another cluster reads: the selection, or the displayed directory
+ * if nothing is selected. Immutable.
+ *
+ * @param paths at least one; they do not overlap
+ * @param isDirectory whether it is exactly one directory
+ */
+public record KeyScope(SelectedKeys selection, List<TreePath> paths, boolean isDirectory) {
+
+    /** Call it on the FX thread, when the command starts. */
+    public static KeyScope of(SelectedKeys selection) {
+        ShownCluster cluster = selection.cluster();
+        if (selection.isEmpty()) {
+            return new KeyScope(selection, List.of(cluster.displayedDirectory()), true);
+        }
+        List<TreePath> paths = Transfer.outermost(selection.paths());
+        return new KeyScope(selection, paths, paths.size() == 1 && cluster.isDirectory(paths.getFirst()));
+    }
+
+    /** The innermost directory that holds all of the scope. */
+    public TreePath directory() {
+        return isDirectory ? paths.getFirst() : Transfer.commonAncestor(paths);
+    }
+
+    /** States the scope as a sentence. */
+    public String describe(Texts texts) {
+        return isDirectory ? describe(directory(), texts) : texts.get("scope.selected", paths.size());
+    }
+
+    /** States as a sentence that the scope is this directory. */
+    public static String describe(TreePath directory, Texts texts) {
+        return directory.isRoot() ? texts.get("scope.all") : texts.get("scope.directory", directory.toString());
+    }
+}

@@ -1,0 +1,166 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.tree.TreePath;
+import java.time.Duration;
+import java.util.List;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.input.ContextMenuEvent;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A paste, a copy or an export takes the keys that the user saw. */
+class CopyWindowTest extends KitWindow {
+
+    @BeforeEach
+    void fill() {
+        put("/live/limit", "good");
+        put("/saved/note", "x");
+    }
+
+    @Test
+    void pastesThePastValueAndUndoesIt() {
+        put("/live/limit", "broken");
+        connect();
+        driver.choose(AppCommand.BROWSE_REVISION);
+        driver.click("#revision");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("3");
+        driver.press(KeyCode.ENTER);
+        copyRows("/live");
+        driver.choose(AppCommand.BROWSE_REVISION);
+        pasteInto("/saved");
+        driver.click("#dialog-action");
+        driver.expect("the old value", () -> get("/saved/limit").equals("good"));
+        driver.press(KeyCode.SHORTCUT, KeyCode.Z);
+        driver.expect("the undo", () -> get("/saved/limit").isEmpty());
+    }
+
+    @Test
+    void pastesKeysIntoAnotherClusterAfterOneWasDeleted() {
+        put("/live/other", "1");
+        connect();
+        copyRows("/live");
+        cluster.delete("/live/limit");
+        cluster = kit.cluster();
+        put("/there/a", "1");
+        connect();
+        pasteInto("/there");
+        driver.click("#dialog-action");
+        driver.expect("both keys", () -> (get("/there/limit") + get("/there/other")).equals("good1"));
+    }
+
+    @Test
+    void compactionStopsAPasteOnlyIfTheKeyHasChanged() {
+        connect();
+        copyRows("/live");
+        put("/saved/note", "y");
+        cluster.compact(4);
+        pasteInto("/saved");
+        driver.expect("the plan", () -> driver.shows("Copy 1 key"));
+        driver.click("#dialog-cancel");
+        put("/live/limit", "broken");
+        pasteInto("/saved");
+        driver.expect("the reason", () -> driver.showsPartly("revision 3, which has been compacted"));
+    }
+
+    @Test
+    void reportsThatACopiedV2KeyHasChanged() {
+        cluster.http("PUT", "/v2/keys/a/k", "value=1");
+        cluster.http("PUT", "/v2/keys/b/other", "value=1");
+        openPage(ApiVersion.V2);
+        copyRows("/a");
+        cluster.http("PUT", "/v2/keys/a/k", "value=2");
+        pasteInto("/b");
+        driver.expect("the note", () -> driver.showsPartly("1 key has been written since"));
+    }
+
+    @Test
+    void copyOfSearchResultsKeepsTheirPaths() {
+        put("/saved/deep/limit", "2");
+        connect();
+        driver.choose(SearchTool.OPEN);
+        driver.type("limit");
+        driver.advance(Duration.ofSeconds(2));
+        driver.press(KeyCode.DOWN);
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.choose(AppCommand.COPY_TO_OTHER_API);
+        driver.click("#dialog-action");
+        assertThat(v2Keys())
+                .contains("\"/live/limit\"", "\"/saved/deep/limit\"")
+                .doesNotContain("note");
+    }
+
+    @Test
+    void copiesTheRoot() {
+        connect();
+        driver.reveal("/");
+        driver.choose(AppCommand.COPY_TO_OTHER_API);
+        driver.expect("the scope", () -> driver.shows("All keys in the keyspace."));
+        driver.click("#dialog-action");
+        assertThat(v2Keys()).contains("\"/live/limit\"", "\"/saved/note\"");
+    }
+
+    @Test
+    void emptySelectionStandsForTheDisplayedDirectory() {
+        put("/live/other", "1");
+        connect();
+        focusTable("/live");
+        driver.press(KeyCode.HOME);
+        cluster.delete("/live/limit");
+        driver.settle();
+        for (AppCommand command : List.of(AppCommand.EXPORT, AppCommand.COMPARE_WITH, AppCommand.COPY_TO_OTHER_API)) {
+            driver.choose(command);
+            driver.expect("the scope of " + command, () -> driver.shows("All keys in /live."));
+            driver.click("#dialog-cancel");
+        }
+    }
+
+    @Test
+    void contextMenuOpensTheClickedRowOfSeveral() {
+        put("/live/other", "1");
+        connect();
+        focusTable("/live");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.robot().interact(() -> {
+            Node row = driver.robot().from(table()).lookup("other").query();
+            Point2D at = row.localToScene(2, 2);
+            row.fireEvent(new ContextMenuEvent(
+                    ContextMenuEvent.CONTEXT_MENU_REQUESTED, at.getX(), at.getY(), at.getX(), at.getY(), false, null));
+        });
+        driver.expect("Export", () -> driver.shows("Export\u2026"));
+        driver.click("Open");
+        assertThat(driver.workspace().keys().shownProperty().get()).contains(TreePath.of("/live/other"));
+    }
+
+    private String v2Keys() {
+        return cluster.http("GET", "/v2/keys/?recursive=true", "");
+    }
+
+    private void copyRows(String directory) {
+        focusTable(directory);
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.press(KeyCode.SHORTCUT, KeyCode.C);
+    }
+
+    private void pasteInto(String directory) {
+        focusTable(directory);
+        driver.press(KeyCode.SHORTCUT, KeyCode.V);
+    }
+
+    private void focusTable(String directory) {
+        driver.reveal(directory);
+        driver.expect("the table", () -> driver.isUsable("#directory-table"));
+        driver.robot().interact(() -> table().requestFocus());
+    }
+
+    private Node table() {
+        return driver.workspace().lookup("#directory-table");
+    }
+}

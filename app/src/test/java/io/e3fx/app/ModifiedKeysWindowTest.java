@@ -3,6 +3,7 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.testkit.Hold;
@@ -66,7 +67,7 @@ class ModifiedKeysWindowTest extends KitWindow {
         write("/jobs/1", "third");
         confirm();
         assertThat(stored()).doesNotContain("/jobs/1");
-        driver.choose(AppCommand.UNDO);
+        driver.choose(ChangesTool.UNDO);
         driver.advance(Duration.ofSeconds(1));
         assertThat(stored()).contains("third");
     }

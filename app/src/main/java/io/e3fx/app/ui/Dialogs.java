@@ -12,6 +12,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.RadioButton;
 import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Modality;
@@ -95,6 +96,9 @@ public final class Dialogs {
 
     /** Whether the control would consume Escape without using it, and so keep it from closing the dialog. */
     private static boolean swallowsEscape(Object control) {
+        if (control instanceof TextField field && field.getTextFormatter() != null) {
+            return true;
+        }
         return switch (control) {
             case ListView<?> _, TableView<?> _ -> true;
             case MenuButton menu -> !menu.isShowing();

@@ -21,15 +21,17 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
-import javafx.scene.text.Text;
 import javafx.scene.control.ListCell;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.text.Text;
+import javafx.stage.Stage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -67,7 +69,7 @@ class SelectionModelTest extends KitWindow {
     private final KitKeys other = new KitKeys(kit, ApiVersion.V3);
     private Optional<Hold> task = Optional.empty();
     private int nextCopy = 50;
-private int dialogCount;
+    private int dialogCount;
 
     @ParameterizedTest
     @CsvSource({"V3, 1", "V3, 2", "V2, 3"})
@@ -172,27 +174,32 @@ private int dialogCount;
         }
         if (highlighted.isEmpty()) {
             assertThat(WRITES).as("%s", trace).noneMatch(this::isEnabled);
-} else if (highlighted.stream().allMatch(name -> name.startsWith("key"))) {
-checkNextDialog(highlighted);
-}
-}
+        } else if (highlighted.stream().allMatch(name -> name.startsWith("key"))) {
+            checkNextDialog(highlighted);
+        }
+    }
 
-/** Opens one of the dialogs in turn, because opening all of them after each step is slow. */
-private void checkNextDialog(List<String> highlighted) {
-int turn = dialogCount++ % (WRITES.size() + 1);
-AppCommand command = turn < WRITES.size() ? WRITES.get(turn) : AppCommand.EXPORT;
-if (!isEnabled(command)) { return; }
-driver.choose(command);
-Stage dialog = driver.dialogs().getFirst();
-String text = FxExtension.onFx(() -> {
-dialog.getScene().getRoot().applyCss();
-dialog.getScene().getRoot().layout();
-return dialog.getScene().getRoot().lookupAll("*").stream().map(node -> node instanceof Text drawn ? drawn.getText() : "").collect(Collectors.joining(" "));
-});
-assertThat(NAME.matcher(text).results().map(MatchResult::group).filter(name -> name.startsWith("key")))
-.as("%s after %s", command.name(), trace).hasSameElementsAs(highlighted);
-driver.cancel(dialog);
-}
+    /** Opens one of the dialogs in turn, because opening all of them after each step is slow. */
+    private void checkNextDialog(List<String> highlighted) {
+        int turn = dialogCount++ % (WRITES.size() + 1);
+        AppCommand command = turn < WRITES.size() ? WRITES.get(turn) : AppCommand.EXPORT;
+        if (!isEnabled(command)) {
+            return;
+        }
+        driver.choose(command);
+        Stage dialog = driver.dialogs().getFirst();
+        String text = FxExtension.onFx(() -> {
+            dialog.getScene().getRoot().applyCss();
+            dialog.getScene().getRoot().layout();
+            return dialog.getScene().getRoot().lookupAll("*").stream()
+                    .map(node -> node instanceof Text drawn ? drawn.getText() : "")
+                    .collect(Collectors.joining(" "));
+        });
+        assertThat(NAME.matcher(text).results().map(MatchResult::group).filter(name -> name.startsWith("key")))
+                .as("%s after %s", command.name(), trace)
+                .hasSameElementsAs(highlighted);
+        driver.cancel(dialog);
+    }
 
     private void click(String query, boolean isToggle) {
         pick(shown(query).stream().filter(row -> !name(row).isEmpty()).toList()).ifPresent(row -> {

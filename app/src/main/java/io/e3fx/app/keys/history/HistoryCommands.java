@@ -94,7 +94,7 @@ public final class HistoryCommands {
     }
 
     private void travelTo(TreePath path, long revision) {
-        travel.open(revision, () -> cluster.keys().display(path));
+        travel.open(revision, () -> cluster.keys().reveal(path));
     }
 
     /**

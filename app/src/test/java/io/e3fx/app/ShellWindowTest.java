@@ -110,6 +110,7 @@ class ShellWindowTest extends KitWindow {
         driver.open("leases");
         assertThat(driver.isUsable("#leases-grant")).isFalse();
 
+        driver.choose(AppCommand.KEYS_PAGE);
         driver.choose(AppCommand.EDIT);
         driver.type("x");
         driver.press(KeyCode.SHORTCUT, KeyCode.S);

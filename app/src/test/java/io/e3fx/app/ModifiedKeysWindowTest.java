@@ -3,7 +3,6 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.search.SearchTool;
-import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.testkit.Hold;
@@ -67,7 +66,7 @@ class ModifiedKeysWindowTest extends KitWindow {
         write("/jobs/1", "third");
         confirm();
         assertThat(stored()).doesNotContain("/jobs/1");
-        driver.choose(ChangesTool.UNDO);
+        driver.press(KeyCode.SHORTCUT, KeyCode.Z);
         driver.advance(Duration.ofSeconds(1));
         assertThat(stored()).contains("third");
     }

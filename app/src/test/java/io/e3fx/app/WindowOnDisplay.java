@@ -130,9 +130,7 @@ class WindowOnDisplay {
     private void confirmPlan() {
         driver.await(
                 "the plan is shown", () -> driver.showsPartly("bytes of values") && driver.isUsable("#dialog-action"));
-        driver.robot()
-                .interact(() ->
-                        driver.robot().lookup("#dialog-action").queryButton().fire());
+        driver.click("#dialog-action");
     }
 
     @Test

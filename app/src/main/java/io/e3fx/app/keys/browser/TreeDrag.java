@@ -42,7 +42,6 @@ final class TreeDrag {
     private static final double EDGE = 24;
     private static final double SCROLL_STEP = 14;
 
-    private final KeyTreeViewModel model;
     private final TreeDrops drops;
     private final DoubleFunction<TreeLine> lineAt;
     private final Consumer<Optional<TreePath>> mark;
@@ -72,7 +71,6 @@ final class TreeDrag {
             DoubleFunction<TreeLine> lineAt,
             Consumer<Optional<TreePath>> mark,
             Consumer<Double> scroll) {
-        this.model = model;
         this.drops = drops;
         this.clock = clock;
         holdUntilNanos = clock.nanoTime();
@@ -157,7 +155,7 @@ final class TreeDrag {
      * because a Control-click may have deselected it.
      */
     private List<TreePath> keysToDrag() {
-        return Stream.concat(model.selectedKeys().stream(), pressed.stream())
+        return Stream.concat(drops.selectedPaths().stream(), pressed.stream())
                 .filter(key -> !key.isRoot())
                 .distinct()
                 .toList();

@@ -15,6 +15,9 @@ public interface TreeDrops {
         COPY
     }
 
+    /** The paths of the selection that commands act on. */
+    List<TreePath> selectedPaths();
+
     /** Moves or copies keys and directories into a directory. */
     void transfer(List<TreePath> keys, TreePath directory, Kind kind);
 

@@ -82,7 +82,7 @@ public final class HistoryCommands {
         return state.isShown()
                 && (isSnapshot || state.hasNewer())
                 && !state.isCompacted()
-                && !cluster.keys().selectedKeys().isEmpty();
+                && !cluster.selection().isEmpty();
     }
 
     private void toggleTravel() {

@@ -88,13 +88,18 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     public void register(CommandTable table) {
-        table.on(AppCommand.RENAME, this::rename)
-                .on(AppCommand.MOVE_TO, () -> askDestination(Activity.MOVE))
-                .on(AppCommand.COPY_TO, () -> askDestination(Activity.COPY))
-                .on(AppCommand.DUPLICATE, this::duplicate)
+        table.on(AppCommand.RENAME, () -> askDestination(cluster.selection(), Activity.MOVE))
+                .on(AppCommand.MOVE_TO, () -> askDestination(cluster.selection(), Activity.MOVE))
+                .on(AppCommand.COPY_TO, () -> askDestination(cluster.selection(), Activity.COPY))
+                .on(AppCommand.DUPLICATE, () -> duplicate(cluster.selection()))
                 .on(AppCommand.TTL, () -> ttls.ask(cluster.selection()))
                 .on(AppCommand.WRITE, this::write)
                 .on(AppCommand.FILES, this::chooseFiles);
+    }
+
+    @Override
+    public List<TreePath> selectedPaths() {
+        return cluster.selection().paths();
     }
 
     @Override
@@ -259,35 +264,24 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    private void rename() {
-        if (selected().size() > 1) {
-            askDestination(Activity.MOVE);
-            return;
-        }
-        selected().stream()
-                .findFirst()
-                .ifPresent(path ->
-                        showTransferDialog(new TransferDialog.Request(Activity.MOVE, List.of(path), path, false)));
-    }
-
-    private void duplicate() {
-        List<TreePath> sources = selected();
+    private void duplicate(SelectedKeys seen) {
+        List<TreePath> sources = withoutRoot(seen.paths());
         if (!sources.isEmpty()) {
             TreePath first = sources.getFirst();
             TreePath place = sources.size() == 1
                     ? TreePath.of(first.bytes().concat(Bytes.of(text("transfer.copy.suffix"))), first.separator())
                     : first.asPlainPath().parent();
-            showTransferDialog(TransferDialog.Request.duplicate(sources, place));
+            showTransferDialog(seen, TransferDialog.Request.duplicate(sources, place));
         }
     }
 
-    private void askDestination(Activity activity) {
-        List<TreePath> sources = selected();
+    private void askDestination(SelectedKeys seen, Activity activity) {
+        List<TreePath> sources = withoutRoot(seen.paths());
         if (!sources.isEmpty()) {
             TreePath place = sources.size() == 1
                     ? sources.getFirst()
                     : sources.getFirst().asPlainPath().parent();
-            showTransferDialog(new TransferDialog.Request(activity, sources, place, false));
+            showTransferDialog(seen, new TransferDialog.Request(activity, sources, place, false));
         }
     }
 
@@ -370,10 +364,6 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         return from.hasSameKeys(to) ? Plan.Kind.COPY : Plan.Kind.IMPORT;
     }
 
-    private void showTransferDialog(TransferDialog.Request request) {
-        showTransferDialog(cluster.selection(), request);
-    }
-
     private void showTransferDialog(SelectedKeys seen, TransferDialog.Request request) {
         ShownRevisions shown = ShownRevisions.of(seen.modRevisions());
 
@@ -429,11 +419,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         return cluster.session().access();
     }
 
-    /** Returns the selected keys and directories, except the root and those inside another selected directory. */
-    public List<TreePath> selected() {
-        return withoutRoot(cluster.selection().paths());
-    }
-
+    /** Returns the paths, except the root and those inside another of them. */
     static List<TreePath> withoutRoot(List<TreePath> keys) {
         return Transfer.outermost(keys.stream().filter(key -> !key.isRoot()).toList());
     }

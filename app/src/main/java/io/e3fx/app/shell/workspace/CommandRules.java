@@ -178,7 +178,7 @@ final class CommandRules {
         require(
                 computed(
                         () -> keys.selection().count() > 1
-                                || keys.selectedKeys().stream().anyMatch(key -> !key.isRoot()),
+                                || cluster.selection().paths().stream().anyMatch(key -> !key.isRoot()),
                         keys.selectionProperty(),
                         keys.selectedProperty(),
                         keys.treeProperty()),

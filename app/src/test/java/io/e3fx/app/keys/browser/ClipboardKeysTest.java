@@ -51,6 +51,11 @@ class ClipboardKeysTest {
         List<String> calls = new ArrayList<>();
         TreeDrops drops = new TreeDrops() {
             @Override
+            public List<TreePath> selectedPaths() {
+                return List.of();
+            }
+
+            @Override
             public void transfer(List<TreePath> keys, TreePath directory, Kind kind) {
                 calls.add(kind + " " + keys + " " + directory);
             }

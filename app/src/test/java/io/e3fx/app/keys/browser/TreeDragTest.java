@@ -123,6 +123,11 @@ class TreeDragTest implements TreeDrops {
     }
 
     @Override
+    public List<TreePath> selectedPaths() {
+        return model.selectedKeys();
+    }
+
+    @Override
     public void transfer(List<TreePath> dragged, TreePath directory, Kind kind) {}
 
     @Override

@@ -59,6 +59,7 @@ class ModifiedKeysWindowTest extends KitWindow {
         writeJobs("first");
         openPage(api);
         driver.reveal("/jobs/1");
+        driver.choose(AppCommand.FOCUS_TREE);
         driver.choose(AppCommand.DELETE);
         write("/jobs/1", "second");
         confirm();
@@ -69,6 +70,21 @@ class ModifiedKeysWindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.Z);
         driver.advance(Duration.ofSeconds(1));
         assertThat(stored()).contains("third");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void deleteShowsAChangeAtTheEndOfALongValue(ApiVersion version) {
+        api = version;
+        String start = "{\"slots\":\"" + "x".repeat(500) + "\",\"position\":";
+        writeJobs(start + "1}");
+        openPage(api);
+        driver.reveal("/jobs/1");
+        driver.choose(AppCommand.DELETE);
+        write("/jobs/1", start + "2}");
+        write("/jobs/1", start + "3}");
+        confirm();
+        driver.expect("the change", () -> driver.shows("position: 1 \u2192 3") && driver.shows("Delete anyway"));
     }
 
     @ParameterizedTest

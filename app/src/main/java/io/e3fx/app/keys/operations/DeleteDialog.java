@@ -6,6 +6,8 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PagedList;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
+import io.e3fx.app.ui.diff.ChangeText;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
@@ -80,6 +82,7 @@ final class DeleteDialog extends RequestDialog {
     private final CheckBox oneTransaction = new CheckBox();
     private final VBox oneTransactionOffer;
     private final Latest counting;
+    private final Latest comparing;
     private OptionalLong revision = OptionalLong.empty();
     private Plan plan;
     private boolean isCounting;
@@ -110,12 +113,14 @@ final class DeleteDialog extends RequestDialog {
         this.access = access;
         this.context = context;
         this.actions = actions;
+        comparing = new Latest(context.background());
         counting = new Latest(context.background());
         plan = PlanRows.deleting(this.nodes, revision);
         markDestructive();
 
         message.setId("delete-sentence");
         onClosed(counting::cancel);
+        onClosed(comparing::cancel);
         onClosed(() -> owned.ifPresent(preview -> context.background().execute(preview::close)));
         Texts texts = context.texts();
         if (isOneKey() || plan.deletesPrefixes()) {
@@ -198,6 +203,18 @@ final class DeleteDialog extends RequestDialog {
         message.setText(texts.join(texts.get("delete.anyway.sentence"), undoNote("delete.keys.undoable")));
         action().setText(texts.get("delete.anyway"));
         focus(cancelButton());
+    }
+
+    /** Says what changed if the start of the value, which is all that fits, looks as before. */
+    private void showHiddenChange(Stored before, Stored current) {
+        comparing.cancel();
+        boolean looksUnchanged = KeyLines.value(before).equals(KeyLines.value(current));
+        if (!looksUnchanged || before.value().equals(current.value())) {
+            return;
+        }
+        Texts texts = context.texts();
+        ChangeSummaries.Values.of(before.value(), current.value())
+                .ifPresent(values -> comparing.run(() -> ChangeText.between(values, texts), newValue::setText));
     }
 
     private static String name(List<KeyNode> nodes) {
@@ -351,6 +368,7 @@ final class DeleteDialog extends RequestDialog {
             case WriteOutcome.Conflict conflict
             when conflict.current().orElse(null) instanceof KeyEntry current -> {
                 offerAnyway(current);
+                showHiddenChange(nodes.getFirst().stored(), current);
                 showError(context.texts().get("delete.conflict"));
             }
             case WriteOutcome.Conflict _ ->

@@ -22,7 +22,7 @@ final class DecodedJson {
     private static final Pattern OUTSIDE_STRINGS =
             Pattern.compile("(?:[\\s\\uFEFF{}\\[\\]:,\\d.eE+-]++|true|false|null)*+");
 
-    private record Range(int from, int to) {}
+    record Range(int from, int to) {}
 
     private final String source;
     private final String text;
@@ -46,7 +46,7 @@ final class DecodedJson {
             int from = source.lastIndexOf('\n', at) + 1;
             int newline = source.indexOf('\n', at);
             int to = newline < 0 ? source.length() : newline;
-            strings(from, to).forEach(range -> content.set(range.from(), range.to()));
+            strings(source, from, to).orElse(List.of()).forEach(range -> content.set(range.from(), range.to()));
             at = source.indexOf('\\', to);
         }
         offsets = new int[content.isEmpty() ? 0 : source.length() + 1];
@@ -62,30 +62,30 @@ final class DecodedJson {
         return json.content.isEmpty() ? Optional.empty() : Optional.of(json);
     }
 
-    /** Returns the content of each string in a line, or nothing if the line is not JSON. */
-    private List<Range> strings(int from, int to) {
+    /** Returns the content of each string in a line, or empty if the line is not JSON. */
+    static Optional<List<Range>> strings(String source, int from, int to) {
         List<Range> strings = new ArrayList<>();
         Matcher outside = OUTSIDE_STRINGS.matcher(source);
         for (int at = from; outside.region(at, to).lookingAt() && outside.end() < to; ) {
             int start = outside.end() + 1;
-            int end = source.charAt(start - 1) == '"' ? endOfString(start, to) : -1;
+            int end = source.charAt(start - 1) == '"' ? endOfString(source, start, to) : -1;
             if (end < 0) {
-                return List.of();
+                return Optional.empty();
             }
             strings.add(new Range(start, end));
             at = end + 1;
         }
-        return strings;
+        return Optional.of(strings);
     }
 
     /** Returns the offset of the closing quote, or -1 if there is none or an escape is invalid. */
-    private int endOfString(int start, int to) {
+    private static int endOfString(String source, int start, int to) {
         for (int at = start; at < to; ) {
             char c = source.charAt(at);
             if (c == '"') {
                 return at;
             }
-            int length = c == '\\' ? escapeLength(at, to) : 1;
+            int length = c == '\\' ? escapeLength(source, at, to) : 1;
             if (length == 0) {
                 return -1;
             }
@@ -94,7 +94,7 @@ final class DecodedJson {
         return -1;
     }
 
-    private int escapeLength(int at, int to) {
+    private static int escapeLength(String source, int at, int to) {
         if (at + 2 <= to && ESCAPE_LETTERS.indexOf(source.charAt(at + 1)) >= 0) {
             return 2;
         }
@@ -110,7 +110,7 @@ final class DecodedJson {
         for (int at = 0; at < source.length(); ) {
             offsets[out.length()] = at;
             char c = source.charAt(at);
-            int length = c == '\\' && content.get(at) ? escapeLength(at, source.length()) : 1;
+            int length = c == '\\' && content.get(at) ? escapeLength(source, at, source.length()) : 1;
             if (length > 1) {
                 c = length == 2
                         ? ESCAPED.charAt(ESCAPE_LETTERS.indexOf(source.charAt(at + 1)))
@@ -147,7 +147,7 @@ final class DecodedJson {
      * the quotes of the replacement delimit strings. Returns empty if the range also has an escaped quote, because it
      * is then unknown which of the replacement's quotes do.
      */
-    Optional<String> escaped(String replacement, int from, int to) {
+    Optional<String> escaped(String replacement, int from, int to, JsonPositions positions) {
         boolean isInString = content.get(from, to).cardinality() == to - from;
         if (!isInString
                 && replacement.contains("\"")
@@ -155,7 +155,7 @@ final class DecodedJson {
             return Optional.empty();
         }
         StringBuilder out = new StringBuilder();
-        boolean isQuoted = content.get(from) || (from > 0 && content.get(from - 1));
+        boolean isQuoted = positions.isInString(from);
         for (int i = 0; i < replacement.length(); i++) {
             char c = replacement.charAt(i);
             boolean isDelimiter = c == '"' && !isInString;

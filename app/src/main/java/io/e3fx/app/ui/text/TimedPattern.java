@@ -29,6 +29,7 @@ public final class TimedPattern {
     }
 
     private final Pattern pattern;
+    private final Optional<SpacedQuery> spaced;
 
     /**
      * The text that {@code mayMatch} looks for: the query in lower case. It is empty, and so matches everything, if the
@@ -36,7 +37,8 @@ public final class TimedPattern {
      */
     private final String literal;
 
-    private TimedPattern(Pattern pattern, String literal) {
+    private TimedPattern(Pattern pattern, Optional<SpacedQuery> spaced, String literal) {
+        this.spaced = spaced;
         this.literal = literal;
         this.pattern = pattern;
     }
@@ -51,7 +53,10 @@ public final class TimedPattern {
                 | (kind == Kind.WORDS ? Pattern.LITERAL : 0)
                 | (caseRule == Case.IGNORED ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0);
         boolean isPlain = kind == Kind.WORDS && query.chars().allMatch(c -> c <= Byte.MAX_VALUE);
-        return new TimedPattern(Pattern.compile(query, flags), isPlain ? query.toLowerCase(Locale.ROOT) : "");
+        return new TimedPattern(
+                Pattern.compile(query, flags),
+                kind == Kind.WORDS ? SpacedQuery.of(query, flags) : Optional.empty(),
+                isPlain ? query.toLowerCase(Locale.ROOT) : "");
     }
 
     /**
@@ -67,15 +72,19 @@ public final class TimedPattern {
      * interrupted or overflowed the stack.
      */
     public <T> Optional<T> withMatcher(String text, Function<? super Matcher, T> work) {
-        return timed(matchers -> work.apply(matchers.apply(text)));
+        return timed(pattern, matchers -> work.apply(matchers.apply(text)));
     }
 
     /** Like {@link #withMatcher}, for a value. Everything that searches values uses this method. */
     public <T> Optional<T> withValueMatcher(String value, Function<? super ValueMatcher, T> work) {
-        return timed(matchers -> work.apply(new ValueMatcher(value, matchers)));
+        // Only objects and arrays have a layout. A value such as 12:30 merely consists of JSON's tokens.
+        Optional<SpacedQuery> query = spaced.filter(_ -> value.indexOf('{') >= 0 || value.indexOf('[') >= 0);
+        return timed(
+                query.map(SpacedQuery::pattern).orElse(pattern),
+                matchers -> work.apply(new ValueMatcher(value, matchers, query)));
     }
 
-    private <T> Optional<T> timed(Function<Function<String, Matcher>, T> work) {
+    private static <T> Optional<T> timed(Pattern pattern, Function<Function<String, Matcher>, T> work) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         try {
             return Optional.of(work.apply(text -> pattern.matcher(new DeadlineText(text, end))));

@@ -8,15 +8,19 @@ import java.util.regex.Matcher;
 /**
  * Finds a pattern in a value, both as it is written and with the escapes of its JSON strings decoded. Matches are in
  * order and do not overlap. Of two that would, the decoded one is reported, unless the written one covers it and splits no
- * escape. Not thread-safe.
+ * escape. A literal query also ignores the whitespace between JSON tokens. Not thread-safe.
  */
 public final class ValueMatcher {
     private final Optional<DecodedJson> json;
+    private final Optional<SpacedQuery> spaced;
+    private final JsonPositions positions;
     private final Cursor written;
     private final Cursor decoded;
     private Cursor current;
 
-    ValueMatcher(String value, Function<String, Matcher> matchers) {
+    ValueMatcher(String value, Function<String, Matcher> matchers, Optional<SpacedQuery> spaced) {
+        this.spaced = spaced;
+        positions = new JsonPositions(value);
         json = DecodedJson.of(value);
         written = new Cursor(value, matchers.apply(value), offset -> offset);
         decoded = json.map(it -> new Cursor(it.text(), matchers.apply(it.text()), it::sourceOffset))
@@ -78,11 +82,11 @@ public final class ValueMatcher {
         if (json.get().splitsEscape(start(), end())) {
             return Optional.empty();
         }
-        return current.equals(written) ? Optional.of(text) : json.get().escaped(text, start(), end());
+        return current.equals(written) ? Optional.of(text) : json.get().escaped(text, start(), end(), positions);
     }
 
     /** The next match in one form of the value. */
-    private static final class Cursor {
+    private final class Cursor {
         private final String text;
         private final Matcher matcher;
         private final IntUnaryOperator toWritten;
@@ -97,6 +101,13 @@ public final class ValueMatcher {
 
         void advance() {
             hasMatch = matcher.find();
+            while (hasMatch && spaced.isPresent() && !spaced.get().accepts(matcher, this::isBetweenTokens)) {
+                hasMatch = matcher.find(matcher.start() + 1);
+            }
+        }
+
+        private boolean isBetweenTokens(int offset) {
+            return positions.isBetweenTokens(toWritten.applyAsInt(offset));
         }
 
         int start() {
@@ -112,6 +123,10 @@ public final class ValueMatcher {
         }
 
         String expand(String template) {
+            if (spaced.isPresent()) {
+                // A literal query has no groups to refer to, and rejecting a candidate resets the append position.
+                return "".replaceFirst("", template);
+            }
             StringBuilder out = new StringBuilder();
             matcher.appendReplacement(out, template);
             String expanded = out.substring(matcher.start() - appendedTo);

@@ -137,6 +137,15 @@ class QueryTest {
     }
 
     @Test
+    void marksJsonThatIsStoredInAnotherLayout() {
+        Hit hit = words("plan\": \"te", Place.VALUES)
+                .hit(key("/t", "{\"n\":5,\"plan\":\"team\"}"))
+                .orElseThrow();
+        assertThat(hit.excerpt().substring(hit.match().start(), hit.match().end()))
+                .isEqualTo("plan\":\"te");
+    }
+
+    @Test
     void appliesSelectedFilters() {
         KeyNode soon = node("/a", Optional.of("v"), Optional.of(Duration.ofMinutes(5)), 50);
         KeyNode stays = key("/b", "x".repeat(1024));

@@ -32,6 +32,35 @@ class TextSearchTest {
     }
 
     @Test
+    void ignoresLayoutOfJson() {
+        for (String text :
+                List.of("{\"plan\":\"team\",\"n\":[1]}", "{\n  \"plan\": \"team\",\n  \"n\": [\n 1\n ]\n}")) {
+            for (String query : List.of("plan\": \"te", "\"plan\":\"team\"", "  \"plan\": ", "m\", \"n\":[1]")) {
+                assertThat(count(words(query).find(text)))
+                        .as("%s in %s", query, text)
+                        .isEqualTo(1);
+            }
+        }
+    }
+
+    @Test
+    void spacesCountInStringsOtherTextAndRegexes() {
+        for (String text : List.of("[\"1,2\"]", "[\"1,\\n2\"]", "1,2", "a = [1,2]")) {
+            assertThat(count(words("1, 2").find(text))).as(text).isZero();
+        }
+        assertThat(count(words(" 1,").find("[21,2]"))).isZero();
+        assertThat(count(expression("1, 2").find("[1,2]"))).isZero();
+    }
+
+    @Test
+    void replacesMatchesInAnyLayout() {
+        assertThat(words("1, 2").replaceAll("[1,2,\"1,2\",1 ,\n2]", "\"$1\""))
+                .isEqualTo(new Result.Replaced("[\"$1\",\"1,2\",\"$1\"]", 2, 0));
+        assertThat(words("a\",\"/").replaceAll("[\"a\",\n\"\\/\"]", "b\",\"/c"))
+                .isEqualTo(new Result.Replaced("[\"b\",\"\\/c\"]", 1, 0));
+    }
+
+    @Test
     void matchesLiterallyWithOptionalCaseSensitivity() {
         assertThat(count(words("a.c").find("A.C abc a.c"))).isEqualTo(2);
         assertThat(count(new TextSearch("a.c", Case.EXACT, Kind.WORDS).find("A.C abc a.c")))

@@ -10,6 +10,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ChangeText;
+import io.e3fx.app.ui.diff.MergeViewModel;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyNode;
@@ -22,6 +23,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.util.Subscription;
 
 /** The editor's banner, which shows conflicts, warnings and errors with the actions that resolve them. */
 final class EditorBanner {
@@ -38,6 +40,7 @@ final class EditorBanner {
     private Optional<ChangeSummaries.Values> theirChange = Optional.empty();
 
     private String summary = "";
+    private Subscription unresolved = Subscription.EMPTY;
     private final BooleanProperty isSavingDenied = new SimpleBooleanProperty();
 
     EditorBanner(
@@ -55,6 +58,7 @@ final class EditorBanner {
     }
 
     void close() {
+        unresolved.unsubscribe();
         summarizing.cancel();
     }
 
@@ -73,6 +77,7 @@ final class EditorBanner {
 
     /** Shows the message for this state, or hides the banner if there is none. */
     void show(EditState state, EditorPages.Page page) {
+        unresolved.unsubscribe();
         if (page instanceof EditorPages.Page.Merging merging) {
             showMerging(state, merging);
             return;
@@ -88,6 +93,28 @@ final class EditorBanner {
                     EditState.Comparing _,
                     EditState.Resolving _ -> banner.hide();
         }
+    }
+
+    /** Says why the merge cannot be saved, until the merge or the key changes. */
+    void showUnresolved(MergeViewModel merge) {
+        if (!(merge.stateProperty().get() instanceof MergeViewModel.State.Ready ready)) {
+            return;
+        }
+        String name = ready.text()
+                .ranges()
+                .get(ready.current())
+                .conflict()
+                .field()
+                .filter(path -> !path.isEmpty())
+                .orElseGet(() -> texts.get("banner.unresolved.conflict", ready.current() + 1));
+        banner.display(
+                Banner.Tone.WARNING,
+                texts.get("banner.unresolved.title", ready.text().unresolvedCount()),
+                texts.get("banner.unresolved.sentence", name));
+        unresolved.unsubscribe();
+        unresolved = merge.stateProperty()
+                .subscribe((_, _) ->
+                        show(model.stateProperty().get(), pages.pageProperty().get()));
     }
 
     private void showMerging(EditState state, EditorPages.Page.Merging merging) {

@@ -112,7 +112,7 @@ final class EditorPages implements AutoCloseable {
 
     /** Resumes a merge that was stored with the draft, possibly by an earlier run of the app. */
     private void resume(TreePath key, EditState state) {
-        if (pages.containsKey(key)) {
+        if (pages.get(key) instanceof Page.Merging) {
             return;
         }
         model.merge(key)

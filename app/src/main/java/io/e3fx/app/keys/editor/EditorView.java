@@ -144,6 +144,20 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         }
     }
 
+    /** Saves the draft. During a merge, saves its result or says what is unresolved. */
+    public void save() {
+        if (pages.pageProperty().get() instanceof Page.Merging merging) {
+            Optional<String> result = merging.merge().result();
+            if (result.isEmpty()) {
+                merging.merge().showUnresolved();
+                banner.showUnresolved(merging.merge());
+                return;
+            }
+            pages.useMerged(result.get());
+        }
+        model.save();
+    }
+
     /** Switches between showing the value and showing a diff of the unsaved changes. */
     public void toggleComparison() {
         if (model.stateProperty().get() instanceof EditState.Editing editing && editing.isChanged()) {
@@ -230,6 +244,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         value.show(base.path(), text, base.value().equals(Optional.of(text)) ? base.modRevision() : 0);
         footer.show(state, base, text);
         Nodes.show(footer, page instanceof Page.Value);
+        boolean leavesMerge = merge.isFocusWithin() && !(page instanceof Page.Merging);
         setCenter(
                 switch (page) {
                     case Page.Value _ -> value;
@@ -237,7 +252,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                     case Page.TheirChange _ -> comparedWithTheirs(state, base, text);
                     case Page.Merging merging -> merged(merging);
                 });
-        if (isFocused()) {
+        if (isFocused() || leavesMerge) {
             focus();
         }
     }

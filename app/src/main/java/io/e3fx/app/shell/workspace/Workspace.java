@@ -409,7 +409,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 host::warn);
         commands.on(AppCommand.EDIT, center::edit)
                 .toggle(AppCommand.PRODUCTION, safeguard.markedProperty(), production::toggle)
-                .on(AppCommand.SAVE, editor()::save)
+                .on(AppCommand.SAVE, center.editor()::save)
                 .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center::toggleComparison)
                 .on(AppCommand.REVERT, editor()::revert)
                 .on(AppCommand.OTHER_API, host::showOtherApi)

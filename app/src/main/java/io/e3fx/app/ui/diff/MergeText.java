@@ -19,10 +19,22 @@ public record MergeText(String text, List<ConflictRange> ranges) {
      * The character range of a conflict in the text.
      *
      * @param resolution absent while the conflict is unresolved
+     * @param lead the text before the conflict that an edit replaced along with it; choosing a side restores it
+     * @param trail the same for the text after the conflict
      */
-    public record ConflictRange(Merge.Part.Conflict conflict, int from, int to, Optional<Resolution> resolution) {
+    public record ConflictRange(
+            Merge.Part.Conflict conflict,
+            int from,
+            int to,
+            Optional<Resolution> resolution,
+            String lead,
+            String trail) {
+        ConflictRange(Merge.Part.Conflict conflict, int from, int to, Optional<Resolution> resolution) {
+            this(conflict, from, to, resolution, "", "");
+        }
+
         private ConflictRange moved(int by) {
-            return new ConflictRange(conflict, from + by, to + by, resolution);
+            return new ConflictRange(conflict, from + by, to + by, resolution, lead, trail);
         }
 
         /**
@@ -31,7 +43,7 @@ public record MergeText(String text, List<ConflictRange> ranges) {
          */
         private ConflictRange notBefore(int previousEnd) {
             int start = Math.max(from, previousEnd);
-            return new ConflictRange(conflict, start, Math.max(to, start), resolution);
+            return new ConflictRange(conflict, start, Math.max(to, start), resolution, lead, trail);
         }
     }
 
@@ -102,15 +114,18 @@ public record MergeText(String text, List<ConflictRange> ranges) {
             case BOTH -> both(place.conflict());
             case BY_HAND -> text.substring(place.from(), place.to());
         };
-        String before = text.substring(0, place.from());
-        String after = text.substring(place.to());
+        if (resolution == Resolution.BY_HAND && place.resolution().equals(Optional.of(resolution))) {
+            return this;
+        }
+        String before = text.substring(0, place.from()) + place.lead();
+        String after = place.trail() + text.substring(place.to());
         String fitted = place.conflict().field().isPresent() ? lines : withLineBreaks(before, lines, after);
         List<ConflictRange> next = new ArrayList<>(ranges);
         next.set(
                 number,
                 new ConflictRange(
-                        place.conflict(), place.from(), place.from() + fitted.length(), Optional.of(resolution)));
-        int shift = fitted.length() - (place.to() - place.from());
+                        place.conflict(), before.length(), before.length() + fitted.length(), Optional.of(resolution)));
+        int shift = before.length() + fitted.length() + after.length() - text.length();
         for (int later = number + 1; later < next.size(); later++) {
             next.set(later, next.get(later).moved(shift));
         }
@@ -165,35 +180,49 @@ public record MergeText(String text, List<ConflictRange> ranges) {
 
     /** Applies a manual edit. Conflicts that the edit touches count as resolved by hand; later ones are shifted. */
     public MergeText withEditedText(String now) {
+        return withEditedText(now, Edit.between(text, now));
+    }
+
+    /** Applies an edit whose position is known. The two texts do not show which of two line breaks is the new one. */
+    MergeText withEditedText(String now, Edit edit) {
         if (now.equals(text)) {
             return this;
         }
-        Edit edit = Edit.between(text, now);
         int end = edit.at() + edit.removed().length();
         int shift = now.length() - text.length();
         List<ConflictRange> next = new ArrayList<>();
         int previousEnd = 0;
-        for (ConflictRange place : ranges) {
-            ConflictRange moved = afterTyping(place, edit.at(), end, shift).notBefore(previousEnd);
+        for (int number = 0; number < ranges.size(); number++) {
+            ConflictRange moved = afterTyping(number, edit.at(), end, shift).notBefore(previousEnd);
             next.add(moved);
             previousEnd = moved.to();
         }
         return new MergeText(now, next);
     }
 
-    private static ConflictRange afterTyping(ConflictRange place, int from, int end, int shift) {
+    private ConflictRange afterTyping(int number, int from, int end, int shift) {
+        ConflictRange place = ranges.get(number);
+        boolean isEmpty = place.from() == place.to();
+        boolean extendsConflict = isEmpty || (from == end && text.charAt(place.to() - 1) != '\n');
         boolean isBefore = end < place.from() || (end == place.from() && from < end);
-        boolean isAfter = from > place.to() || (from == place.to() && place.to() > place.from());
+        boolean isAfter = from > place.to() || (from == place.to() && !extendsConflict);
         if (isBefore) {
             return place.moved(shift);
         }
         if (isAfter) {
             return place;
         }
+        int previousEnd = number == 0 ? 0 : ranges.get(number - 1).to();
+        boolean reachesNext =
+                number + 1 < ranges.size() && end > ranges.get(number + 1).from();
+        String lead = text.substring(Math.clamp(from, previousEnd, place.from()), place.from());
+        String trail = reachesNext ? "" : text.substring(place.to(), Math.max(place.to(), end));
         return new ConflictRange(
                 place.conflict(),
                 Math.min(place.from(), from),
                 Math.max(place.to(), end) + shift,
-                Optional.of(Resolution.BY_HAND));
+                Optional.of(Resolution.BY_HAND),
+                lead + place.lead(),
+                place.trail() + trail);
     }
 }

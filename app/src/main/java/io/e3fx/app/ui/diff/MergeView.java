@@ -6,8 +6,10 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.TextAction;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.MergeText.Resolution;
+import io.e3fx.app.ui.text.Edit;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.text.TextNames;
@@ -27,6 +29,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Separator;
 import javafx.scene.control.SplitPane;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -77,6 +80,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     private boolean isFinding;
     private boolean isShowing;
     private boolean isFresh;
+    private Optional<Edit> pendingEdit = Optional.empty();
 
     /**
      * Creates an empty view.
@@ -117,7 +121,9 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         working.display(Icon.STARTING, texts.get("compare.working"), "");
         setTop(bar);
         subscriptions.add(result.stateProperty().subscribe(now -> typed(now.text())));
+        subscriptions.add(result.onEdit(edit -> pendingEdit = Optional.of(edit)));
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
+        addEventFilter(KeyEvent.KEY_PRESSED, this::undoOrRedo);
     }
 
     public void show(MergeViewModel merge) {
@@ -304,8 +310,32 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     }
 
     private void typed(String text) {
-        if (!isShowing) {
+        Optional<Edit> edit = pendingEdit;
+        pendingEdit = Optional.empty();
+        if (isShowing || edit.isEmpty()) {
+            return;
+        }
+        if (edit.get().removed().isEmpty() || edit.get().inserted().isEmpty()) {
+            model.ifPresent(merge -> merge.type(text, edit.get()));
+        } else {
             model.ifPresent(merge -> merge.type(text));
+        }
+    }
+
+    /** Undo and Redo also reach the result from the buttons. */
+    private void undoOrRedo(KeyEvent press) {
+        if (press.getTarget() instanceof TextInputControl || model.isEmpty()) {
+            return;
+        }
+        Optional<TextAction> action = TextAction.of(press);
+        if (action.equals(Optional.of(TextAction.UNDO))) {
+            press.consume();
+            if (!model.get().undoChoice()) {
+                result.undo();
+            }
+        } else if (action.equals(Optional.of(TextAction.REDO))) {
+            press.consume();
+            result.redo();
         }
     }
 

@@ -3,6 +3,9 @@ package io.e3fx.app.ui.diff;
 import io.e3fx.app.format.JsonMerge;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.diff.MergeText.Resolution;
+import io.e3fx.app.ui.text.Edit;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -37,6 +40,10 @@ public final class MergeViewModel implements AutoCloseable {
     private final UnaryOperator<String> stored;
     private Optional<MergeText> initial = Optional.empty();
     private boolean isByField;
+    private final MergeHistory history = new MergeHistory();
+
+    /** The states before the latest choices that left the text as it was, which the text's own Undo cannot see. */
+    private final Deque<State.Ready> beforeChoices = new ArrayDeque<>();
 
     /**
      * Starts the merge in the background.
@@ -88,6 +95,7 @@ public final class MergeViewModel implements AutoCloseable {
     public void resolve(Resolution resolution) {
         if (state.get() instanceof State.Ready ready && ready.current() >= 0) {
             MergeText next = ready.text().resolve(ready.current(), resolution);
+            remember(ready, next);
             state.set(new State.Ready(next, next.nextUnresolved(ready.current()).orElse(ready.current())));
         }
     }
@@ -99,7 +107,37 @@ public final class MergeViewModel implements AutoCloseable {
 
     /** Replaces the result with manually edited text. */
     public void type(String text) {
-        change(now -> now.withEditedText(text));
+        change(now -> history.find(text).orElseGet(() -> now.withEditedText(text)));
+    }
+
+    /** Applies an insertion or a deletion, which gives {@code text}. */
+    void type(String text, Edit edit) {
+        change(now -> history.find(text).orElseGet(() -> now.withEditedText(text, edit)));
+    }
+
+    /** Undoes the last choice if it did not change the text; false otherwise. */
+    boolean undoChoice() {
+        if (beforeChoices.isEmpty()) {
+            return false;
+        }
+        state.set(beforeChoices.pop());
+        return true;
+    }
+
+    /** Moves to the first unresolved conflict, if there is one. */
+    public void showUnresolved() {
+        if (state.get() instanceof State.Ready ready) {
+            ready.text().nextUnresolved(-1).ifPresent(first -> go(first - ready.current()));
+        }
+    }
+
+    private void remember(State.Ready before, MergeText next) {
+        if (!next.text().equals(before.text().text())) {
+            history.add(before.text());
+            beforeChoices.clear();
+        } else if (next.unresolvedCount() < before.text().unresolvedCount()) {
+            beforeChoices.push(before);
+        }
     }
 
     /** Moves by {@code distance} conflicts, wrapping around. */
@@ -120,6 +158,7 @@ public final class MergeViewModel implements AutoCloseable {
         if (state.get() instanceof State.Ready ready) {
             MergeText next = change.apply(ready.text());
             if (!next.equals(ready.text())) {
+                remember(ready, next);
                 state.set(new State.Ready(next, ready.current()));
             }
         }

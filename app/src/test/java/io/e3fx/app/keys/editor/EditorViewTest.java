@@ -101,6 +101,19 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
+    void mergeSupportsUndoDiscardAndSave(FxRobot robot) {
+        edit(robot, "base\n", "mine\n");
+        theyWrite(robot, "theirs\n");
+        robot.clickOn("#merge").clickOn("#resolution-MINE").push(KeyCode.SHORTCUT, KeyCode.Z);
+        robot.interact(view::save);
+        assertThat(shown(robot)).contains("Not saved: 1 conflict is unresolved");
+        robot.clickOn("#resolution-BOTH").interact(model::revert).push(KeyCode.SHORTCUT, KeyCode.Z);
+        assertThat(shown(robot)).contains("all resolved");
+        robot.interact(view::save);
+        assertThat(keys.value("/k")).contains("mine\ntheirs\n");
+    }
+
+    @Test
     void mergeResultIsEditable(FxRobot robot) {
         edit(robot, "base\n", "mine\n");
         theyWrite(robot, "theirs\n");

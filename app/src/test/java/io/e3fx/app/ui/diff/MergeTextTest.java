@@ -14,6 +14,15 @@ class MergeTextTest {
             MergeText.of(Merge.of("a\nb\nc\nd\ne\n", "mine a\nb\nc\nd\nmine e\n", "their a\nb\nC\nd\ntheir e\n"));
 
     @Test
+    void choiceReplacesEverythingTypedIntoField() {
+        MergeText merge = MergeText.of(Merge.of("{\"t\":6}", "{\"t\":30}", "{\"t\":10}"));
+        MergeText typed = merge.withEditedText(merge.text().replace("6", "2"))
+                .withEditedText(merge.text().replace("6", "20"));
+        assertThat(typed.resolve(0, Resolution.THEIRS)).isEqualTo(merge.resolve(0, Resolution.THEIRS));
+        assertThat(typed.withEditedText("x").resolve(0, Resolution.MINE)).isEqualTo(merge.resolve(0, Resolution.MINE));
+    }
+
+    @Test
     void conflictsInitiallyShowBaseTextWhileOtherChangesAreMerged() {
         assertThat(two.text()).isEqualTo("a\nb\nC\nd\ne\n");
         assertThat(two.unresolvedCount()).isEqualTo(2);

@@ -67,6 +67,12 @@ public final class EditorViewModel {
      */
     private final Set<TreePath> restoredKeys = new HashSet<>();
 
+    /** The keys whose draft comes from a merge that the user has reviewed. */
+    private final Set<TreePath> mergedKeys = new HashSet<>();
+
+    /** The saves of such drafts that are in flight. */
+    private final Map<TreePath, MergedSave> mergedSaves = new HashMap<>();
+
     private Set<TreePath> open = Set.of();
     private KeySource source;
     private boolean isSavingBlocked;
@@ -88,6 +94,9 @@ public final class EditorViewModel {
         }
 
         default void saved(TreePath key, long modRevision) {}
+
+        /** Called instead of {@link #saved} if the save merged newer changes. */
+        default void savedAfterMerging(TreePath key, long modRevision) {}
 
         default void discarded(TreePath key, Runnable undo) {}
     }
@@ -179,6 +188,7 @@ public final class EditorViewModel {
             collectDraft(now, state.get());
         }
         merges.keySet().retainAll(now.keySet());
+        mergedKeys.retainAll(now.keySet());
         drafts.set(Map.copyOf(now));
         if (!now.keySet().equals(draftKeys.get())) {
             draftKeys.set(Set.copyOf(now.keySet()));
@@ -349,6 +359,7 @@ public final class EditorViewModel {
 
     /** Keeps the draft; the next save overwrites the server's current value. */
     public void keepMine() {
+        state.get().path().ifPresent(mergedKeys::remove);
         handleShown(new Input.KeepMine());
     }
 
@@ -357,6 +368,7 @@ public final class EditorViewModel {
      * was merged in.
      */
     public void useMerged(Bytes draft, KeyNode theirs) {
+        state.get().path().ifPresent(mergedKeys::add);
         handleShown(new Input.Merged(draft, theirs));
     }
 
@@ -393,10 +405,11 @@ public final class EditorViewModel {
         if (isSavingBlocked || !(state.get() instanceof EditState.Editing editing)) {
             return;
         }
-        // A save over a known change only confirms the conflict, so there is nothing to review.
-        if (editing.theirs() instanceof EditState.Theirs.Changed
-                || !(editing.next(input) instanceof EditState.Saving)) {
-            send(input);
+        // A save over a known change only confirms the conflict, unless it can merge again.
+        boolean onlyConfirms = editing.theirs() instanceof EditState.Theirs.Changed
+                && !mergedKeys.contains(editing.base().path());
+        if (onlyConfirms || !(editing.next(input) instanceof EditState.Saving)) {
+            send(input, 0);
             return;
         }
         boolean isRemoved = editing.theirs() instanceof EditState.Theirs.Removed;
@@ -404,12 +417,12 @@ public final class EditorViewModel {
         TreePath key = editing.base().path();
         listener.review(key, EncodedText.toUtf8(before, charset), EncodedText.toUtf8(editing.draft(), charset), () -> {
             if (isShown(key) && state.get().typed().equals(editing.typed())) {
-                send(input);
+                send(input, 0);
             }
         });
     }
 
-    private void send(Input input) {
+    private void send(Input input, int repeats) {
         if (isSavingBlocked || !(state.get() instanceof EditState.Editing editing)) {
             return;
         }
@@ -427,6 +440,9 @@ public final class EditorViewModel {
                     written -> saved(key, written),
                     failed);
         } else {
+            if (mergedKeys.contains(key)) {
+                mergedSaves.put(key, new MergedSave(draft, repeats));
+            }
             Ttl ttl = remainingTtl(base);
             boolean isRestored = restoredKeys.contains(key);
             background.change(
@@ -568,7 +584,13 @@ public final class EditorViewModel {
     private void saved(TreePath key, Input.Written written) {
         if (written.outcome() instanceof WriteOutcome.Applied(var event)) {
             restoredKeys.remove(key);
-            listener.saved(key, event.node().modRevision());
+            mergedKeys.remove(key);
+            MergedSave attempt = mergedSaves.remove(key);
+            if (attempt != null && attempt.repeats() > 0) {
+                listener.savedAfterMerging(key, event.node().modRevision());
+            } else {
+                listener.saved(key, event.node().modRevision());
+            }
         }
         handle(key, written);
         EditState next = isShown(key) ? state.get() : retained.get(key);
@@ -599,6 +621,23 @@ public final class EditorViewModel {
                             stateToRetain(key, retainedState.next(input)).orElse(null));
             publishDrafts();
         }
+        EditState next = isShown(key) ? state.get() : retained.get(key);
+        MergedSave ended = next instanceof EditState.Busy ? null : mergedSaves.remove(key);
+        if (ended != null && next instanceof EditState.Editing editing && ended.canRepeat(editing)) {
+            editing.latest().ifPresent(theirs -> mergeAgain(ended, editing.base(), theirs));
+        }
+    }
+
+    /** Merges a newer version into the draft and saves it, guarded by that version's revision. */
+    private void mergeAgain(MergedSave lost, KeyRow base, KeyNode theirs) {
+        background.run(() -> lost.mergedWith(base, theirs), merged -> {
+            boolean isStillWanted =
+                    state.get() instanceof EditState.Editing now && now.base().equals(base) && lost.canRepeat(now);
+            if (merged.isPresent() && isStillWanted && !isSavingBlocked) {
+                useMerged(merged.get(), theirs);
+                send(new Input.Save(charset), lost.repeats() + 1);
+            }
+        });
     }
 
     private void handleShown(Input input) {

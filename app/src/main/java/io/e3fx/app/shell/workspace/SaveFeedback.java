@@ -31,6 +31,11 @@ record SaveFeedback(Page page, Runnable focusValue) implements EditorViewModel.L
     }
 
     @Override
+    public void savedAfterMerging(TreePath key, long modRevision) {
+        page.host().toast(page.text("editor.savedMerged", key, Texts.number(modRevision)));
+    }
+
+    @Override
     public void discarded(TreePath key, Runnable undo) {
         page.host()
                 .toastWithAction(

@@ -54,6 +54,15 @@ public record Merge(List<Part> parts, boolean isByField) {
                 .orElseGet(() -> byLine(base, mine, theirs));
     }
 
+    /** Returns the value to store, if all three are JSON and no field conflicts. */
+    public static Optional<String> ofDisjointFields(String base, String mine, String theirs) {
+        return JsonMerge.of(base, mine, theirs)
+                .map(pieces ->
+                        MergeText.of(new Merge(pieces.stream().map(Merge::part).toList(), true)))
+                .filter(merged -> merged.ranges().isEmpty())
+                .map(merged -> JsonMerge.stored(merged.text(), base, mine, theirs));
+    }
+
     private static Part part(JsonMerge.Piece piece) {
         return switch (piece) {
             case JsonMerge.Piece.Settled(String text) -> new Part.Settled(Origin.BOTH, text);

@@ -314,6 +314,64 @@ class EditorViewModelTest {
                 .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.exists", TreePath.of("/k"))));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void saveMergesAgainAfterOneReview(ApiVersion api) {
+        keys.use(api);
+        mergeBusyKey();
+        List<String> calls = new ArrayList<>();
+        editor.setListener(new EditorViewModel.Listener() {
+            @Override
+            public void review(TreePath key, Bytes before, Bytes after, Runnable save) {
+                calls.add("review");
+                save.run();
+            }
+
+            @Override
+            public void savedAfterMerging(TreePath key, long modRevision) {
+                calls.add("merged");
+            }
+        });
+        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", status(1, 3), Duration.ofSeconds(60)))));
+        editor.save();
+        assertThat(keys.value("/k")).contains(status(2, 3));
+        assertThat(keys.node("/k").flatMap(KeyNode::expiration)).isPresent();
+        assertThat(calls).containsExactly("review", "merged");
+    }
+
+    @Test
+    void saveDoesNotMergeAgainIfMyFieldChanged() {
+        mergeBusyKey();
+        keys.put("/k", status(7, 3));
+        editor.save();
+        assertThat(keys.value("/k")).contains(status(7, 3));
+        assertThat(editing().draft()).isEqualTo(Bytes.of(status(2, 2)));
+    }
+
+    @Test
+    void saveStopsMergingAtLimit() {
+        mergeBusyKey();
+        List<EditState> attempts = new ArrayList<>();
+        editor.stateProperty().subscribe(now -> {
+            if (now instanceof EditState.Saving) {
+                attempts.add(now);
+                keys.put("/k", status(1, 10 + attempts.size()));
+            }
+        });
+        editor.save();
+        assertThat(attempts).hasSize(1 + MergedSave.MAX_REPEATS);
+        assertThat(editing().note()).isEqualTo(new EditState.Note.Conflict());
+    }
+
+    private void mergeBusyKey() {
+        draft("/k");
+        editor.useMerged(Bytes.of(status(2, 2)), keys.put("/k", status(1, 2)).node());
+    }
+
+    private static String status(int limit, int position) {
+        return "{\"limit\":" + limit + ",\"position\":" + position + "}";
+    }
+
     private void draft(String key) {
         keys.put(key, "old");
         editor.select(Optional.of(TreePath.of(key)));

@@ -2,6 +2,7 @@ package io.e3fx.app.format;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,20 @@ final class Anchors {
             }
         }
         return longestIncreasing(pairs);
+    }
+
+    /** Returns the fewest indexes without which the places ascend. Negative places are ignored. */
+    static BitSet moved(int[] places) {
+        BitSet moved = new BitSet();
+        List<int[]> pairs = new ArrayList<>();
+        for (int i = 0; i < places.length; i++) {
+            if (places[i] >= 0) {
+                moved.set(i);
+                pairs.add(new int[] {i, places[i]});
+            }
+        }
+        longestIncreasing(pairs).forEach(pair -> moved.clear(pair[0]));
+        return moved;
     }
 
     private static Map<String, Integer> indexes(List<String> lines) {

@@ -1,13 +1,12 @@
 package io.e3fx.app.format;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,8 +22,10 @@ public final class JsonMerge {
         /**
          * A field that both sides changed differently. Each version has the comma and the whitespace that it needs, and is
          * empty if that side lacks the field.
+         *
+         * @param both the elements of both sides, if both have appended to an array
          */
-        record Conflict(String path, String base, String mine, String theirs) implements Piece {}
+        record Conflict(String path, String base, String mine, String theirs, Optional<String> both) implements Piece {}
     }
 
     /** The three versions of one field or element. At least one is present. */
@@ -92,9 +93,16 @@ public final class JsonMerge {
             settled.append(theirs.spelling());
             return;
         }
-        List<Slot> children = children(slot);
-        if (!children.isEmpty()) {
-            mergeChildren(children, theirs.children().isEmpty() ? mine : theirs);
+        Optional<ElementMerge> array = slot.base()
+                .filter(base -> base.isArray() && mine.isArray() && theirs.isArray())
+                .flatMap(base -> ElementMerge.of(base.children(), mine.children(), theirs.children()));
+        List<Slot> children = children(slot, array);
+        Optional<ElementMerge> tails = array.filter(merge -> !merge.myTail().isEmpty());
+        boolean canSplit = tails.isEmpty()
+                ? !children.isEmpty()
+                : tails.get().elements().isEmpty() || !children.stream().allMatch(Slot::mayVanish);
+        if (canSplit) {
+            mergeChildren(slot.path(), children, tails, theirs.children().isEmpty() ? mine : theirs);
         } else if (same(slot.base(), slot.theirs())) {
             settled.append(mine.spelling());
         } else if (areAllRemoved(slot)) {
@@ -116,7 +124,7 @@ public final class JsonMerge {
     }
 
     /** Returns the children of the result in their order, or none if the value can only be merged as a whole. */
-    private static List<Slot> children(Slot slot) {
+    private static List<Slot> children(Slot slot, Optional<ElementMerge> array) {
         JsonNode mine = slot.mine().orElseThrow();
         JsonNode theirs = slot.theirs().orElseThrow();
         Optional<JsonNode> base = slot.base().filter(mine::isContainerLike).filter(theirs::isContainerLike);
@@ -125,7 +133,8 @@ public final class JsonMerge {
         }
         List<Slot> all = mine.isObject()
                 ? fields(slot.path(), base.get(), mine, theirs)
-                : elements(slot.path(), base.get(), mine, theirs);
+                : array.map(merge -> elements(slot.path(), merge, base.get(), mine, theirs))
+                        .orElse(List.of());
         List<Slot> kept = all.stream().filter(child -> !child.isRemoved()).toList();
         // Without a child that stays, the commas would depend on how several conflicts are resolved.
         return kept.size() > 1 && kept.stream().allMatch(Slot::mayVanish) ? List.of() : kept;
@@ -161,20 +170,13 @@ public final class JsonMerge {
         return slots;
     }
 
-    /** Elements have no names, so they are merged only if none has moved or gone, and at most one side has appended. */
-    private static List<Slot> elements(String path, JsonNode base, JsonNode mine, JsonNode theirs) {
-        int size = base.children().size();
-        int[] unmoved = IntStream.range(0, size).toArray();
-        boolean haveBothAppended =
-                Math.min(mine.children().size(), theirs.children().size()) > size;
-        if (haveBothAppended
-                || !Arrays.equals(base.placesIn(mine), unmoved)
-                || !Arrays.equals(base.placesIn(theirs), unmoved)) {
-            return List.of();
-        }
-        return IntStream.range(
-                        0, Math.max(mine.children().size(), theirs.children().size()))
-                .mapToObj(i -> new Slot(FieldPath.of(path, base, i), child(base, i), child(mine, i), child(theirs, i)))
+    private static List<Slot> elements(String path, ElementMerge merge, JsonNode base, JsonNode mine, JsonNode theirs) {
+        return merge.elements().stream()
+                .map(at -> new Slot(
+                        FieldPath.of(path, base, at.theirs() < 0 ? at.mine() : at.theirs()),
+                        child(base, at.base()),
+                        child(mine, at.mine()),
+                        child(theirs, at.theirs())))
                 .toList();
     }
 
@@ -185,7 +187,7 @@ public final class JsonMerge {
     }
 
     /** Writes the children with the whitespace of {@code frame}, which must have a child. */
-    private void mergeChildren(List<Slot> children, JsonNode frame) {
+    private void mergeChildren(String path, List<Slot> children, Optional<ElementMerge> tails, JsonNode frame) {
         String text = frame.source();
         List<JsonNode> own = frame.children();
         String opening = text.substring(frame.from + 1, own.getFirst().start);
@@ -209,6 +211,15 @@ public final class JsonMerge {
                 settled.append(field.spelling());
             }
         }
+        if (tails.isPresent()) {
+            String lead = hasPrevious ? comma : "";
+            String mine = tails.get().myTail().stream().map(JsonNode::spelling).collect(Collectors.joining(comma));
+            String theirs =
+                    tails.get().theirTail().stream().map(JsonNode::spelling).collect(Collectors.joining(comma));
+            flush();
+            pieces.add(new Piece.Conflict(
+                    path, "", lead + mine, lead + theirs, Optional.of(lead + mine + comma + theirs)));
+        }
         settled.append(text, own.getLast().to, frame.to);
     }
 
@@ -218,7 +229,8 @@ public final class JsonMerge {
                 slot.path(),
                 slot.base().map(text).orElse(""),
                 slot.mine().map(text).orElse(""),
-                slot.theirs().map(text).orElse("")));
+                slot.theirs().map(text).orElse(""),
+                Optional.empty()));
     }
 
     private void flush() {

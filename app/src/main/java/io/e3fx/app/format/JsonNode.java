@@ -32,9 +32,6 @@ public final class JsonNode {
     /** The most values that a text may have. Each takes about 60 bytes, and all are parsed again after a keystroke. */
     static final int MAX_VALUES = 600_000;
 
-    /** Longer runs of differing array elements are aligned only at unique ones, so that the work stays linear. */
-    private static final int MAX_ALIGNED_ELEMENTS = 200;
-
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .disable(TokenStreamFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -180,16 +177,15 @@ public final class JsonNode {
 
     /**
      * Returns, for each child, the index of its counterpart in a container of the same kind, or -1. Fields are paired
-     * by name, and duplicates in their order. Elements are paired as the lines of a diff are.
+     * by name, and duplicates in their order. Elements are paired by {@link ElementPairing#guessedPlaces}.
      */
     int[] placesIn(JsonNode other) {
+        if (!isObject()) {
+            return new ElementPairing(children, other.children).guessedPlaces();
+        }
         int[] places = new int[children.size()];
         Arrays.fill(places, -1);
-        if (isObject()) {
-            pairFields(other, places);
-        } else {
-            pairElements(other, places);
-        }
+        pairFields(other, places);
         return places;
     }
 
@@ -214,30 +210,8 @@ public final class JsonNode {
         }
     }
 
-    private void pairElements(JsonNode other, int[] places) {
-        int done = 0;
-        int shift = 0;
-        for (ValueLines.Hunk hunk : ValueLines.hunks(hashes(), other.hashes(), MAX_ALIGNED_ELEMENTS)) {
-            int paired = hunk.from() + Math.min(hunk.to() - hunk.from(), hunk.newTo() - hunk.newFrom());
-            for (int i = done; i < paired; i++) {
-                places[i] = i + shift;
-            }
-            done = hunk.to();
-            shift = hunk.newTo() - hunk.to();
-        }
-        for (int i = done; i < places.length; i++) {
-            places[i] = i + shift;
-        }
-    }
-
-    private List<String> hashes() {
-        return children.stream()
-                .map(child -> Long.toHexString(child.dataHash()))
-                .toList();
-    }
-
     /** Equal data has equal hashes. They only align elements, and never decide that two are equal. */
-    private long dataHash() {
+    long dataHash() {
         if (hash == 0) {
             long sum = source.charAt(from);
             if (children.isEmpty() && !isObject() && !isArray()) {

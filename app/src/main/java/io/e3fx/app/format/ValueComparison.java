@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Computes a {@link ValueChange}. Not thread-safe. */
@@ -96,12 +97,13 @@ final class ValueComparison {
 
     private void compare(String path, JsonNode before, JsonNode after) {
         if (!before.isContainerLike(after)) {
-            if (!before.hasDataOf(after)) {
+            if (!before.hasDataOf(after) && !compareEmbedded(path, before, after)) {
                 addField(path, Optional.of(before), Optional.of(after));
             }
             return;
         }
-        int[] places = after.placesIn(before);
+        int[] places = after.isObject() ? after.placesIn(before) : elementPlaces(before, after);
+        BitSet moved = after.isObject() ? new BitSet() : Anchors.moved(places);
         BitSet paired = new BitSet();
         for (int i = 0; i < places.length; i++) {
             JsonNode child = after.children().get(i);
@@ -109,17 +111,55 @@ final class ValueComparison {
                 addField(FieldPath.of(path, after, i), Optional.empty(), Optional.of(child));
                 continue;
             }
-            isReordered |= places[i] < paired.length();
+            isReordered |= after.isObject() && places[i] < paired.length();
             paired.set(places[i]);
             JsonNode old = before.children().get(places[i]);
             if (!old.hasSpellingOf(child)) {
                 compare(FieldPath.of(path, after, i), old, child);
+            }
+            if (moved.get(i)) {
+                addField(FieldPath.of(path, after, i), Optional.empty(), Optional.of(child));
+                addField(FieldPath.of(path, before, places[i]), Optional.of(old), Optional.empty());
             }
         }
         for (int i = paired.nextClearBit(0); i < before.children().size(); i = paired.nextClearBit(i + 1)) {
             addField(
                     FieldPath.of(path, before, i), Optional.of(before.children().get(i)), Optional.empty());
         }
+    }
+
+    private static int[] elementPlaces(JsonNode before, JsonNode after) {
+        return differInOneValue(before, after)
+                ? IntStream.range(0, after.children().size()).toArray()
+                : new ElementPairing(before.children(), after.children()).oldPlaces();
+    }
+
+    /** Naming the only value that differs is exact, whichever element has it. */
+    private static boolean differInOneValue(JsonNode before, JsonNode after) {
+        List<JsonNode> old = before.children();
+        List<JsonNode> now = after.children();
+        if (old.size() != now.size() || !before.name().equals(after.name())) {
+            return false;
+        }
+        int[] changed = IntStream.range(0, old.size())
+                .filter(i -> old.get(i).dataHash() != now.get(i).dataHash())
+                .limit(2)
+                .toArray();
+        return old.isEmpty() || (changed.length == 1 && differInOneValue(old.get(changed[0]), now.get(changed[0])));
+    }
+
+    /** Compares JSON inside two strings by field. Returns false if there is none, or if its data is equal. */
+    private boolean compareEmbedded(String path, JsonNode before, JsonNode after) {
+        if (!before.isString() || !after.isString()) {
+            return false;
+        }
+        Optional<JsonNode> old = JsonNode.parse(before.text());
+        Optional<JsonNode> now = JsonNode.parse(after.text());
+        if (old.isEmpty() || now.isEmpty() || old.get().hasDataOf(now.get())) {
+            return false;
+        }
+        compare(path, old.get(), now.get());
+        return true;
     }
 
     private void addField(String path, Optional<JsonNode> before, Optional<JsonNode> after) {

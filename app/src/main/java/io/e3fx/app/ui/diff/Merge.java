@@ -28,10 +28,12 @@ public record Merge(List<Part> parts, boolean isByField) {
          * @param mine the lines in the draft
          * @param theirs the lines on the server
          * @param field the path of the field, in a merge by field
+         * @param both the elements of both sides, if both have appended to an array
          */
-        record Conflict(String base, String mine, String theirs, Optional<String> field) implements Part {
+        record Conflict(String base, String mine, String theirs, Optional<String> field, Optional<String> both)
+                implements Part {
             Conflict(String base, String mine, String theirs) {
-                this(base, mine, theirs, Optional.empty());
+                this(base, mine, theirs, Optional.empty(), Optional.empty());
             }
         }
     }
@@ -67,7 +69,7 @@ public record Merge(List<Part> parts, boolean isByField) {
         return switch (piece) {
             case JsonMerge.Piece.Settled(String text) -> new Part.Settled(Origin.BOTH, text);
             case JsonMerge.Piece.Conflict field ->
-                new Part.Conflict(field.base(), field.mine(), field.theirs(), Optional.of(field.path()));
+                new Part.Conflict(field.base(), field.mine(), field.theirs(), Optional.of(field.path()), field.both());
         };
     }
 

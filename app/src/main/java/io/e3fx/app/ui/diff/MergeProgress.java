@@ -1,6 +1,7 @@
 package io.e3fx.app.ui.diff;
 
 import io.e3fx.app.ui.diff.MergeText.Resolution;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +70,18 @@ public record MergeProgress(String text, List<ConflictRange> ranges, boolean isB
                 Integer.parseInt(parts[0]),
                 Integer.parseInt(parts[1]),
                 parts.length == 2 ? Optional.empty() : Optional.of(Resolution.valueOf(parts[2])));
+    }
+
+    /** The texts before, between and after the conflicts. */
+    List<String> settledTexts() {
+        List<String> texts = new ArrayList<>();
+        int from = 0;
+        for (ConflictRange place : ranges) {
+            texts.add(text.substring(from, place.from()));
+            from = place.to();
+        }
+        texts.add(text.substring(from));
+        return texts;
     }
 
     /** Serializes the start, end and resolution of each conflict as one line. */

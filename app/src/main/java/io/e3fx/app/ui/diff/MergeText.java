@@ -111,7 +111,7 @@ public record MergeText(String text, List<ConflictRange> ranges) {
         String lines = switch (resolution) {
             case MINE -> place.conflict().mine();
             case THEIRS -> place.conflict().theirs();
-            case BOTH -> both(place.conflict());
+            case BOTH -> place.conflict().both().orElseGet(() -> both(place.conflict()));
             case BY_HAND -> text.substring(place.from(), place.to());
         };
         if (resolution == Resolution.BY_HAND && place.resolution().equals(Optional.of(resolution))) {
@@ -167,6 +167,20 @@ public record MergeText(String text, List<ConflictRange> ranges) {
      * resolutions do not fit. The saved text is then applied as a manual edit, so that it is not lost.
      */
     MergeText resumed(MergeProgress saved) {
+        // Releases pair array elements differently, so the same number of conflicts proves nothing.
+        boolean mayHaveArrays = saved.isByField() && text.contains("[");
+        if (mayHaveArrays
+                && !saved.settledTexts().equals(MergeProgress.of(this, true).settledTexts())) {
+            Merge.Part.Conflict whole = new Merge.Part.Conflict(
+                    text,
+                    resolveRemaining(Resolution.MINE).text(),
+                    resolveRemaining(Resolution.THEIRS).text(),
+                    Optional.of(""),
+                    Optional.empty());
+            return new MergeText(
+                    saved.text(),
+                    List.of(new ConflictRange(whole, 0, saved.text().length(), Optional.empty())));
+        }
         if (saved.ranges().size() != ranges.size()) {
             return withEditedText(saved.text());
         }

@@ -293,7 +293,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         // Both versions of a field would give it twice.
         Nodes.show(
                 Objects.requireNonNull(resolutionButtons.get(Resolution.BOTH)),
-                now.conflict().field().isEmpty());
+                now.conflict().field().isEmpty() || now.conflict().both().isPresent());
         resolutionButtons.forEach((resolution, button) ->
                 button.setSelected(now.resolution().filter(resolution::equals).isPresent()));
     }

@@ -6,6 +6,11 @@ import io.e3fx.app.format.JsonLayout;
 import io.e3fx.app.format.JsonMerge;
 import io.e3fx.app.format.RandomJson;
 import io.e3fx.app.ui.diff.MergeText.Resolution;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,12 +45,62 @@ class FieldMergeTest {
         {"o":{"x":1},"b":1} | {"o":{"x":2},"b":1} | {"b":5}             | {"o":{"x":2},"b":5}  | {"b":5}
         {"b":1,"o":{"x":1}} | {"b":1}             | {"b":5,"o":{"x":2}} | {"b":5}              | {"b":5,"o":{"x":2}}
         {"a":1,"b":1}       | {"a":2}             | {"b":2}             | {"a":2}              | {"b":2}
-        {"l":[1,2,3]}       | {"l":[1,2,4]}       | {"l":[2,3]}         | {"l":[1,2,4]}        | {"l":[2,3]}
+        {"l":[1,2,3]}       | {"l":[1,2,4]}       | {"l":[2,3]}         | {"l":[2,4]}          | {"l":[2,4]}
         {"a":1}             | {"a":1,"n":1}       | {"a":1,"n":2}       | {"a":1,"n":1}        | {"a":1,"n":2}
         """)
     void eitherResolutionGivesValidJson(String base, String mine, String theirs, String ifMine, String ifTheirs) {
         assertThat(merged(base, mine, theirs, Resolution.MINE)).isEqualTo(ifMine);
         assertThat(merged(base, mine, theirs, Resolution.THEIRS)).isEqualTo(ifTheirs);
+    }
+
+    @Test
+    void bothKeepsAllAppendedElements() {
+        assertThat(merged("[1,2]", "[1,2,3]", "[1,2,4]", Resolution.BOTH)).isEqualTo("[1,2,3,4]");
+        assertThat(merged("[]", "[3]", "[4]", Resolution.BOTH)).isEqualToIgnoringWhitespace("[3,4]");
+    }
+
+    @Test
+    void progressOfAnotherPairingOpensWholeAndUnresolved() {
+        MergeText back =
+                MergeText.of(Merge.of("[1]", "[1,2]", "[1,3]")).resumed(MergeProgress.parse("[1,2]", "0-5-MINE", true));
+        assertThat(back.text()).isEqualTo("[1,2]");
+        assertThat(back.unresolvedCount()).isOne();
+    }
+
+    @Test
+    void editsStayOnTheirElements() {
+        for (int seed = 0; seed < 500; seed++) {
+            Random random = new Random(seed);
+            String form = "{\"" + (seed % 2 == 0 ? "host" : "service") + "\":\"n%d\",\"port\":%d}";
+            List<String> base =
+                    IntStream.range(0, 8).mapToObj(id -> form.formatted(id, 80)).toList();
+            List<String> sides = new ArrayList<>();
+            int shuffles = 0;
+            for (int side = 0; side < 2; side++) {
+                List<String> nodes = new ArrayList<>(base);
+                nodes.set(side, form.formatted(side, 90 + side));
+                nodes.remove(2 + 3 * side + random.nextInt(3));
+                if (random.nextBoolean()) {
+                    Collections.shuffle(nodes, random);
+                    shuffles++;
+                }
+                nodes.add(random.nextInt(nodes.size()), form.formatted(10 + side, 80));
+                sides.add(nodes.toString());
+            }
+            MergeText merge = MergeText.of(Merge.of(base.toString(), sides.get(0), sides.get(1)));
+            if (shuffles == 2 && merge.unresolvedCount() > 0) {
+                continue;
+            }
+            assertThat(merge.ranges()).as("seed %d", seed).isEmpty();
+            assertThat(merge.text().replaceAll("\\s", ""))
+                    .as("seed %d", seed)
+                    .hasSize(String.join(",", base).length() + 4)
+                    .contains(
+                            form.formatted(0, 90),
+                            form.formatted(1, 91),
+                            form.formatted(10, 80),
+                            form.formatted(11, 80));
+        }
     }
 
     private static String merged(String base, String mine, String theirs, Resolution resolution) {

@@ -34,16 +34,18 @@ public final class JsonLayout {
 
     /** Returns the layout of a non-empty object or array on one line; empty for other text, and beyond the limits. */
     public static Optional<JsonLayout> of(String text) {
-        int feed = text.indexOf('\n');
-        boolean hasSecondLine = feed > 0
-                && !text.substring(feed).isBlank()
-                && !text.substring(0, feed).isBlank();
-        if (hasSecondLine) {
+        if (!isCandidate(text)) {
             return Optional.empty();
         }
         return JsonNode.parse(text)
                 .filter(root -> root.isOneLine() && !root.children().isEmpty())
                 .flatMap(root -> JsonFormatter.format(root).map(lines -> new JsonLayout(root, lines)));
+    }
+
+    /** Whether the text is one line that starts like an object or an array. Does not parse it. */
+    public static boolean isCandidate(String text) {
+        String line = (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
+        return (line.startsWith("{") || line.startsWith("[")) && line.indexOf('\n') < 0;
     }
 
     /** The stored value with one field or element on each line. */

@@ -21,7 +21,11 @@ public sealed interface ValueWarning {
 
         /** Returns the warning if the value contains replacement characters. */
         public static Optional<LostBytes> of(Bytes value) {
-            int count = (int) value.text().chars().filter(c -> c == REPLACEMENT).count();
+            String text = value.text();
+            int count = 0;
+            for (int at = text.indexOf(REPLACEMENT); at >= 0; at = text.indexOf(REPLACEMENT, at + 1)) {
+                count++;
+            }
             return count == 0 || !value.isText() ? Optional.empty() : Optional.of(new LostBytes(count));
         }
     }

@@ -132,6 +132,7 @@ final class DraftStore {
     }
 
     private void leave(Page page) {
+        page.editor.finishTyping();
         page.subscription.unsubscribe();
         page.editor.setOtherDraftCheck(_ -> false);
         if (!pages.remove(page)) {

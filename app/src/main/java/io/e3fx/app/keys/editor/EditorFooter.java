@@ -23,6 +23,9 @@ final class EditorFooter extends HBox {
     /** The value whose size is displayed, kept so that an unchanged value is not measured again; initially null. */
     private @Nullable Bytes counted;
 
+    private Bytes latest = Bytes.EMPTY;
+    private boolean isSizeHeld;
+
     EditorFooter(Texts texts) {
         this.texts = texts;
         getStyleClass().add("pane-footer");
@@ -31,12 +34,21 @@ final class EditorFooter extends HBox {
     }
 
     void show(EditState state, KeyNode node, Bytes value) {
-        if (!value.equals(counted)) {
+        latest = value;
+        if (!isSizeHeld && !value.equals(counted)) {
             count(value);
         }
         boolean isDraft = state instanceof EditState.Editing editing && editing.isChanged();
         Nodes.show(draft, isDraft);
         draft.setText(texts.get("editor.draft", Texts.number(node.modRevision())));
+    }
+
+    /** Keeps the displayed size while the value is not yet in the layout in which it is stored. */
+    void holdSize(boolean isHeld) {
+        isSizeHeld = isHeld;
+        if (!isHeld) {
+            count(latest);
+        }
     }
 
     private void count(Bytes value) {

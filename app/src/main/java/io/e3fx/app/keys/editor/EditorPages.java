@@ -79,6 +79,7 @@ final class EditorPages implements AutoCloseable {
 
     /** Starts merging the draft with the server's current value. */
     void merge() {
+        model.finishTyping();
         if (model.stateProperty().get() instanceof EditState.Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)
                 && canMerge(editing.base(), editing.draft(), theirs)) {

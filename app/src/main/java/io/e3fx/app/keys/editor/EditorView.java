@@ -84,6 +84,10 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         merge.addEventHandler(KeyEvent.KEY_PRESSED, mergeFinder::escape);
         setTop(header);
         setBottom(footer);
+        value.deferLayout();
+        model.setTypingFinisher(value::finishTyping);
+        subscriptions.add(() -> model.setTypingFinisher(() -> {}));
+        subscriptions.add(value.provisionalProperty().subscribe(footer::holdSize));
         subscriptions.add(value.valueProperty().subscribe(this::typed));
         subscriptions.add(value.invalidInputProperty().subscribe(model::setSavingBlocked));
         subscriptions.add(value.charsetProperty().subscribe(model::setCharset));
@@ -168,6 +172,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
 
     @Override
     public void close() {
+        value.finishTyping();
         subscriptions.close();
         pages.close();
         banner.close();

@@ -76,6 +76,7 @@ public final class EditorViewModel {
     private Set<TreePath> open = Set.of();
     private KeySource source;
     private boolean isSavingBlocked;
+    private Runnable typingFinisher = () -> {};
     private Charset charset = StandardCharsets.UTF_8;
     private Predicate<TreePath> hasDraftInOtherPage = _ -> false;
     private Listener listener = new Listener() {};
@@ -234,6 +235,7 @@ public final class EditorViewModel {
     }
 
     private void retainShown() {
+        finishTyping();
         EditState left = state.get();
         left.path()
                 .filter(this::isShown)
@@ -332,6 +334,7 @@ public final class EditorViewModel {
     }
 
     private void discard(Input input) {
+        finishTyping();
         boolean losesWork =
                 state.get() instanceof EditState.Editing editing && editing.isChanged() && !editing.isAlreadyStored();
         Optional<Draft> draft = state.get().path().filter(_ -> losesWork).map(drafts.get()::get);
@@ -372,6 +375,15 @@ public final class EditorViewModel {
         handleShown(new Input.Merged(draft, theirs));
     }
 
+    void setTypingFinisher(Runnable finisher) {
+        typingFinisher = finisher;
+    }
+
+    /** Gives the displayed draft its stored layout, which for large JSON lags behind the typing. */
+    void finishTyping() {
+        typingFinisher.run();
+    }
+
     /** Blocks saving while the typed text cannot be converted to a value. */
     void setSavingBlocked(boolean isBlocked) {
         isSavingBlocked = isBlocked;
@@ -402,6 +414,7 @@ public final class EditorViewModel {
      * is already in flight.
      */
     private void write(Input input) {
+        finishTyping();
         if (isSavingBlocked || !(state.get() instanceof EditState.Editing editing)) {
             return;
         }

@@ -44,7 +44,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
         void to(int line, int column);
     }
 
-    ProblemBar(ValueViewModel model, ValueContext context, Jump jumping) {
+    ProblemBar(ValueViewModel model, ValueContext context, Jump jumping, Runnable focusValue) {
         this.model = model;
         texts = context.texts();
         loadKeys = EncryptionPrompt.button(context);
@@ -54,17 +54,27 @@ final class ProblemBar extends HBox implements AutoCloseable {
         setAlignment(Pos.CENTER_LEFT);
         message.setWrapText(true);
         Controls ui = new Controls(texts, "value");
-        Runnable showAsIs = () -> model.showAs(Display.AS_IS);
+        Runnable showAsIs = () -> {
+            model.showAs(Display.AS_IS);
+            focusValue.run();
+        };
+        Runnable showExpanded = () -> {
+            model.showAs(Display.EXPANDED);
+            focusValue.run();
+        };
         Runnable showError = () -> {
             model.showEditableText();
             syntaxError.ifPresent(error -> jumping.to(error.line(), error.column()));
         };
         jump = ui.id("problem", ui.button("jump", showError, Styles.FLAT, Styles.ACCENT));
         back = ui.id("as-is", ui.button("back", showAsIs, Styles.FLAT, Styles.ACCENT));
-        expand = ui.button("expand", () -> model.showAs(Display.EXPANDED), Styles.FLAT, Styles.ACCENT);
+        expand = ui.button("expand", showExpanded, Styles.FLAT, Styles.ACCENT);
         getChildren().addAll(picture, Nodes.truncating(message), jump, back, expand, loadKeys, Nodes.spacer(), boxes);
         subscriptions.add(model.stateProperty().subscribe(this::show));
         subscriptions.add(model.contentProperty()
+                .subscribe((_, _) -> show(model.stateProperty().get())));
+        subscriptions.add(model.decryption()
+                .resultProperty()
                 .subscribe((_, _) -> show(model.stateProperty().get())));
         subscriptions.add(model.disclosureProperty().subscribe(boxes::select));
     }
@@ -77,8 +87,8 @@ final class ProblemBar extends HBox implements AutoCloseable {
     private void show(ValueState now) {
         syntaxError = Optional.empty();
         EncodedText content = model.contentProperty().get();
-        Bytes value = model.decrypted().orElse(content.bytes());
-        Optional<Decryption.Failed> encrypted = model.decryptionFailure();
+        Bytes value = model.decryption().plaintext().orElse(content.bytes());
+        Optional<Decryption.Failed> encrypted = model.decryption().failure();
         Nodes.show(loadKeys, encrypted.filter(Decryption.Failed::needsKey).isPresent());
         boxes.offerFor(now.display() == Display.OBJECT ? List.of(value) : List.of());
         if (content.missingAt().isPresent()) {
@@ -87,7 +97,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
             showFailure(now, now.failure().get());
         } else if (encrypted.isPresent()) {
             showMessage(Icon.INFO, encrypted.get().describe(texts));
-        } else if (model.decrypted().isPresent() && now.display() == Display.OBJECT) {
+        } else if (model.decryption().plaintext().isPresent() && now.display() == Display.OBJECT) {
             showMessage(
                     Icon.INFO,
                     texts.get(

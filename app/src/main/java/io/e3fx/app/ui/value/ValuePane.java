@@ -42,7 +42,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         finder = new Finder(context, model.buffer(), view::highlightMatches, view::requestFocus);
         goToBar = new GoToLineBar(view, texts);
         formatBar = new FormatBar(model, context.choices().wrapsProperty(), texts, finder::find);
-        ProblemBar problems = new ProblemBar(model, context, this::jump);
+        ProblemBar problems = new ProblemBar(model, context, this::jump, view::requestFocus);
         getStyleClass().add("value-pane");
         VBox bars = new VBox();
         Nodes.addLazily(bars, formatBar, finder.bar(), goToBar);
@@ -69,6 +69,23 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     /** The current value, updated as the user types. */
     public ReadOnlyObjectProperty<Bytes> valueProperty() {
         return model.valueProperty();
+    }
+
+    /**
+     * Lays out large one-line JSON in the background. The value always has the last keystroke, but has the whitespace of the screen until typing pauses. Call {@link #finishTyping} before storing it.
+     */
+    public void deferLayout() {
+        model.deferLayout();
+    }
+
+    /** Whether the value still waits for its stored layout. */
+    public ReadOnlyBooleanProperty provisionalProperty() {
+        return model.provisionalProperty();
+    }
+
+    /** Gives the value its stored layout now, if that is still pending. */
+    public void finishTyping() {
+        model.finishTyping();
     }
 
     /** The charset in which the value is read and edited. */

@@ -4,14 +4,12 @@ import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.HexDump;
 import io.e3fx.app.format.JsonLayout;
-import io.e3fx.app.format.JsonNode;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.value.ValueState.Facts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.keyspace.kubernetes.Decryption;
 import io.e3fx.keyspace.kubernetes.Disclosure;
 import io.e3fx.keyspace.kubernetes.EncryptedValue;
 import io.e3fx.keyspace.syntax.Format;
@@ -46,8 +44,12 @@ final class ValueViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Spans> colours = new ReadOnlyObjectWrapper<>(Spans.none());
     private final ReadOnlyBooleanWrapper invalidInput = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Disclosure> disclosure = new ReadOnlyObjectWrapper<>(Disclosure.NONE);
+    private final ReadOnlyBooleanWrapper provisional = new ReadOnlyBooleanWrapper();
     private final Latest analysing;
     private final Latest converting;
+    private final Deferred expanding;
+    private final Deferred compacting;
+    private final ValueDecryption decryption;
     private final Subscription typing;
     private final Subscription decrypting;
     private final TextPlaces places = new TextPlaces();
@@ -69,8 +71,7 @@ final class ValueViewModel implements AutoCloseable {
 
     private long modRevision;
 
-    /** The result of decrypting the value, if it is encrypted. Only the read-only object view uses the plaintext. */
-    private Optional<Decryption> decryption = Optional.empty();
+    private boolean defersLayout;
 
     /** The value format that {@code analyse} detected most recently. */
     private Format lastDetected = Format.PLAIN;
@@ -82,22 +83,43 @@ final class ValueViewModel implements AutoCloseable {
         choices = context.choices();
         analysing = new Latest(context.background());
         converting = new Latest(context.background());
+        expanding = new Deferred(context.background());
+        compacting = new Deferred(context.background());
+        decryption = new ValueDecryption(context);
         typing = buffer.stateProperty().subscribe((before, now) -> edited(before, now));
         decrypting = choices.encryptionProperty().subscribe((_, _) -> {
-            if (decryption.isPresent()) {
+            if (isEncrypted()) {
                 load(content.get(), false);
             }
         });
     }
 
-    /** Why the value cannot be decrypted, if it is encrypted and that has failed. */
-    Optional<Decryption.Failed> decryptionFailure() {
-        return decryption.filter(Decryption.Failed.class::isInstance).map(Decryption.Failed.class::cast);
+    ValueDecryption decryption() {
+        return decryption;
     }
 
-    /** The value's plaintext, if it is encrypted and the keys open it. */
-    Optional<Bytes> decrypted() {
-        return decryption.orElse(null) instanceof Decryption.Plain(Bytes plain) ? Optional.of(plain) : Optional.empty();
+    private boolean isEncrypted() {
+        return EncryptedValue.of(value.get()).isPresent();
+    }
+
+    /** See {@link ValuePane#deferLayout}. */
+    void deferLayout() {
+        defersLayout = true;
+    }
+
+    ReadOnlyBooleanProperty provisionalProperty() {
+        return provisional.getReadOnlyProperty();
+    }
+
+    /** Gives the typed text its stored layout now, if that is still pending. */
+    void finishTyping() {
+        compacting.finish();
+    }
+
+    private void finishPending() {
+        decryption.finish();
+        expanding.finish();
+        compacting.finish();
     }
 
     TreePath key() {
@@ -144,6 +166,7 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void refreshObject() {
+        decryption.finish();
         if (state.get().display() == Display.OBJECT) {
             convert(Display.OBJECT, state.get().charset());
         }
@@ -176,21 +199,40 @@ final class ValueViewModel implements AutoCloseable {
 
     private void load(EncodedText next, boolean isSameKey) {
         converting.cancel();
+        expanding.cancel();
+        compacting.cancel();
+        analysing.cancel();
         setContent(next);
+        provisional.set(false);
         if (!isSameKey) {
+            state.set(state.get().selected(choices.format(key)));
             lastDetected = Format.PLAIN;
             disclosure.set(new Disclosure(disclosure.get().managedFields(), false));
         }
-        ByteKind kind = withDecryption(next.kind());
+        if (!isEncrypted()) {
+            present(next, isSameKey);
+            return;
+        }
+        state.set(state.get().withEditable(false));
+        if (!isSameKey) {
+            state.set(state.get()
+                    .withDisplay(Display.AS_IS, state.get().charset())
+                    .withFacts(Facts.NONE));
+            blank();
+        }
+        decryption.start(key, next.bytes(), () -> present(next, isSameKey));
+    }
+
+    private void present(EncodedText next, boolean isSameKey) {
+        ByteKind kind = decryption.kind(next.kind());
         Display natural = Display.of(kind, mayType);
         ValueState now = state.get().withFailure(Optional.empty()).withCheck(Optional.empty());
         boolean isChanged = !isSameKey || kind != now.facts().bytes();
-        ValueState known = isSameKey ? now : now.selected(choices.format(key));
         state.set(
                 isChanged
-                        ? known.withDisplay(natural, now.charset())
+                        ? now.withDisplay(natural, now.charset())
                                 .withFacts(new Facts(guessFormat(next, kind), false, kind, false))
-                        : known);
+                        : now);
         if (isChanged && natural != Display.AS_IS) {
             blank();
         }
@@ -203,24 +245,20 @@ final class ValueViewModel implements AutoCloseable {
         updateEditable();
     }
 
-    /** An opened value is read as an object, and edited as the bytes that are stored. */
-    private ByteKind withDecryption(ByteKind stored) {
-        return decrypted().isPresent() ? ByteKind.KUBERNETES : stored;
-    }
-
     /** Enables or disables editing. Enabling it switches to an editable display mode. */
     void setEditable(boolean isEditable) {
-        boolean isChanged = isEditable != mayType;
+        if (isEditable == mayType) {
+            return;
+        }
+        decryption.finish();
         mayType = isEditable;
-        if (isChanged) {
-            buffer.endUndoStep();
-            EncodedText wanted = charsets.read(key, value.get(), mayType);
-            if (!wanted.missingAt().equals(content.get().missingAt())) {
-                load(wanted, true);
-            }
+        buffer.endUndoStep();
+        EncodedText wanted = charsets.read(key, value.get(), mayType);
+        if (!wanted.missingAt().equals(content.get().missingAt())) {
+            load(wanted, true);
         }
         ByteKind kind = state.get().facts().bytes();
-        if (isChanged && (isEditable || kind != ByteKind.TEXT)) {
+        if (isEditable || kind != ByteKind.TEXT) {
             Display natural = Display.of(kind, isEditable);
             if (natural == Display.OBJECT) {
                 // Switch the display now, so that a Secret's raw bytes do not stay visible while it is being decoded.
@@ -246,6 +284,7 @@ final class ValueViewModel implements AutoCloseable {
      * corresponding position in the raw value.
      */
     void startTyping(Runnable edit) {
+        finishPending();
         Display display = state.get().display();
         Display editable = Display.of(state.get().facts().bytes(), true);
         TextBuffer.State shown = buffer.stateProperty().get();
@@ -258,14 +297,17 @@ final class ValueViewModel implements AutoCloseable {
             return;
         }
         edit.run();
+        expanding.finish();
         if (mayType && isReformatted) {
             showNaturally(editable);
+            expanding.finish();
             shown.mappedTo(buffer.text()).ifPresent(place -> buffer.select(place.anchor(), place.caret()));
         }
     }
 
     /** Overrides the format; empty restores automatic detection. */
     void selectFormat(Optional<Format> format) {
+        finishPending();
         choices.selectFormat(key, format);
         state.set(state.get().selected(format));
         analyse(Duration.ZERO);
@@ -279,6 +321,7 @@ final class ValueViewModel implements AutoCloseable {
 
     /** Reads the same bytes in another charset. Only a text that its present charset cannot store is converted. */
     void selectCharset(Charset charset) {
+        finishPending();
         Optional<EncodedText> next;
         if (content.get().missingAt().isPresent()) {
             next = Optional.of(EncodedText.encode(content.get().text(), charset));
@@ -303,6 +346,7 @@ final class ValueViewModel implements AutoCloseable {
 
     /** Switches the display mode without changing the value. For one-line JSON, the choice is remembered. */
     void showAs(Display wanted) {
+        finishPending();
         if (!wanted.isText()) {
             convert(wanted, state.get().charset());
             return;
@@ -317,6 +361,7 @@ final class ValueViewModel implements AutoCloseable {
     /** Leaves a read-only view for the text as it is edited. */
     void showEditableText() {
         showNaturally(Display.AS_IS);
+        expanding.finish();
     }
 
     private void switchToOwnText(boolean expands) {
@@ -332,27 +377,32 @@ final class ValueViewModel implements AutoCloseable {
 
     /** Shows the value's text, formatted if that is wanted and it is one-line JSON. */
     private void showOwnText(boolean expands) {
-        String text = content.get().text();
+        expanding.cancel();
+        EncodedText shown = content.get();
+        Bytes stored = base;
         boolean mayBeJson =
                 expands && content.get().isText() && state.get().selected().orElse(Format.JSON) == Format.JSON;
-        Optional<JsonLayout> own = mayBeJson ? JsonLayout.of(text) : Optional.empty();
-        layout = mayBeJson && own.isEmpty() ? layoutOfInvalidDraft() : own;
-        state.set(state.get()
-                .withDisplay(
-                        layout.isPresent() ? Display.EXPANDED : Display.AS_IS,
-                        state.get().charset()));
-        showText(own.map(JsonLayout::formatted).orElse(text), Spans.none());
+        boolean isDeferred = mayBeJson && defersLayout && Expansion.isSlow(shown, stored);
+        if (!isDeferred) {
+            showExpansion(mayBeJson ? Expansion.of(shown, stored) : Expansion.none(shown));
+            return;
+        }
+        if (loaded.filter(old -> old.key().equals(key) && old.display().isText())
+                .isEmpty()) {
+            state.set(state.get().withDisplay(Display.AS_IS, state.get().charset()));
+            blank();
+        }
+        expanding.run(Duration.ZERO, () -> Expansion.of(shown, stored), expansion -> {
+            showExpansion(expansion);
+            analyse(Duration.ZERO);
+            updateEditable();
+        });
     }
 
-    /** A draft that is not valid JSON is kept as it was typed, and returns to the stored layout once it is valid. */
-    private Optional<JsonLayout> layoutOfInvalidDraft() {
-        EncodedText draft = content.get();
-        if (base.isEmpty()
-                || base.equals(draft.bytes())
-                || JsonNode.parse(draft.text()).isPresent()) {
-            return Optional.empty();
-        }
-        return EncodedText.decode(base, draft.charset()).flatMap(stored -> JsonLayout.of(stored.text()));
+    private void showExpansion(Expansion expansion) {
+        layout = expansion.layout();
+        state.set(state.get().withDisplay(expansion.display(), state.get().charset()));
+        showText(expansion.text(), Spans.none());
     }
 
     /** Pretty-prints the value. If the value is read-only, changes only how it is displayed. */
@@ -369,11 +419,15 @@ final class ValueViewModel implements AutoCloseable {
     public void close() {
         typing.unsubscribe();
         decrypting.unsubscribe();
+        decryption.clear();
+        expanding.cancel();
+        compacting.cancel();
         analysing.cancel();
         converting.cancel();
     }
 
     private void reformat(Display wanted) {
+        finishPending();
         if (!state.get().isEditable() || !state.get().display().isText()) {
             Display view = wanted == Display.FORMATTED && state.get().isExpandable() ? Display.EXPANDED : wanted;
             if (state.get().display() != view) {
@@ -402,7 +456,9 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void convert(Display wanted, Charset charset) {
-        EncodedText text = decrypted()
+        expanding.cancel();
+        EncodedText text = decryption
+                .plaintext()
                 .filter(_ -> wanted == Display.OBJECT)
                 .map(EncodedText::of)
                 .orElse(content.get());
@@ -484,21 +540,47 @@ final class ValueViewModel implements AutoCloseable {
         if (isShowing || before.text().equals(now.text())) {
             return;
         }
+        compacting.cancel();
+        boolean isDeferred = defersLayout
+                && state.get().display() == Display.EXPANDED
+                && now.text().length() > Expansion.MAX_SYNC_CHARS;
+        provisional.set(isDeferred);
         Optional<EncodedText> typed = state.get()
                 .display()
                 .encoding()
                 .map(encoding -> encoding.decode(now.text()).map(bytes -> charsets.read(key, bytes, false)))
-                .orElseGet(() -> Optional.of(
-                        EncodedText.encode(stored(now.text()), content.get().charset())));
+                .orElseGet(() -> Optional.of(EncodedText.encode(
+                        isDeferred ? now.text() : stored(now.text()),
+                        content.get().charset())));
         if (typed.isPresent()) {
             state.set(state.get().withFailure(Optional.empty()));
-            charsets.edited(key, typed.get());
-            setContent(typed.get());
+            setTyped(typed.get());
         } else {
             invalidInput.set(true);
             fail(new ConversionFailure.InvalidInput());
         }
+        // A listener may have rejected the edit and loaded another value.
+        if (provisional.get()) {
+            compactLater(now.text());
+        }
         analyse(DEBOUNCE);
+    }
+
+    private void compactLater(String text) {
+        JsonLayout wanted = layout.orElseThrow();
+        Charset charset = content.get().charset();
+        compacting.run(DEBOUNCE, () -> EncodedText.encode(wanted.store(text), charset), compact -> {
+            setTyped(compact);
+            provisional.set(false);
+        });
+    }
+
+    private void setTyped(EncodedText typed) {
+        charsets.edited(key, typed);
+        setContent(typed);
+        if (isEncrypted() && typed.equals(content.get())) {
+            decryption.start(key, typed.bytes(), () -> analyse(DEBOUNCE));
+        }
     }
 
     private String stored(String shown) {
@@ -506,8 +588,7 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void setContent(EncodedText next) {
-        decryption =
-                EncryptedValue.of(next.bytes()).map(_ -> choices.encryption().open(key.key(), next.bytes()));
+        decryption.clear();
         content.set(next);
         invalidInput.set(next.missingAt().isPresent());
         value.set(next.bytes());
@@ -523,6 +604,10 @@ final class ValueViewModel implements AutoCloseable {
      * Detects the format, highlights and validates in the background. The previous format applies until that finishes.
      */
     private void analyse(Duration delay) {
+        if (expanding.isPending()) {
+            analysing.cancel();
+            return;
+        }
         EncodedText shown = content.get();
         Optional<Format> selected = state.get().selected();
         Format before = mayType && lastDetected == Format.PLAIN && isSmallJson(shown) ? Format.JSON : lastDetected;
@@ -543,7 +628,7 @@ final class ValueViewModel implements AutoCloseable {
         lastDetected = analyse.facts().detected();
         Facts found = analyse.facts();
         Facts facts =
-                new Facts(found.detected(), found.isBase64(), withDecryption(found.bytes()), found.isOneLineJson());
+                new Facts(found.detected(), found.isBase64(), decryption.kind(found.bytes()), found.isOneLineJson());
         state.set(state.get().withFacts(facts).withCheck(Optional.of(analyse.check())));
         if (state.get().display().isText()) {
             colours.set(analyse.colours());
@@ -554,6 +639,6 @@ final class ValueViewModel implements AutoCloseable {
         Display display = state.get().display();
         // Editing binary data as text would corrupt the bytes that are not valid UTF-8.
         boolean isLossless = display.encoding().isPresent() || content.get().isText();
-        state.set(state.get().withEditable(mayType && display.isEditable() && isLossless));
+        state.set(state.get().withEditable(mayType && display.isEditable() && isLossless && !expanding.isPending()));
     }
 }

@@ -160,6 +160,32 @@ class ValueViewModelTest {
     }
 
     @Test
+    void laysOutLargeJsonInBackgroundAndAlwaysHasLastKeystroke() {
+        String rest = "1,".repeat(Expansion.MAX_SYNC_CHARS) + "1]";
+        model.deferLayout();
+        model.show(TreePath.of("/a"), Bytes.of("[" + rest));
+        model.setEditable(true);
+        assertThat(shown()).isEmpty();
+        assertThat(state().isEditable()).isFalse();
+        settle();
+        assertThat(state().isEditable()).isTrue();
+
+        model.buffer().replace(4, 4, "2");
+        assertThat(model.valueProperty().get().text()).startsWith("[\n  21,");
+        settle();
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("[2" + rest));
+
+        model.buffer().replace(4, 4, "3");
+        model.finishTyping();
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("[32" + rest));
+
+        model.buffer().replace(4, 4, "4");
+        model.show(TreePath.of("/b"), Bytes.of("other"));
+        settle();
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("other"));
+    }
+
+    @Test
     void keepsDisplayModeWhenValueChanges() {
         model.show(TreePath.of("/a"), Bytes.of("{\"a\":1}"));
         model.showAs(Display.BYTES);

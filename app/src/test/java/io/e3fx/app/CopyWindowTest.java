@@ -117,7 +117,8 @@ class CopyWindowTest extends KitWindow {
         driver.settle();
         for (AppCommand command : List.of(AppCommand.EXPORT, AppCommand.COMPARE_WITH, AppCommand.COPY_TO_OTHER_API)) {
             driver.choose(command);
-            driver.expect("the scope of " + command, () -> driver.shows("All keys in /live."));
+            String count = command.equals(AppCommand.COMPARE_WITH) ? " It has 1 key." : "";
+            driver.expect("the scope of " + command, () -> driver.shows("All keys in /live." + count));
             driver.click("#dialog-cancel");
         }
     }

@@ -59,7 +59,7 @@ class ModifiedKeysWindowTest extends KitWindow {
         writeJobs("first");
         openPage(api);
         driver.reveal("/jobs/1");
-        driver.choose(AppCommand.FOCUS_TREE);
+        driver.expect("the focus in the tree", () -> driver.hasFocus(".key-lines"));
         driver.choose(AppCommand.DELETE);
         write("/jobs/1", "second");
         confirm();
@@ -133,6 +133,34 @@ class ModifiedKeysWindowTest extends KitWindow {
         confirm();
         assertThat(cluster.traffic().takeRequests().size()).isLessThan(200);
         driver.expect("the preview", () -> driver.isUsable("#plan-items"));
+    }
+
+    @Test
+    void partlySkippedDeleteOffersUndo() {
+        selectFailedJobs(api);
+        driver.choose(AppCommand.DELETE);
+        driver.expect("the preview", () -> driver.showsPartly("Delete 3 keys"));
+        write("/jobs/1", "running");
+        confirm();
+        assertThat(stored()).contains("running").doesNotContain("failed");
+        driver.click("#toast-action");
+        driver.advance(Duration.ofSeconds(1));
+        assertThat(stored()).contains("running", "/jobs/2", "/jobs/3");
+    }
+
+    @Test
+    void searchKeepsTheOpenKeysControlsAndTheCountLine() {
+        writeJobs("failed");
+        openPage(api);
+        driver.reveal("/jobs/1");
+        driver.choose(SearchTool.OPEN);
+        driver.type("2");
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the count", () -> driver.shows("0 selected"));
+        driver.expect("the TTL field", () -> driver.isUsable("#ttl-typed"));
+        driver.click("#delete");
+        confirm();
+        assertThat(stored()).contains("/jobs/2").doesNotContain("/jobs/1");
     }
 
     private void selectFailedJobs(ApiVersion version) {

@@ -24,6 +24,7 @@ public final class CommandTable {
 
     private static final class Entry {
         final BooleanProperty offered = new SimpleBooleanProperty();
+        final BooleanProperty allowed = new SimpleBooleanProperty();
         final BooleanProperty enabled = new SimpleBooleanProperty();
         final BooleanProperty checked = new SimpleBooleanProperty();
         final List<ObservableValue<Boolean>> offerConditions = new ArrayList<>();
@@ -42,9 +43,8 @@ public final class CommandTable {
                     .flatMap(reason -> reason.getValue().stream())
                     .findFirst());
             offered.set(action.isPresent() && offerConditions.stream().allMatch(ObservableValue::getValue));
-            enabled.set(offered.get()
-                    && denial.get().isEmpty()
-                    && conditions.stream().allMatch(ObservableValue::getValue));
+            allowed.set(offered.get() && denial.get().isEmpty());
+            enabled.set(allowed.get() && conditions.stream().allMatch(ObservableValue::getValue));
         }
     }
 
@@ -129,6 +129,11 @@ public final class CommandTable {
     /** Whether menus list a command. */
     public ReadOnlyBooleanProperty offeredProperty(AppCommand command) {
         return entry(command).offered;
+    }
+
+    /** Whether a command is offered and not denied. It is for controls that have their own key, and need no selection. */
+    public ReadOnlyBooleanProperty allowedProperty(AppCommand command) {
+        return entry(command).allowed;
     }
 
     public ReadOnlyBooleanProperty enabledProperty(AppCommand command) {

@@ -467,9 +467,15 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         return Nodes.row("top-bar", menu.bar(), appearance);
     }
 
-    /** Focuses the page on the next pulse, because a page cannot take the focus until it has been laid out. */
+    /** Focuses the page that is shown on the next pulse. */
     void focusPage() {
-        context.background().mailbox().post(() -> workspace().ifPresent(Workspace::focus));
+        context.background()
+                .mailbox()
+                .post(() -> workspace().ifPresent(page -> {
+                    // The mailbox may run before a new page has its skins, which add the tree to the scene.
+                    tabs.pane().applyCss();
+                    page.focus();
+                }));
     }
 
     ClusterTabs tabs() {

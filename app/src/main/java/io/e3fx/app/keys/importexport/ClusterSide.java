@@ -62,11 +62,8 @@ final class ClusterSide implements ComparisonSide {
                         other.source() instanceof KeySource.Past past
                                 ? texts.get("compare.with.past", past.revision())
                                 : ""));
-        Label scope = Nodes.label("", "remark");
-        directory
-                .textProperty()
-                .subscribe(typed -> scope.setText(
-                        KeyScope.describe(access(cluster.getValue()).path(typed), texts)));
+        Label scope = Nodes.label(describeScope(), "remark");
+        onChange(() -> scope.setText(describeScope()));
         return List.of(
                 Nodes.column("field", RequestDialog.field(texts.get("compare.with.cluster"), cluster), note),
                 Nodes.column("field", RequestDialog.field(texts.get("compare.with.directory"), directory), scope));
@@ -95,6 +92,11 @@ final class ClusterSide implements ComparisonSide {
     @Override
     public String name() {
         return "compare.with";
+    }
+
+    private String describeScope() {
+        ShownCluster there = cluster.getValue();
+        return KeyScope.describe(there, access(there).path(directory.getText()), texts);
     }
 
     private static ConnectionSettings access(ShownCluster cluster) {

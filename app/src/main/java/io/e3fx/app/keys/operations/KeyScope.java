@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.app.keys.browser.CountTexts;
+import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.page.SelectedKeys;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Texts;
@@ -36,8 +38,20 @@ public record KeyScope(SelectedKeys selection, List<TreePath> paths, boolean isD
         return isDirectory ? describe(directory(), texts) : texts.get("scope.selected", paths.size());
     }
 
-    /** States as a sentence that the scope is this directory. */
-    public static String describe(TreePath directory, Texts texts) {
+    /** States that the scope is this directory, with the number of its current keys if the tree has counted them. */
+    public static String describe(ShownCluster cluster, TreePath directory, Texts texts) {
+        String scope = describe(directory, texts);
+        if (cluster.source().isPast()) {
+            return scope;
+        }
+        return cluster.keys()
+                .counts()
+                .of(TreeEntry.directory(directory, 0))
+                .map(count -> texts.join(scope, texts.get("scope.count", CountTexts.keys(count, texts))))
+                .orElse(scope);
+    }
+
+    private static String describe(TreePath directory, Texts texts) {
         return directory.isRoot() ? texts.get("scope.all") : texts.get("scope.directory", directory.toString());
     }
 }

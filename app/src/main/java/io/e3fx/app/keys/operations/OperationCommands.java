@@ -249,6 +249,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         String message = context.texts().get("tasks.summary", texts.task(label), texts.report(report));
         if (report.isAllDone()) {
             done(message, number);
+        } else if (report.doneCount() > 0 && canUndo(number)) {
+            host.warn(
+                    texts.withReason(message, report),
+                    text("changes.undo"),
+                    () -> undo.undoOrRedo(number, Direction.UNDO));
         } else {
             host.warn(texts.withReason(message, report));
         }
@@ -256,12 +261,16 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     /** Shows a success message, with an undo action if the given journal entry can be undone. */
     public void done(String message, long number) {
-        if (access.isUndoable(number) && undo.allows(number, Direction.UNDO)) {
+        if (canUndo(number)) {
             host.toastWithAction(
                     message, text("changes.undo"), () -> undo.undoOrRedo(number, Direction.UNDO), undo.undone(number));
         } else {
             host.toast(message);
         }
+    }
+
+    private boolean canUndo(long number) {
+        return access.isUndoable(number) && undo.allows(number, Direction.UNDO);
     }
 
     private void duplicate(SelectedKeys seen) {

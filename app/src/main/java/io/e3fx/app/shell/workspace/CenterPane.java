@@ -91,7 +91,10 @@ final class CenterPane extends BorderPane implements AutoCloseable {
                 .enableWhen(AppCommand.RESET_COLUMNS, centerProperty().isEqualTo(directory));
         ReadOnlyBooleanProperty canCreate = table.enabledProperty(AppCommand.NEW_KEY);
         ReadOnlyBooleanProperty canDelete = table.enabledProperty(AppCommand.DELETE);
-        editor.enableWhen(table.enabledProperty(AppCommand.EDIT), table.enabledProperty(AppCommand.SAVE), canDelete);
+        editor.enableWhen(
+                table.enabledProperty(AppCommand.EDIT),
+                table.enabledProperty(AppCommand.SAVE),
+                table.allowedProperty(AppCommand.DELETE));
         subscriptions.onChange(() -> directory.setDenied(!canCreate.get(), !canDelete.get()), canCreate, canDelete);
     }
 

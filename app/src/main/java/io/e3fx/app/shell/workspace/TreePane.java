@@ -124,7 +124,11 @@ final class TreePane extends BorderPane implements AutoCloseable {
         search.results().visibleProperty().subscribe(isFinding -> setCenter(isFinding ? search.results() : keys));
         selectionCount.setMaxWidth(Double.MAX_VALUE);
         setBottom(selectionCount);
-        subscriptions.onChange(this::showSelectionCount, model.selectionProperty(), model.treeProperty());
+        subscriptions.onChange(
+                this::showSelectionCount,
+                model.selectionProperty(),
+                model.treeProperty(),
+                search.results().visibleProperty());
         firstKey = commands.bind(
                 AppCommand.NEW_KEY,
                 Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.run(AppCommand.NEW_KEY)));
@@ -231,8 +235,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private void showSelectionCount() {
         Selection now = model.selectionProperty().get();
         int count = model.selection().count();
-        Nodes.show(selectionCount, count > 1);
-        if (count > 1) {
+        // Below search results the line always stays, so that their buttons do not move.
+        boolean isShown = count > 1 || search.results().isVisible();
+        Nodes.show(selectionCount, isShown);
+        if (isShown) {
             selectionCount.setText(
                     now.isPartial()
                             ? texts.get("tree.selected.partial", count)

@@ -203,7 +203,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         safeguard.register(commands);
         center.editor().denySavingWhen(availability.denied(Need.PUT));
         subscriptions.watch(
-                commands.enabledProperty(AppCommand.TTL), isEnabled -> detailsView.setTtlDenied(!isEnabled));
+                commands.allowedProperty(AppCommand.TTL), isAllowed -> detailsView.setTtlDenied(!isAllowed));
         subscriptions.watch(
                 permissions.deniedProperty(),
                 denied -> center.showDenial(

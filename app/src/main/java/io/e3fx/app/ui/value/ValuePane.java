@@ -75,17 +75,17 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
      * Lays out large one-line JSON in the background. The value always has the last keystroke, but has the whitespace of the screen until typing pauses. Call {@link #finishTyping} before storing it.
      */
     public void deferLayout() {
-        model.deferLayout();
+        model.layout().allowDeferring();
     }
 
     /** Whether the value still waits for its stored layout. */
     public ReadOnlyBooleanProperty provisionalProperty() {
-        return model.provisionalProperty();
+        return model.layout().provisionalProperty();
     }
 
     /** Gives the value its stored layout now, if that is still pending. */
     public void finishTyping() {
-        model.finishTyping();
+        model.layout().finishTyping();
     }
 
     /** The charset in which the value is read and edited. */
@@ -133,7 +133,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
 
     /** Sets the stored value of the key that is shown next, so that a draft of it keeps its layout. */
     public void setBase(Bytes stored) {
-        model.setBase(stored);
+        model.layout().setBase(stored);
     }
 
     public void setEditable(boolean isEditable) {

@@ -3,7 +3,6 @@ package io.e3fx.app.ui.value;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.HexDump;
-import io.e3fx.app.format.JsonLayout;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
@@ -44,11 +43,10 @@ final class ValueViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Spans> colours = new ReadOnlyObjectWrapper<>(Spans.none());
     private final ReadOnlyBooleanWrapper invalidInput = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Disclosure> disclosure = new ReadOnlyObjectWrapper<>(Disclosure.NONE);
-    private final ReadOnlyBooleanWrapper provisional = new ReadOnlyBooleanWrapper();
+
     private final Latest analysing;
     private final Latest converting;
-    private final Deferred expanding;
-    private final Deferred compacting;
+    private final ValueLayout layout;
     private final ValueDecryption decryption;
     private final Subscription typing;
     private final Subscription decrypting;
@@ -63,15 +61,7 @@ final class ValueViewModel implements AutoCloseable {
     /** The text that the key had before it was last replaced, whose undo history returns with it. */
     private Optional<TextBuffer.Place> replaced = Optional.empty();
 
-    /** The value on which the shown one is based, if that is a draft. */
-    private Bytes base = Bytes.EMPTY;
-
-    /** How the text is stored while the mode is {@code EXPANDED}. */
-    private Optional<JsonLayout> layout = Optional.empty();
-
     private long modRevision;
-
-    private boolean defersLayout;
 
     /** The value format that {@code analyse} detected most recently. */
     private Format lastDetected = Format.PLAIN;
@@ -83,8 +73,7 @@ final class ValueViewModel implements AutoCloseable {
         choices = context.choices();
         analysing = new Latest(context.background());
         converting = new Latest(context.background());
-        expanding = new Deferred(context.background());
-        compacting = new Deferred(context.background());
+        layout = new ValueLayout(context.background());
         decryption = new ValueDecryption(context);
         typing = buffer.stateProperty().subscribe((before, now) -> edited(before, now));
         decrypting = choices.encryptionProperty().subscribe((_, _) -> {
@@ -102,24 +91,14 @@ final class ValueViewModel implements AutoCloseable {
         return EncryptedValue.of(value.get()).isPresent();
     }
 
-    /** See {@link ValuePane#deferLayout}. */
-    void deferLayout() {
-        defersLayout = true;
-    }
-
-    ReadOnlyBooleanProperty provisionalProperty() {
-        return provisional.getReadOnlyProperty();
-    }
-
-    /** Gives the typed text its stored layout now, if that is still pending. */
-    void finishTyping() {
-        compacting.finish();
+    ValueLayout layout() {
+        return layout;
     }
 
     private void finishPending() {
         decryption.finish();
-        expanding.finish();
-        compacting.finish();
+        layout.finishExpanding();
+        layout.finishTyping();
     }
 
     TreePath key() {
@@ -172,11 +151,6 @@ final class ValueViewModel implements AutoCloseable {
         }
     }
 
-    /** Sets the stored value before a draft of it is shown. It supplies the layout if the draft is not valid JSON. */
-    void setBase(Bytes stored) {
-        base = stored;
-    }
-
     /** Shows a value whose revision is not known. */
     void show(TreePath newKey, Bytes newValue) {
         show(newKey, newValue, 0);
@@ -199,11 +173,10 @@ final class ValueViewModel implements AutoCloseable {
 
     private void load(EncodedText next, boolean isSameKey) {
         converting.cancel();
-        expanding.cancel();
-        compacting.cancel();
+        layout.cancel();
         analysing.cancel();
         setContent(next);
-        provisional.set(false);
+        layout.markFinal();
         if (!isSameKey) {
             state.set(state.get().selected(choices.format(key)));
             lastDetected = Format.PLAIN;
@@ -297,10 +270,10 @@ final class ValueViewModel implements AutoCloseable {
             return;
         }
         edit.run();
-        expanding.finish();
+        layout.finishExpanding();
         if (mayType && isReformatted) {
             showNaturally(editable);
-            expanding.finish();
+            layout.finishExpanding();
             shown.mappedTo(buffer.text()).ifPresent(place -> buffer.select(place.anchor(), place.caret()));
         }
     }
@@ -361,7 +334,7 @@ final class ValueViewModel implements AutoCloseable {
     /** Leaves a read-only view for the text as it is edited. */
     void showEditableText() {
         showNaturally(Display.AS_IS);
-        expanding.finish();
+        layout.finishExpanding();
     }
 
     private void switchToOwnText(boolean expands) {
@@ -377,14 +350,12 @@ final class ValueViewModel implements AutoCloseable {
 
     /** Shows the value's text, formatted if that is wanted and it is one-line JSON. */
     private void showOwnText(boolean expands) {
-        expanding.cancel();
+        layout.cancelExpanding();
         EncodedText shown = content.get();
-        Bytes stored = base;
         boolean mayBeJson =
                 expands && content.get().isText() && state.get().selected().orElse(Format.JSON) == Format.JSON;
-        boolean isDeferred = mayBeJson && defersLayout && Expansion.isSlow(shown, stored);
-        if (!isDeferred) {
-            showExpansion(mayBeJson ? Expansion.of(shown, stored) : Expansion.none(shown));
+        if (!mayBeJson || !layout.mustExpandLater(shown)) {
+            showExpansion(mayBeJson ? layout.expand(shown) : Expansion.none(shown));
             return;
         }
         if (loaded.filter(old -> old.key().equals(key) && old.display().isText())
@@ -392,7 +363,7 @@ final class ValueViewModel implements AutoCloseable {
             state.set(state.get().withDisplay(Display.AS_IS, state.get().charset()));
             blank();
         }
-        expanding.run(Duration.ZERO, () -> Expansion.of(shown, stored), expansion -> {
+        layout.expandLater(shown, expansion -> {
             showExpansion(expansion);
             analyse(Duration.ZERO);
             updateEditable();
@@ -400,7 +371,6 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void showExpansion(Expansion expansion) {
-        layout = expansion.layout();
         state.set(state.get().withDisplay(expansion.display(), state.get().charset()));
         showText(expansion.text(), Spans.none());
     }
@@ -420,8 +390,7 @@ final class ValueViewModel implements AutoCloseable {
         typing.unsubscribe();
         decrypting.unsubscribe();
         decryption.clear();
-        expanding.cancel();
-        compacting.cancel();
+        layout.cancel();
         analysing.cancel();
         converting.cancel();
     }
@@ -456,7 +425,7 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void convert(Display wanted, Charset charset) {
-        expanding.cancel();
+        layout.cancelExpanding();
         EncodedText text = decryption
                 .plaintext()
                 .filter(_ -> wanted == Display.OBJECT)
@@ -518,7 +487,7 @@ final class ValueViewModel implements AutoCloseable {
         Loaded next = new Loaded(key, state.get().display());
         Optional<TextBuffer.Place> place;
         if (loaded.equals(Optional.of(next))) {
-            boolean isRestoringDraft = !base.isEmpty() && !base.equals(value.get());
+            boolean isRestoringDraft = layout.isDraft(value.get());
             TextBuffer.Place current = buffer.place();
             place = Optional.of(replaced.filter(
                             earlier -> isRestoringDraft && earlier.text().equals(text))
@@ -540,18 +509,13 @@ final class ValueViewModel implements AutoCloseable {
         if (isShowing || before.text().equals(now.text())) {
             return;
         }
-        compacting.cancel();
-        boolean isDeferred = defersLayout
-                && state.get().display() == Display.EXPANDED
-                && now.text().length() > Expansion.MAX_SYNC_CHARS;
-        provisional.set(isDeferred);
+        String stored = layout.typed(now.text(), state.get().display());
         Optional<EncodedText> typed = state.get()
                 .display()
                 .encoding()
                 .map(encoding -> encoding.decode(now.text()).map(bytes -> charsets.read(key, bytes, false)))
-                .orElseGet(() -> Optional.of(EncodedText.encode(
-                        isDeferred ? now.text() : stored(now.text()),
-                        content.get().charset())));
+                .orElseGet(() ->
+                        Optional.of(EncodedText.encode(stored, content.get().charset())));
         if (typed.isPresent()) {
             state.set(state.get().withFailure(Optional.empty()));
             setTyped(typed.get());
@@ -559,20 +523,8 @@ final class ValueViewModel implements AutoCloseable {
             invalidInput.set(true);
             fail(new ConversionFailure.InvalidInput());
         }
-        // A listener may have rejected the edit and loaded another value.
-        if (provisional.get()) {
-            compactLater(now.text());
-        }
+        layout.compactLater(DEBOUNCE, now.text(), content.get().charset(), this::setTyped);
         analyse(DEBOUNCE);
-    }
-
-    private void compactLater(String text) {
-        JsonLayout wanted = layout.orElseThrow();
-        Charset charset = content.get().charset();
-        compacting.run(DEBOUNCE, () -> EncodedText.encode(wanted.store(text), charset), compact -> {
-            setTyped(compact);
-            provisional.set(false);
-        });
     }
 
     private void setTyped(EncodedText typed) {
@@ -581,10 +533,6 @@ final class ValueViewModel implements AutoCloseable {
         if (isEncrypted() && typed.equals(content.get())) {
             decryption.start(key, typed.bytes(), () -> analyse(DEBOUNCE));
         }
-    }
-
-    private String stored(String shown) {
-        return state.get().display() == Display.EXPANDED ? layout.orElseThrow().store(shown) : shown;
     }
 
     private void setContent(EncodedText next) {
@@ -604,7 +552,7 @@ final class ValueViewModel implements AutoCloseable {
      * Detects the format, highlights and validates in the background. The previous format applies until that finishes.
      */
     private void analyse(Duration delay) {
-        if (expanding.isPending()) {
+        if (layout.isExpanding()) {
             analysing.cancel();
             return;
         }
@@ -639,6 +587,6 @@ final class ValueViewModel implements AutoCloseable {
         Display display = state.get().display();
         // Editing binary data as text would corrupt the bytes that are not valid UTF-8.
         boolean isLossless = display.encoding().isPresent() || content.get().isText();
-        state.set(state.get().withEditable(mayType && display.isEditable() && isLossless && !expanding.isPending()));
+        state.set(state.get().withEditable(mayType && display.isEditable() && isLossless && !layout.isExpanding()));
     }
 }

@@ -14,6 +14,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.Difference;
+import io.e3fx.app.ui.text.TextView;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.ApiVersion;
@@ -34,6 +35,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import javafx.scene.AccessibleAttribute;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -133,7 +135,7 @@ class ValueBenchmark {
             open(robot, "/little");
             long startedAt = System.nanoTime();
             robot.interact(() -> model.select(Optional.of(TreePath.of("/large"))));
-            await(() -> model.stateProperty().get() instanceof EditState.Viewing);
+            awaitText(robot);
             Frames.await(1);
             opening[round] = (System.nanoTime() - startedAt) / 1_000_000;
             Frames.await(SETTLE_FRAMES);
@@ -206,8 +208,16 @@ class ValueBenchmark {
 
     private void open(FxRobot robot, String key) throws Exception {
         robot.interact(() -> model.select(Optional.of(TreePath.of(key))));
-        await(() -> model.stateProperty().get() instanceof EditState.Viewing);
+        awaitText(robot);
         StallMeter.settle();
+    }
+
+    /** Large JSON appears only after it was formatted in the background. */
+    private void awaitText(FxRobot robot) throws Exception {
+        await(() -> model.stateProperty().get() instanceof EditState.Viewing);
+        TextView text = FxExtension.onFx(
+                () -> robot.from(view.value()).lookup((TextView _) -> true).queryAs(TextView.class));
+        await(() -> FxExtension.onFx(() -> !"".equals(text.queryAccessibleAttribute(AccessibleAttribute.TEXT))));
     }
 
     private void type(FxRobot robot, int letters) throws Exception {

@@ -162,7 +162,7 @@ class ValueViewModelTest {
     @Test
     void laysOutLargeJsonInBackgroundAndAlwaysHasLastKeystroke() {
         String rest = "1,".repeat(Expansion.MAX_SYNC_CHARS) + "1]";
-        model.deferLayout();
+        model.layout().allowDeferring();
         model.show(TreePath.of("/a"), Bytes.of("[" + rest));
         model.setEditable(true);
         assertThat(shown()).isEmpty();
@@ -176,7 +176,7 @@ class ValueViewModelTest {
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("[2" + rest));
 
         model.buffer().replace(4, 4, "3");
-        model.finishTyping();
+        model.layout().finishTyping();
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("[32" + rest));
 
         model.buffer().replace(4, 4, "4");

@@ -1,0 +1,113 @@
+package io.e3fx.app.ui.value;
+
+import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.format.JsonLayout;
+import io.e3fx.app.ui.Background;
+import io.e3fx.client.Bytes;
+import java.nio.charset.Charset;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+
+/** Formats one-line JSON for editing, and gives typed text its stored layout again. Confined to the FX thread. */
+final class ValueLayout {
+
+    private final Deferred expanding;
+    private final Deferred compacting;
+    private final ReadOnlyBooleanWrapper provisional = new ReadOnlyBooleanWrapper();
+    private Bytes base = Bytes.EMPTY;
+    private Optional<JsonLayout> stored = Optional.empty();
+    private boolean mayDefer;
+
+    ValueLayout(Background background) {
+        expanding = new Deferred(background);
+        compacting = new Deferred(background);
+    }
+
+    /** See {@link ValuePane#deferLayout}. */
+    void allowDeferring() {
+        mayDefer = true;
+    }
+
+    /** Sets the stored value before a draft of it is shown. It supplies the layout if the draft is not valid JSON. */
+    void setBase(Bytes value) {
+        base = value;
+    }
+
+    boolean isDraft(Bytes value) {
+        return !base.isEmpty() && !base.equals(value);
+    }
+
+    /** Whether the typed text still waits for its stored layout. */
+    ReadOnlyBooleanProperty provisionalProperty() {
+        return provisional.getReadOnlyProperty();
+    }
+
+    boolean mustExpandLater(EncodedText value) {
+        return mayDefer && Expansion.isSlow(value, base);
+    }
+
+    Expansion expand(EncodedText value) {
+        return use(Expansion.of(value, base));
+    }
+
+    void expandLater(EncodedText value, Consumer<Expansion> done) {
+        Bytes draftBase = base;
+        expanding.run(Duration.ZERO, () -> Expansion.of(value, draftBase), expansion -> done.accept(use(expansion)));
+    }
+
+    private Expansion use(Expansion expansion) {
+        stored = expansion.layout();
+        return expansion;
+    }
+
+    boolean isExpanding() {
+        return expanding.isPending();
+    }
+
+    void finishExpanding() {
+        expanding.finish();
+    }
+
+    void cancelExpanding() {
+        expanding.cancel();
+    }
+
+    /** Returns the text to store. A large one is returned as typed, and is provisional until {@link #compactLater}. */
+    String typed(String text, Display display) {
+        compacting.cancel();
+        boolean isExpanded = display == Display.EXPANDED;
+        boolean isDeferred = isExpanded && mayDefer && text.length() > Expansion.MAX_SYNC_CHARS;
+        provisional.set(isDeferred);
+        return isExpanded && !isDeferred ? stored.orElseThrow().store(text) : text;
+    }
+
+    /** Does nothing unless the text is still provisional: a listener may have rejected the edit. */
+    void compactLater(Duration delay, String text, Charset charset, Consumer<EncodedText> done) {
+        if (!provisional.get()) {
+            return;
+        }
+        JsonLayout wanted = stored.orElseThrow();
+        compacting.run(delay, () -> EncodedText.encode(wanted.store(text), charset), compact -> {
+            done.accept(compact);
+            markFinal();
+        });
+    }
+
+    /** Gives the typed text its stored layout now, if that is still pending. */
+    void finishTyping() {
+        compacting.finish();
+    }
+
+    /** Call this once the provisional text has been replaced. */
+    void markFinal() {
+        provisional.set(false);
+    }
+
+    void cancel() {
+        expanding.cancel();
+        compacting.cancel();
+    }
+}

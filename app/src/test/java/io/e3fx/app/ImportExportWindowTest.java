@@ -58,6 +58,21 @@ class ImportExportWindowTest extends KitWindow {
     }
 
     @Test
+    void countsValuesThatDifferOnlyInOrderOrSpacingSeparately() throws Exception {
+        put("/order", "{\"a\":1,\"b\":2}");
+        put("/spacing", "[1,2]");
+        put("/data", "[1,2]");
+        Path file = Files.writeString(
+                home.resolve("app.env"), "order='{\"b\":2,\"a\":1}'\nspacing='[1, 2]'\ndata='[2,1]'\n");
+        openPage(ApiVersion.V3);
+        run(AppCommand.IMPORT);
+        driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
+        driver.type(file.toString());
+        driver.press(KeyCode.ENTER);
+        driver.expect("the counts", () -> driver.showsPartly("1 changed, 2 different only in order or spacing."));
+    }
+
+    @Test
     void importStoresListsAsSelected() throws Exception {
         Path file = Files.writeString(home.resolve("app.yaml"), "hosts: [a, b]\n");
         openPage(ApiVersion.V3);

@@ -1,6 +1,10 @@
 package io.e3fx.app.format;
 
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** Shortens values to one line, so that what distinguishes them remains. Stateless. */
 final class Excerpts {
@@ -9,6 +13,14 @@ final class Excerpts {
 
     /** How many equal characters are kept before the first difference. */
     private static final int LEAD_CHARS = 16;
+
+    /** Changes that are spread over more characters are reported without their number. */
+    private static final int MAX_COUNTED_CHARS = 20_000;
+
+    private static final int MAX_EXACT_WORDS = 1_000;
+
+    /** A word with the punctuation after it, so that adjacent changed words are one change. */
+    private static final Pattern WORD = Pattern.compile("(?U)\\w+\\W*|\\W+");
 
     private Excerpts() {}
 
@@ -62,15 +74,66 @@ final class Excerpts {
 
     /** Returns the part of the text in which it starts to differ from the other. */
     static String around(String text, String other) {
+        int from = start(text, other);
+        int to = boundary(text, Math.min(text.length(), from + MAX_CHARS));
+        return (from > 0 ? "\u2026" : "") + text.substring(from, to) + (to < text.length() ? "\u2026" : "");
+    }
+
+    /** Returns what differs after the end of the excerpts of two texts; empty if they show everything. */
+    static Optional<ValueChange.Rest> rest(String before, String after) {
+        int from = start(before, after);
+        int same = commonPrefix(before, after);
+        int oldEnd = before.length();
+        int newEnd = after.length();
+        while (Math.min(oldEnd, newEnd) > same && before.charAt(oldEnd - 1) == after.charAt(newEnd - 1)) {
+            oldEnd--;
+            newEnd--;
+        }
+        if (Math.max(oldEnd, newEnd) <= from + MAX_CHARS) {
+            return Optional.empty();
+        }
+        if (Math.max(oldEnd, newEnd) - from > MAX_COUNTED_CHARS) {
+            return Optional.of(new ValueChange.Rest(0));
+        }
+        List<String> old = words(before.substring(from, oldEnd));
+        List<String> now = words(after.substring(from, newEnd));
+        int oldShown = shownWords(old);
+        int newShown = shownWords(now);
+        long count = ValueLines.hunks(old, now, MAX_EXACT_WORDS).stream()
+                .skip(1)
+                .filter(hunk -> hunk.to() > oldShown || hunk.newTo() > newShown)
+                .count();
+        return Optional.of(new ValueChange.Rest((int) count));
+    }
+
+    private static List<String> words(String text) {
+        return WORD.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    private static int shownWords(List<String> words) {
+        int chars = 0;
+        for (int i = 0; i < words.size(); i++) {
+            chars += words.get(i).length();
+            if (chars > MAX_CHARS) {
+                return i;
+            }
+        }
+        return words.size();
+    }
+
+    private static int commonPrefix(String text, String other) {
         int same = 0;
         while (same < Math.min(text.length(), other.length()) && text.charAt(same) == other.charAt(same)) {
             same++;
         }
-        int from = same < MAX_CHARS - LEAD_CHARS || Math.max(text.length(), other.length()) <= MAX_CHARS
+        return same;
+    }
+
+    private static int start(String text, String other) {
+        int same = commonPrefix(text, other);
+        return same < MAX_CHARS - LEAD_CHARS || Math.max(text.length(), other.length()) <= MAX_CHARS
                 ? 0
                 : boundary(text, same - LEAD_CHARS);
-        int to = boundary(text, Math.min(text.length(), from + MAX_CHARS));
-        return (from > 0 ? "\u2026" : "") + text.substring(from, to) + (to < text.length() ? "\u2026" : "");
     }
 
     private static int boundary(String text, int offset) {

@@ -36,19 +36,37 @@ public sealed interface ValueChange {
     /** The values are binary or encrypted, or differ only in bytes that their decoded form omits. */
     record Binary(int beforeBytes, int afterBytes) implements ValueChange {}
 
+    /**
+     * Two texts also differ after the end of their excerpts.
+     *
+     * @param count the number of further changes; 0 if none was told apart from the first
+     */
+    record Rest(int count) {}
+
     /** One field or line, with excerpts of its values. One of them is absent if the part was added or removed. */
-    record Part(String place, Optional<String> before, Optional<String> after) {
+    record Part(String place, Optional<String> before, Optional<String> after, Optional<Rest> rest) {
         static Part of(String place, Optional<String> before, Optional<String> after) {
             return new Part(
                     place,
                     before.map(text -> Excerpts.around(text, after.orElse(""))),
-                    after.map(text -> Excerpts.around(text, before.orElse(""))));
+                    after.map(text -> Excerpts.around(text, before.orElse(""))),
+                    before.flatMap(old -> after.flatMap(now -> Excerpts.rest(old, now))));
         }
     }
 
     /** Whether a field of this name is one that programs update with every write, such as a timestamp. */
     static boolean isBookkeeping(String name) {
         return ValueComparison.isBookkeeping(name);
+    }
+
+    /** Whether the values are JSON that differs only in the order of fields, spacing or escapes. May be slow. */
+    static boolean isOnlyLayout(Bytes before, Bytes after) {
+        if (before.equals(after) || ByteKind.of(before) != ByteKind.TEXT || ByteKind.of(after) != ByteKind.TEXT) {
+            return false;
+        }
+        return JsonNode.parse(before.text())
+                .flatMap(old -> JsonNode.parse(after.text()).filter(old::hasDataOf))
+                .isPresent();
     }
 
     /** Compares two values. May be slow. */

@@ -100,6 +100,12 @@ final class DifferencesDialog extends RequestDialog {
         onClosed(view::close);
         scope().add(model.stateProperty().subscribe(state -> show(state)));
         scope().add(model.selectedProperty().subscribe(_ -> showAction()));
+        // On a short screen, the diff opens below the visible part of the dialog.
+        scope().add(comparison.visibleProperty().subscribe((_, isShown) -> {
+            if (isShown) {
+                context.background().mailbox().post(this::scrollToEnd);
+            }
+        }));
         addStyleClass("differences-dialog");
 
         if (side.isFixed()) {

@@ -232,6 +232,15 @@ public final class DifferencesView extends VBox implements AutoCloseable {
      * the first of them is blocked.
      */
     private String count(State.Found found, Kind kind) {
+        if (kind == Kind.CHANGED && found.layoutCount() > 0) {
+            int changed = found.count(kind) - found.layoutCount();
+            String layouts = texts.get("differences.count.layout", found.layoutCount());
+            return changed == 0
+                    ? layouts
+                    : texts.get("differences.count." + kind, changed)
+                            + texts.get("differences.counts.between")
+                            + layouts;
+        }
         return texts.get(
                 "differences.count." + kind,
                 found.count(kind),

@@ -1,13 +1,17 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.format.ValueChange;
 import io.e3fx.app.keys.operations.ClearedRows;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
@@ -36,9 +40,14 @@ public final class DifferencesViewModel implements AutoCloseable {
          * The comparison is complete.
          *
          * @param rows the row numbers of the differences, applicable ones first
+         * @param layoutCount how many of the changed values differ only in order or spacing
          */
         record Found(
-                Differences differences, List<Integer> rows, Optional<Blocked> firstBlocker, RestoreHazards hazards)
+                Differences differences,
+                List<Integer> rows,
+                int layoutCount,
+                Optional<Blocked> firstBlocker,
+                RestoreHazards hazards)
                 implements State {
             /** Blocks. */
             static Found of(Differences differences, RestoreHazards.Check hazards) throws InterruptedException {
@@ -46,10 +55,37 @@ public final class DifferencesViewModel implements AutoCloseable {
                 return new Found(
                         differences,
                         LazyList.of(differences.rowsByKind(), row -> row),
+                        countLayouts(differences),
                         blocked < 0
                                 ? Optional.empty()
                                 : differences.get(blocked).blocker(),
                         hazards.of(differences.plan()));
+            }
+
+            private static int countLayouts(Differences differences) throws InterruptedException {
+                BitSet changed = differences.rows(Kind.CHANGED);
+                int count = 0;
+                for (int row = changed.nextSetBit(0); row >= 0; row = changed.nextSetBit(row + 1)) {
+                    if (Thread.interrupted()) {
+                        differences.close();
+                        throw new InterruptedException();
+                    }
+                    if (isOnlyLayout(differences.get(row))) {
+                        count++;
+                    }
+                }
+                return count;
+            }
+
+            /** A key that expires does not count, because its lease or TTL may differ too. */
+            private static boolean isOnlyLayout(KeyDifference row) {
+                Optional<Bytes> current =
+                        row.current().filter(key -> !key.expires()).flatMap(KeyEntry::value);
+                Optional<Bytes> wanted =
+                        row.wanted().filter(key -> !key.expires()).flatMap(KeyEntry::value);
+                return current.isPresent()
+                        && wanted.isPresent()
+                        && ValueChange.isOnlyLayout(current.get(), wanted.get());
             }
 
             public int count(Kind kind) {

@@ -50,7 +50,10 @@ public final class ChangeText {
         }
         String before = part.before().get();
         return part.after()
-                .map(after -> before + " \u2192 " + after)
+                .map(after -> before + " \u2192 " + after
+                        + part.rest()
+                                .map(rest -> texts.get("summary.rest", rest.count()))
+                                .orElse(""))
                 .orElseGet(() -> texts.get("summary.removed", before));
     }
 

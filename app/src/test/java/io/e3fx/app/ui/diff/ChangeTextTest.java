@@ -9,6 +9,7 @@ import io.e3fx.app.format.ValueChange;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.kubernetes.Disclosure;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,20 @@ class ChangeTextTest {
                 .hasSizeLessThan(60)
                 .contains("xold")
                 .endsWith("xnew");
+    }
+
+    @Test
+    void reportsChangesAfterTheExcerpt() {
+        String text = "at=%s " + "same ".repeat(30) + "max=%s " + "same ".repeat(30) + "min=%s";
+        for (String value : List.of(text, "{\"s\":\"" + text + "\"}")) {
+            String before = value.formatted(1, 5, 0);
+            assertThat(summary(before, value.formatted(200, 5, 0))).endsWith("…");
+            assertThat(summary(before, value.formatted(2, 500, 0))).endsWith("… (1 more change)");
+            assertThat(summary(before, value.formatted(2, 500, 1))).endsWith("… (2 more changes)");
+        }
+        for (String same : List.of("x".repeat(100), " x".repeat(20_000))) {
+            assertThat(summary("1" + same + "5", "2" + same + "500")).endsWith("… (more differences follow)");
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.e3fx.app.format;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ record ElementMerge(List<Element> elements, List<JsonNode> myTail, List<JsonNode
     static Optional<ElementMerge> of(List<JsonNode> base, List<JsonNode> myElements, List<JsonNode> theirElements) {
         Side mine = new Side(base, myElements);
         Side theirs = new Side(base, theirElements);
-        boolean hasTwins = base.stream().map(JsonNode::dataHash).distinct().count() < base.size();
+        boolean hasTwins = hasTwins(base) || hasTwins(myElements) || hasTwins(theirElements);
         boolean mayConfuseTwins = hasTwins && (mine.hasShifted() || theirs.hasShifted());
         boolean haveAddedSame = Arrays.stream(new ElementPairing(mine.added(), theirs.added()).newPlaces())
                         .anyMatch(place -> place >= 0)
@@ -45,14 +46,24 @@ record ElementMerge(List<Element> elements, List<JsonNode> myTail, List<JsonNode
         List<Element> theirOrder = IntStream.range(0, theirEnd)
                 .mapToObj(i -> new Element(theirs.oldPlaces[i], mine.placeOf(theirs.oldPlaces[i]), i))
                 .toList();
+        double[] myPositions = mine.positionsInBase();
+        double[] theirPositions = theirs.positionsInBase();
+        Comparator<Element> byPosition =
+                Comparator.comparingDouble(at -> at.mine() >= 0 ? myPositions[at.mine()] : theirPositions[at.theirs()]);
         return Optional.of(new ElementMerge(
-                mine.isReordered() ? interleave(myOrder, theirOrder) : interleave(theirOrder, myOrder),
+                mine.isReordered()
+                        ? interleave(myOrder, theirOrder, byPosition)
+                        : interleave(theirOrder, myOrder, byPosition),
                 myElements.subList(myEnd, myElements.size()),
                 theirElements.subList(theirEnd, theirElements.size())));
     }
 
+    private static boolean hasTwins(List<JsonNode> nodes) {
+        return nodes.stream().map(JsonNode::dataHash).distinct().count() < nodes.size();
+    }
+
     /** An element that only the other side has stays before the shared element that follows it there. */
-    private static List<Element> interleave(List<Element> leading, List<Element> other) {
+    private static List<Element> interleave(List<Element> leading, List<Element> other, Comparator<Element> order) {
         Map<Element, List<Element>> preceding = new HashMap<>();
         int from = 0;
         for (int i = 0; i < other.size(); i++) {
@@ -62,11 +73,30 @@ record ElementMerge(List<Element> elements, List<JsonNode> myTail, List<JsonNode
             }
         }
         List<Element> all = new ArrayList<>();
+        int start = 0;
+        for (int i = 0; i < leading.size(); i++) {
+            List<Element> others = preceding.get(leading.get(i));
+            if (others != null) {
+                all.addAll(zip(leading.subList(start, i), others, order));
+                all.add(leading.get(i));
+                start = i + 1;
+            }
+        }
+        all.addAll(zip(leading.subList(start, leading.size()), other.subList(from, other.size()), order));
+        return all;
+    }
+
+    /** Joins two runs, each of which keeps its own order. */
+    private static List<Element> zip(List<Element> leading, List<Element> other, Comparator<Element> order) {
+        List<Element> all = new ArrayList<>();
+        int next = 0;
         for (Element element : leading) {
-            all.addAll(preceding.getOrDefault(element, List.of()));
+            while (next < other.size() && order.compare(other.get(next), element) < 0) {
+                all.add(other.get(next++));
+            }
             all.add(element);
         }
-        all.addAll(other.subList(from, other.size()));
+        all.addAll(other.subList(next, other.size()));
         return all;
     }
 
@@ -86,6 +116,24 @@ record ElementMerge(List<Element> elements, List<JsonNode> myTail, List<JsonNode
 
         int placeOf(int baseIndex) {
             return baseIndex < 0 ? -1 : newPlaces[baseIndex];
+        }
+
+        /** Each element's old index. Unpaired elements are spread evenly between their paired neighbours. */
+        double[] positionsInBase() {
+            double[] positions = new double[nodes.size() + 1];
+            int previous = -1;
+            for (int i = 0; i < positions.length; i++) {
+                int high = i < nodes.size() ? oldPlaces[i] : newPlaces.length;
+                if (high < 0) {
+                    continue;
+                }
+                double low = previous < 0 ? -1 : positions[previous];
+                for (int step = 1; previous + step <= i; step++) {
+                    positions[previous + step] = low + (high - low) * step / (i - previous);
+                }
+                previous = i;
+            }
+            return positions;
         }
 
         boolean hasShifted() {

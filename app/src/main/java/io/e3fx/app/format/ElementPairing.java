@@ -2,11 +2,14 @@ package io.e3fx.app.format;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Pairs the elements of two versions of an array where the data shows that they are the same element. Immutable. */
@@ -21,6 +24,8 @@ final class ElementPairing {
     /** The names of identifying fields, most reliable first. */
     private static final List<String> IDENTIFIERS =
             List.of("id", "uid", "uuid", "name", "key", "host", "hostname", "address", "ip", "url", "path");
+
+    private static final List<String> IDENTIFIER_ENDINGS = List.of("Id", "ID", "_id", "Name", "_name");
 
     private final List<JsonNode> before;
     private final List<JsonNode> after;
@@ -124,11 +129,93 @@ final class ElementPairing {
             Map<String, Integer> old = byField(before, name);
             Map<String, Integer> now = byField(after, name);
             if (!old.isEmpty() && !now.isEmpty()) {
-                old.forEach((value, index) -> pair(index, now.getOrDefault(value, NONE)));
+                pairUndisputed(name, old, now);
                 return true;
             }
         }
         return false;
+    }
+
+    /** Other identifying fields can contradict the chosen one, as when an {@code id} only numbers the elements. */
+    private void pairUndisputed(String name, Map<String, Integer> oldIndexes, Map<String, Integer> newIndexes) {
+        List<Map<String, String>> oldNames =
+                before.stream().map(ElementPairing::identifiers).toList();
+        List<Map<String, String>> newNames =
+                after.stream().map(ElementPairing::identifiers).toList();
+        Set<String> allOld = entries(oldNames);
+        Set<String> allNew = entries(newNames);
+        List<String> moreReliable = IDENTIFIERS.subList(0, IDENTIFIERS.indexOf(name));
+        boolean isNumbering = isNumbering(oldIndexes) && isNumbering(newIndexes);
+        BitSet renumbered = isNumbering ? placesOfMovedFields() : new BitSet();
+        oldIndexes.forEach((value, old) -> {
+            int now = newIndexes.getOrDefault(value, NONE);
+            if (now < 0 || renumbered.get(old)) {
+                return;
+            }
+            for (Map.Entry<String, String> field : oldNames.get(old).entrySet()) {
+                String newValue = newNames.get(now).getOrDefault(field.getKey(), field.getValue());
+                if (newValue.equals(field.getValue())) {
+                    continue;
+                }
+                boolean isOfAnother = allNew.contains(field.getKey() + ':' + field.getValue())
+                        || allOld.contains(field.getKey() + ':' + newValue);
+                if (isOfAnother || isNumbering || moreReliable.contains(field.getKey())) {
+                    return;
+                }
+            }
+            pair(old, now);
+        });
+    }
+
+    /** The indexes that a distinctive field has left or moved to. */
+    private BitSet placesOfMovedFields() {
+        BitSet places = new BitSet();
+        Map<String, Integer> newOwners = owners(after);
+        owners(before).forEach((field, old) -> {
+            int now = newOwners.getOrDefault(field, NONE);
+            if (old >= 0 && now >= 0 && now != old) {
+                places.set(old);
+                places.set(now);
+            }
+        });
+        return places;
+    }
+
+    /** Whether the values count the elements from 0 or 1. */
+    private static boolean isNumbering(Map<String, Integer> indexes) {
+        int first = indexes.containsKey("0") ? 0 : 1;
+        return indexes.entrySet().stream().allMatch(at -> at.getKey().equals(Integer.toString(first + at.getValue())));
+    }
+
+    private static Set<String> entries(List<Map<String, String>> identifiers) {
+        Set<String> all = new HashSet<>();
+        identifiers.forEach(fields -> fields.forEach((path, value) -> all.add(path + ':' + value)));
+        return all;
+    }
+
+    /** The values of the identifying fields by their paths, including those one level down, such as {@code metadata.name}. */
+    private static Map<String, String> identifiers(JsonNode element) {
+        Map<String, String> values = new HashMap<>();
+        for (JsonNode field : element.children()) {
+            if (isIdentifier(field)) {
+                values.put(field.name().toLowerCase(Locale.ROOT), identity(field));
+            }
+            for (JsonNode inner : field.children()) {
+                if (isIdentifier(inner)) {
+                    values.put(field.name() + '.' + inner.name(), identity(inner));
+                }
+            }
+        }
+        return values;
+    }
+
+    private static String identity(JsonNode field) {
+        return field.children().isEmpty() ? field.text() : Long.toString(field.dataHash());
+    }
+
+    private static boolean isIdentifier(JsonNode field) {
+        return IDENTIFIERS.contains(field.name().toLowerCase(Locale.ROOT))
+                || IDENTIFIER_ENDINGS.stream().anyMatch(field.name()::endsWith);
     }
 
     /** Empty unless each element has its own value of the field. */
@@ -180,7 +267,8 @@ final class ElementPairing {
 
     /** Whether most strings are equal, or most fields if there are no strings. No identifying field may differ. */
     private static boolean areSimilar(JsonNode old, JsonNode now) {
-        if (!old.isContainerLike(now)) {
+        if (!old.isContainerLike(now)
+                || !identifiers(now).entrySet().containsAll(identifiers(old).entrySet())) {
             return false;
         }
         boolean hasStrings = old.children().stream().anyMatch(JsonNode::isString);
@@ -189,9 +277,6 @@ final class ElementPairing {
         for (int i = 0; i < places.length; i++) {
             JsonNode field = old.children().get(i);
             boolean isEqual = places[i] >= 0 && field.hasDataOf(now.children().get(places[i]));
-            if (!isEqual && IDENTIFIERS.contains(field.name().toLowerCase(Locale.ROOT))) {
-                return false;
-            }
             if (field.isString() || !hasStrings) {
                 balance += isEqual ? 1 : -1;
             }

@@ -5,13 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.format.JsonLayout;
 import io.e3fx.app.format.JsonMerge;
 import io.e3fx.app.format.RandomJson;
+import io.e3fx.app.keys.drafts.Draft;
+import io.e3fx.app.keys.drafts.DraftFiles;
+import io.e3fx.app.keys.drafts.DraftLimits;
+import io.e3fx.app.keys.drafts.DraftWriter;
+import io.e3fx.app.keys.drafts.UnfinishedMerge;
+import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.ui.diff.MergeText.Resolution;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -65,6 +73,29 @@ class FieldMergeTest {
                 MergeText.of(Merge.of("[1]", "[1,2]", "[1,3]")).resumed(MergeProgress.parse("[1,2]", "0-5-MINE", true));
         assertThat(back.text()).isEqualTo("[1,2]");
         assertThat(back.unresolvedCount()).isOne();
+    }
+
+    /** The recorded merge has a conflict on an array that now merges by element. */
+    @Test
+    void recordedMergeOfArrayOpensWhole(@TempDir Path folder) throws Exception {
+        RecordedFiles.copy("format-3/drafts", folder);
+        Draft draft = new DraftWriter(new DraftFiles(folder, DraftLimits.DEFAULTS), DraftLimits.DEFAULTS)
+                .load()
+                .drafts()
+                .getFirst();
+        UnfinishedMerge saved = draft.merge().orElseThrow();
+
+        MergeText back = MergeText.of(Merge.of(
+                        draft.base().value().orElseThrow().text(),
+                        draft.text().text(),
+                        saved.theirs().value().orElseThrow().text()))
+                .resumed(saved.progress());
+
+        assertThat(back.text()).isEqualTo(saved.progress().text());
+        assertThat(back.unresolvedCount()).isOne();
+        assertThat(back.resolveRemaining(Resolution.MINE).text()).isEqualToIgnoringWhitespace("""
+                {"timeout":2,"nodes":[{"host":"canary","port":80},{"host":"stable","port":90}],"retries":2}
+                """);
     }
 
     @Test

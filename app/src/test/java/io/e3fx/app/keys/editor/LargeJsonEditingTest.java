@@ -10,7 +10,6 @@ import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
@@ -31,7 +30,7 @@ import org.testfx.framework.junit5.Start;
 
 /** Background work runs only when the test says so, which leaves the layout of the last keystroke pending. */
 @ExtendWith(FxExtension.class)
-class LargeJsonEditingTest implements EditorActions {
+class LargeJsonEditingTest {
 
     private static final TreePath KEY = TreePath.of("/k");
     private static final String REST = "1,".repeat(20_000) + "1]";
@@ -48,7 +47,7 @@ class LargeJsonEditingTest implements EditorActions {
     @Start
     void start(Stage stage) {
         ValueContext values = new ValueContext(Texts.load(), background, new ValueChoices());
-        view = new EditorView(model, this, values, Object::toString, new FakeOwnChanges());
+        view = new EditorView(model, new NoActions(), values, Object::toString, new FakeOwnChanges());
         stage.setScene(new Scene(view, 700, 500));
         stage.show();
     }
@@ -106,21 +105,4 @@ class LargeJsonEditingTest implements EditorActions {
             work.remove().run();
         }
     }
-
-    @Override
-    public void open(TreePath path) {}
-
-    @Override
-    public void delete(KeyNode node) {}
-
-    @Override
-    public void copy(String text, String what) {}
-
-    @Override
-    public boolean hasHistory() {
-        return false;
-    }
-
-    @Override
-    public void restore(TreePath path) {}
 }

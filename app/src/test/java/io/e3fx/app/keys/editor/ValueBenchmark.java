@@ -20,7 +20,6 @@ import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.kubernetes.Disclosure;
 import io.e3fx.testkit.KitKeys;
@@ -250,24 +249,5 @@ class ValueBenchmark {
             json.append(number * 7919L).append(", \"isOn\": true },\n");
         }
         return json.append("  \"last\": null\n}\n").toString();
-    }
-
-    private static final class NoActions implements EditorActions {
-        @Override
-        public void open(TreePath path) {}
-
-        @Override
-        public void delete(KeyNode node) {}
-
-        @Override
-        public void copy(String text, String what) {}
-
-        @Override
-        public boolean hasHistory() {
-            return false;
-        }
-
-        @Override
-        public void restore(TreePath path) {}
     }
 }

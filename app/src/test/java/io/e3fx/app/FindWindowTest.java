@@ -145,6 +145,12 @@ class FindWindowTest extends KitWindow {
         driver.robot().clickOn("Regular expression");
         driver.settle();
         assertThat(status()).startsWith("Invalid regular expression");
+        assertThat(driver.robot()
+                        .lookup("#search-expression")
+                        .queryButton()
+                        .getTooltip()
+                        .getText())
+                .contains("stored text");
     }
 
     @Test

@@ -29,6 +29,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
+import javafx.stage.Window;
 
 /** The Find field, its menu of options, and a removable chip for each option that is set. */
 final class SearchForm extends VBox {
@@ -64,8 +65,8 @@ final class SearchForm extends VBox {
         options.setMinWidth(USE_PREF_SIZE);
         directory = new SimpleObjectProperty<>(top);
         chip("directory", directory, key -> texts.get("search.below", key.toString()));
-        matchesCase = toggle("case");
-        isRegex = toggle("expression");
+        matchesCase = caseToggle();
+        isRegex = regexToggle();
         place = choice("place", Query.Place.values());
         lifetime = choice("lifetime", SearchInput.Lifetime.values());
         size = choice("size", SearchInput.Size.values());
@@ -140,10 +141,22 @@ final class SearchForm extends VBox {
         }
     }
 
-    private Property<Boolean> toggle(String name) {
-        CheckMenuItem item = new CheckMenuItem(texts.get("find." + name));
+    private Property<Boolean> caseToggle() {
+        CheckMenuItem item = new CheckMenuItem(texts.get("find.case"));
         options.getItems().add(item);
-        chip(name, item.selectedProperty(), _ -> item.getText());
+        chip("case", item.selectedProperty(), _ -> item.getText());
+        return item.selectedProperty();
+    }
+
+    private Property<Boolean> regexToggle() {
+        CheckMenuItem item = new CheckMenuItem(texts.get("find.expression"));
+        Tooltip tooltip = new Tooltip(texts.get("search.expression.tip"));
+        options.getItems().add(item);
+        chip("expression", item.selectedProperty(), _ -> item.getText()).setTooltip(tooltip);
+        // A menu item has no tooltip of its own, and no node until its menu is shown.
+        item.parentPopupProperty()
+                .flatMap(Window::showingProperty)
+                .subscribe((_, _) -> Tooltip.install(item.getStyleableNode(), tooltip));
         return item.selectedProperty();
     }
 
@@ -164,7 +177,7 @@ final class SearchForm extends VBox {
         return value;
     }
 
-    private <T> void chip(String name, Property<T> option, Function<T, String> text) {
+    private <T> Button chip(String name, Property<T> option, Function<T, String> text) {
         T initial = option.getValue();
         resets.add(() -> option.setValue(initial));
         Button chip = Nodes.button(
@@ -185,5 +198,6 @@ final class SearchForm extends VBox {
                 chips.getChildren().add(chip);
             }
         });
+        return chip;
     }
 }

@@ -48,8 +48,8 @@ final class FindBar extends VBox implements AutoCloseable {
         HBox first = Nodes.row(
                 "find-row",
                 query,
-                toggle("case", model.matchesCaseProperty()),
-                toggle("expression", model.regexProperty()),
+                toggle("case", ui.text("case"), model.matchesCaseProperty()),
+                toggle("expression", ui.text("expression.tip"), model.regexProperty()),
                 count,
                 ui.iconButton("previous", Icon.CHEVRON_UP, model::previous),
                 ui.iconButton("next", Icon.CHEVRON_DOWN, model::next),
@@ -149,11 +149,11 @@ final class FindBar extends VBox implements AutoCloseable {
         HBox.setHgrow(field, Priority.ALWAYS);
     }
 
-    private ToggleButton toggle(String name, BooleanProperty property) {
+    private ToggleButton toggle(String name, String tooltip, BooleanProperty property) {
         ToggleButton toggle = ui.toggle(name, property);
         toggle.setText(ui.text(name + ".sign"));
         toggle.getStyleClass().add("find-option");
-        toggle.setTooltip(new Tooltip(ui.text(name)));
+        toggle.setTooltip(new Tooltip(tooltip));
         toggle.setAccessibleText(ui.text(name));
 
         return toggle;

@@ -89,8 +89,9 @@ final class ElementPairing {
     }
 
     private boolean pairIfEqual(int old, int now) {
-        boolean isEqual = before.get(old).dataHash() == after.get(now).dataHash()
-                && before.get(old).hasDataOf(after.get(now));
+        JsonNode one = before.get(old);
+        JsonNode other = after.get(now);
+        boolean isEqual = one.hasSpellingOf(other) || (one.dataHash() == other.dataHash() && one.hasDataOf(other));
         if (isEqual) {
             pair(old, now);
         }

@@ -142,6 +142,7 @@ final class ValueComparison {
             return false;
         }
         int[] changed = IntStream.range(0, old.size())
+                .filter(i -> !old.get(i).hasSpellingOf(now.get(i)))
                 .filter(i -> old.get(i).dataHash() != now.get(i).dataHash())
                 .limit(2)
                 .toArray();

@@ -30,6 +30,10 @@ final class RowView extends Pane {
     private final TextFlow flow = new TextFlow();
     private Optional<RowContent> content = Optional.empty();
 
+    // Kept from the content, because each highlighted match needs them several times.
+    private int rowOffset;
+    private int length;
+
     RowView() {
         number.getStyleClass().addAll("text", "line-number");
         found.getStyleClass().add("found");
@@ -64,6 +68,8 @@ final class RowView extends Pane {
     void show(RowContent next, FontMetrics metrics, double numberX, double textX) {
         if (content.filter(next::equals).isEmpty()) {
             content = Optional.of(next);
+            rowOffset = next.offset();
+            length = next.end() - rowOffset;
             number.setText(next.number());
             setRuns(next.runs());
             // Apply the stylesheets now, because measuring the text needs the fonts that they set.
@@ -93,7 +99,7 @@ final class RowView extends Pane {
     void select(int from, int to, boolean withEnd, FontMetrics metrics) {
         mark(selection, from, to, metrics);
         if (withEnd) {
-            double x = x(offset().orElse(0) + length(), metrics) - flow.getLayoutX();
+            double x = x(rowOffset + length, metrics) - flow.getLayoutX();
             addBox(selection, x, x + metrics.charWidth() * 0.6, metrics);
         }
     }
@@ -115,8 +121,8 @@ final class RowView extends Pane {
 
     /** Returns the x coordinate of a text offset. */
     double x(int offset, FontMetrics metrics) {
-        int at = Math.clamp(offset - offset().orElse(offset), 0, length());
-        if (length() == 0) {
+        int at = Math.clamp(offset - rowOffset, 0, length);
+        if (length == 0) {
             return flow.getLayoutX();
         }
         for (PathElement element : flow.getCaretShape(at, true)) {
@@ -129,28 +135,20 @@ final class RowView extends Pane {
 
     /** Returns the text offset nearest to an x coordinate. */
     int offset(double x) {
-        if (length() == 0) {
-            return offset().orElse(0);
+        if (length == 0) {
+            return rowOffset;
         }
         Point2D point = new Point2D(Math.max(0, x - flow.getLayoutX()), flow.getHeight() / 2);
         int inserted = flow.getHitInfo(point).getInsertionIndex();
-        return offset().orElse(0) + Math.clamp(inserted, 0, length());
-    }
-
-    private Optional<Integer> offset() {
-        return content.map(RowContent::offset);
-    }
-
-    private int length() {
-        return content.map(shown -> shown.end() - shown.offset()).orElse(0);
+        return rowOffset + Math.clamp(inserted, 0, length);
     }
 
     private void mark(Path path, int from, int to, FontMetrics metrics) {
-        int start = Math.clamp(from - offset().orElse(0), 0, length());
-        int end = Math.clamp(to - offset().orElse(0), 0, length());
+        int start = Math.clamp(from - rowOffset, 0, length);
+        int end = Math.clamp(to - rowOffset, 0, length);
         if (start < end) {
-            double left = x(offset().orElse(0) + start, metrics) - flow.getLayoutX();
-            double right = x(offset().orElse(0) + end, metrics) - flow.getLayoutX();
+            double left = x(rowOffset + start, metrics) - flow.getLayoutX();
+            double right = x(rowOffset + end, metrics) - flow.getLayoutX();
             if (right > left) {
                 addBox(path, left, right, metrics);
             } else {

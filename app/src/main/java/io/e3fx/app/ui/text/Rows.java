@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.text;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -118,10 +119,12 @@ public final class Rows {
     private static final class Scan {
         private final String text;
         private final int columns;
+        private final boolean isAscii;
         private int[] starts;
         private int[] lines;
         private int count;
         private int widest;
+        private int nextTab;
 
         Scan(String text, int columns) {
             this.text = text;
@@ -129,6 +132,8 @@ public final class Rows {
             int guess = 16 + text.length() / 32;
             starts = new int[guess];
             lines = new int[guess];
+            nextTab = text.indexOf('\t');
+            isAscii = text.getBytes(StandardCharsets.UTF_8).length == text.length();
         }
 
         Rows rows() {
@@ -150,6 +155,30 @@ public final class Rows {
          * whitespace, the row breaks at the last column instead.
          */
         private void wrapLine(int from, int to, int line) {
+            if (nextTab >= 0 && nextTab < to) {
+                nextTab = text.indexOf('\t', to);
+                wrapByWidth(from, to, line);
+            } else if (isAscii) {
+                wrapByLength(from, to, line);
+            } else {
+                wrapByWidth(from, to, line);
+            }
+        }
+
+        /** Wraps a line in which every character takes one column, without visiting each of them. */
+        private void wrapByLength(int from, int to, int line) {
+            int at = from;
+            while (to - at > columns && !isCrOfCrLf(at + columns, to)) {
+                int end = at + columns;
+                boolean hasBlank = text.indexOf(' ', at + columns / 2, end) >= 0;
+                at = hasBlank ? text.lastIndexOf(' ', end - 1) + 1 : end;
+                widest = Math.max(widest, columns);
+                add(at, line);
+            }
+            widest = Math.max(widest, to - at);
+        }
+
+        private void wrapByWidth(int from, int to, int line) {
             int column = 0;
             int blank = -1;
             int blankColumn = 0;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +20,28 @@ class RowsTest {
             shown.add(text.substring(rows.start(row), rows.end(row)));
         }
         return shown;
+    }
+
+    @Test
+    void wrapsAsciiLikeOtherNarrowText() {
+        Random random = new Random(1);
+        String alphabet = "aaaaaaaaaaaa   \t\r\n\n";
+        for (int round = 0; round < 5_000; round++) {
+            String text = random.ints(60, 0, alphabet.length())
+                    .mapToObj(at -> alphabet.substring(at, at + 1))
+                    .collect(Collectors.joining());
+            int columns = random.nextInt(Columns.TAB, 12);
+
+            assertThat(measures(Rows.of(text, columns)))
+                    .as(text)
+                    .isEqualTo(measures(Rows.of(text.replace('a', '\u00e4'), columns)));
+        }
+    }
+
+    private static List<Integer> measures(Rows rows) {
+        return IntStream.concat(IntStream.range(0, rows.count()).map(rows::start), IntStream.of(rows.widest()))
+                .boxed()
+                .toList();
     }
 
     @Test

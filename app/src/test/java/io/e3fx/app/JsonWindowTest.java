@@ -84,6 +84,24 @@ class JsonWindowTest extends EditorWindow {
     }
 
     @Test
+    void saysThatSaveMergesAChangeAfterTheMerge() {
+        put(KEY, route(6, 1));
+        connect();
+        focusKey(KEY);
+        typeAfterTimeout("0");
+        put(KEY, route(6, 2));
+        driver.click("#merge");
+        driver.click("#use-merged");
+
+        put(KEY, route(6, 3));
+
+        driver.expect("the advice", () -> driver.showsPartly("Save merges it too"));
+        driver.click("#save");
+        driver.expect("the message", () -> driver.showsToast("Merged again"));
+        assertThat(get(KEY)).isEqualTo(route(60, 3));
+    }
+
+    @Test
     void listsSayWhatChanged() {
         put(KEY, route(6, 1));
         put(KEY, route(30, 2));

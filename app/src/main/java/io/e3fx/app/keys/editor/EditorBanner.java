@@ -220,6 +220,7 @@ final class EditorBanner {
     private void showChanged(EditState.Editing editing, KeyNode now) {
         boolean isConflict = editing.note() instanceof Note.Conflict;
         String what = isConflict ? "banner.conflict" : "banner.changed";
+        String advice = !isConflict && model.isMerged(now.path()) ? "banner.changedAgain.sentence" : what + ".sentence";
         Optional<String> changeSource = own.changeSource(now.path(), now.modRevision());
         banner.display(
                 isConflict ? Banner.Tone.DANGER : Banner.Tone.WARNING,
@@ -228,7 +229,7 @@ final class EditorBanner {
                         summaryOf(editing.base(), now),
                         changeSource
                                 .map(words -> texts.get("banner.own.sentence", words))
-                                .orElseGet(() -> texts.get(what + ".sentence"))),
+                                .orElseGet(() -> texts.get(advice))),
                 smallButton("banner.showTheirs", pages::showTheirChange),
                 mergeButton(editing, now),
                 smallButton("banner.keepMine", model::keepMine),

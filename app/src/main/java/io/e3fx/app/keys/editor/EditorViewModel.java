@@ -641,6 +641,11 @@ public final class EditorViewModel {
         }
     }
 
+    /** Whether the draft of this key comes from a reviewed merge, so that Save tries to merge again. */
+    boolean isMerged(TreePath key) {
+        return mergedKeys.contains(key);
+    }
+
     /** Merges a newer version into the draft and saves it, guarded by that version's revision. */
     private void mergeAgain(MergedSave lost, KeyRow base, KeyNode theirs) {
         background.run(() -> lost.mergedWith(base, theirs), merged -> {

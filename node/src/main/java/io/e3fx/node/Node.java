@@ -226,13 +226,14 @@ final class Node implements AutoCloseable {
                 identity.dataId(),
                 heap.keyCapacityBytes(),
                 startedAt);
+        Runnable announce = () -> {
+            // Test containers and scripts wait for this etcd log message.
+            log.info("ready to serve client requests");
+            ready.run();
+        };
         Runnable serve = () -> {
             readiness.ready();
-            setup.whenOpen(() -> {
-                // Test containers and scripts wait for this etcd log message.
-                log.info("ready to serve client requests");
-                ready.run();
-            });
+            feed.storeReadiness().whenReady(() -> setup.whenOpen(announce));
         };
         NodeConfig.CorruptionChecks checks = config.cluster().corruptionChecks();
         CorruptionChecker checker =

@@ -63,6 +63,11 @@ public record ClusterMember(
         return !name.isEmpty();
     }
 
+    /** {@return whether the member has published its attributes} An initial member has a name even before that. */
+    public boolean hasPublished() {
+        return isStarted() && (dataId.isPresent() || !clientUrls.isEmpty());
+    }
+
     public boolean isLearner() {
         return suffrage == Suffrage.LEARNER;
     }

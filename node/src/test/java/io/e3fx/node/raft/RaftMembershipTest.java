@@ -8,6 +8,7 @@ import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.machine.ClusterInfoCodec;
 import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.DataFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,23 @@ class RaftMembershipTest {
             cluster.set(only, "/a", "2");
             cluster.remove(only, absent);
             cluster.set(only, "/a", "3");
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    @Test
+    void quorumOfNewClusterAdoptsFormatsBeforeLastMemberStarts() throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            List<MemberId> ids = cluster.ids();
+            for (int start = 0; start < 2; start++) {
+                cluster.stopAll();
+                RaftConsensus first = cluster.start(ids.get(0));
+                cluster.start(ids.get(1));
+                cluster.awaitFormatUpgrade();
+                RaftCluster.await("format 3 is supported", () -> first.supports(DataFormat.THREE));
+            }
+            cluster.start(ids.get(2));
+            cluster.awaitSameState();
             assertThat(cluster.failures).isEmpty();
         }
     }

@@ -3,6 +3,7 @@ package io.e3fx.node.api.http;
 import io.e3fx.node.machine.NotCommittedException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,7 @@ public final class Readiness {
     private final Duration timeout;
     private final SetupGate setup;
     private final Map<Object, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
+    private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
     private volatile boolean isReady;
 
     /**
@@ -42,6 +44,26 @@ public final class Readiness {
     public void ready() {
         isReady = true;
         waiting.values().forEach(request -> request.complete(null));
+        listeners.forEach(this::notifyOnce);
+    }
+
+    /** Runs the listener once the member is ready, on any thread. The listener must not block. */
+    public void whenReady(Runnable listener) {
+        listeners.add(listener);
+        if (isReady) {
+            notifyOnce(listener);
+        }
+    }
+
+    /** Reverts {@link #whenReady}. */
+    public void forget(Runnable listener) {
+        listeners.remove(listener);
+    }
+
+    private void notifyOnce(Runnable listener) {
+        if (listeners.remove(listener)) {
+            listener.run();
+        }
     }
 
     public boolean isReady() {

@@ -8,6 +8,7 @@ import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Consensus;
+import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.v3.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,6 +96,10 @@ final class HealthEndpoints {
     /** Runs the check for the request's path, which is one of {@link #SINGLE_CHECKS}. */
     void singleCheck(ServerExchange exchange) {
         String path = exchange.target().path();
+        if (path.startsWith("/livez/")) {
+            respond(exchange, List.of(serializableRead(readiness.isReady())));
+            return;
+        }
         List<Check> local = localChecks(exchange).stream()
                 .filter(check -> path.endsWith("/" + check.name()))
                 .toList();
@@ -118,7 +123,7 @@ final class HealthEndpoints {
     }
 
     private void checkQuorum(ServerExchange exchange, Consumer<Check> then) {
-        if (!readiness.setup().admits(exchange::header)) {
+        if (!hasV3Store() || !readiness.setup().admits(exchange::header)) {
             then.accept(new Check("linearizable_read", Optional.of("not ready")));
             return;
         }
@@ -129,7 +134,11 @@ final class HealthEndpoints {
     }
 
     private boolean isReadyFor(ServerExchange exchange) {
-        return readiness.isReady() && readiness.setup().admits(exchange::header);
+        return readiness.isReady() && hasV3Store() && readiness.setup().admits(exchange::header);
+    }
+
+    private boolean hasV3Store() {
+        return consensus.applied().state().format() != DataFormat.ONE;
     }
 
     private static Check serializableRead(boolean isReady) {

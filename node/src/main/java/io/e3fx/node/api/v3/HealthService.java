@@ -4,7 +4,7 @@ import io.e3fx.messages.HealthCheckRequest;
 import io.e3fx.messages.HealthCheckResponse;
 import io.e3fx.messages.HealthCheckResponse.ServingStatus;
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.SetupGate;
+import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.rpc.Responder;
@@ -13,27 +13,33 @@ import io.e3fx.node.api.http.rpc.Rpc;
 import java.util.List;
 
 /**
- * gRPC's Health service. As in etcd, it covers only the server as a whole. It reports SERVING, except during the
- * cluster's setup.
+ * gRPC's Health service. As in etcd, it covers only the server as a whole. It reports SERVING once the member
+ * serves v3 requests.
  */
 final class HealthService {
     static final String SERVICE = "/grpc.health.v1.Health/";
 
-    private HealthService() {}
+    private final Readiness member;
+    private final Readiness store;
 
-    static List<Rpc<?, ?>> methods(SetupGate setup) {
+    HealthService(Readiness member, Readiness store) {
+        this.member = member;
+        this.store = store;
+    }
+
+    List<Rpc<?, ?>> methods() {
         return List.of(
                 Rpc.unary(
                         SERVICE + "Check",
                         List.of(),
                         HealthCheckRequest.getDefaultInstance(),
                         (Call _, HealthCheckRequest request, Responder<HealthCheckResponse> responder) ->
-                                check(status(request, setup), responder)),
+                                check(status(request), responder)),
                 Rpc.serverStreaming(
                         SERVICE + "Watch",
                         List.of(),
                         HealthCheckRequest.getDefaultInstance(),
-                        (Call call, HealthCheckRequest request) -> new Watch(request, setup, call)));
+                        (Call call, HealthCheckRequest request) -> new Watch(request, call)));
     }
 
     private static void check(ServingStatus status, Responder<HealthCheckResponse> responder) {
@@ -44,11 +50,13 @@ final class HealthService {
         }
     }
 
-    private static ServingStatus status(HealthCheckRequest request, SetupGate setup) {
+    private ServingStatus status(HealthCheckRequest request) {
         if (!request.getService().isEmpty()) {
             return ServingStatus.SERVICE_UNKNOWN;
         }
-        return setup.isOpen() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
+        boolean isServing =
+                member.isReady() && store.isReady() && member.setup().isOpen();
+        return isServing ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
     }
 
     private static HealthCheckResponse message(ServingStatus status) {
@@ -56,22 +64,22 @@ final class HealthService {
     }
 
     /** Sends the status, and sends it again when it changes. */
-    private static final class Watch implements ResponseStream<HealthCheckResponse> {
+    private final class Watch implements ResponseStream<HealthCheckResponse> {
         private final HealthCheckRequest request;
-        private final SetupGate setup;
         private final Runnable wakeUp;
         private ServingStatus sent = ServingStatus.UNKNOWN;
 
-        Watch(HealthCheckRequest request, SetupGate setup, Call call) {
+        Watch(HealthCheckRequest request, Call call) {
             this.request = request;
-            this.setup = setup;
             this.wakeUp = call::wakeUp;
-            setup.whenOpen(wakeUp);
+            member.whenReady(wakeUp);
+            store.whenReady(wakeUp);
+            member.setup().whenOpen(wakeUp);
         }
 
         @Override
         public Next<HealthCheckResponse> next() {
-            ServingStatus status = status(request, setup);
+            ServingStatus status = status(request);
             if (status == sent) {
                 return new Next.Nothing<>();
             }
@@ -81,7 +89,9 @@ final class HealthService {
 
         @Override
         public void close() {
-            setup.forget(wakeUp);
+            member.forget(wakeUp);
+            store.forget(wakeUp);
+            member.setup().forget(wakeUp);
         }
     }
 }

@@ -48,7 +48,7 @@ public final class StoreFeed implements StateListener {
      * Returns the {@code Readiness} on which requests wait until the v3 store is available. The store is available once
      * the cluster uses {@link DataFormat#TWO} or later.
      */
-    Readiness storeReadiness() {
+    public Readiness storeReadiness() {
         return storeReadiness;
     }
 

@@ -49,7 +49,7 @@ public final class V3Api {
         methods.addAll(new ClusterService(context, changes, limits.maxLearners()).methods());
         methods.addAll(new MaintenanceService(context).methods());
         methods.addAll(new AuthService(context, new PasswordHashing(context)).methods());
-        methods.addAll(HealthService.methods(member.readiness().setup()));
+        methods.addAll(new HealthService(member.readiness(), feed.storeReadiness()).methods());
         methods.addAll(new LeaseService(context, leases, limits).methods());
         methods.addAll(new LockService(waiting).methods());
         methods.addAll(new ElectionService(waiting).methods());

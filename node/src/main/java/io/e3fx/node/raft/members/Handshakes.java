@@ -11,10 +11,10 @@ import io.e3fx.node.raft.peer.PeerMessages.Verdict;
 import io.e3fx.node.raft.peer.PeerMessages.View;
 import io.e3fx.node.raft.settings.RaftSettings;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -145,19 +145,17 @@ final class Handshakes {
     }
 
     /**
-     * Returns the newest data format supported by this member and all given members; empty until every member has
-     * reported its newest format.
+     * Whether a member lets the cluster adopt a data format; see {@link MembershipMonitor#supports}.
      */
-    Optional<DataFormat> newestCommonFormat(Collection<MemberId> members) {
-        int minimum = DataFormat.NEWEST.number();
-        for (MemberId member : members) {
-            Optional<View> view = Optional.ofNullable(contacts.get(member)).flatMap(Contact::view);
-            if (!member.equals(self.member()) && view.isEmpty()) {
-                return Optional.empty();
-            }
-            minimum = Math.min(minimum, view.map(View::newestFormat).orElse(minimum));
+    boolean supports(ClusterMember member, DataFormat format) {
+        if (member.id().equals(self.member()) || !member.isStarted()) {
+            return true;
         }
-        return Optional.of(DataFormat.of(minimum));
+        Contact contact = contacts.get(member.id());
+        if (contact == null || (member.hasPublished() && contact.view().isEmpty())) {
+            return false;
+        }
+        return contact.maySupport(format);
     }
 
     /** Returns a peer's data directory ID, if its last handshake succeeded. */
@@ -197,6 +195,8 @@ final class Handshakes {
         private @Nullable View view;
         private long connectedSinceNanos;
         private boolean hasAccepted;
+        private boolean hasFinishedCall;
+        private OptionalInt lastReportedFormat = OptionalInt.empty();
 
         /**
          * Completes when the next handshake that is started finishes. A handshake that is already in flight does not
@@ -241,9 +241,18 @@ final class Handshakes {
                 connectedSinceNanos = now;
             }
             view = response;
+            hasFinishedCall = true;
+            if (response != null) {
+                lastReportedFormat = OptionalInt.of(response.newestFormat());
+            }
             hasAccepted |= response != null
                     && (response.verdict() == Verdict.WELCOME || response.verdict() == Verdict.UNKNOWN);
             return current;
+        }
+
+        /** Whether the peer has had a chance to respond, and its latest response, if any, allows this format. */
+        synchronized boolean maySupport(DataFormat format) {
+            return hasFinishedCall && lastReportedFormat.orElse(format.number()) >= format.number();
         }
 
         synchronized Optional<View> view() {

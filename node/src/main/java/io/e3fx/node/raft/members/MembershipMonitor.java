@@ -1,6 +1,5 @@
 package io.e3fx.node.raft.members;
 
-import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.Membership;
@@ -266,22 +265,22 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Whether the cluster uses this data format or all members support it. Members that have never started are assumed
-     * to support it.
+     * Whether the cluster uses this data format or all members support it. A member that has published its attributes
+     * must be reachable. The others have never served a client and are assumed to support the format, except for an
+     * initial member that has reported an older one.
      */
     public boolean supports(DataFormat format) {
         State state = parts.consensus().applied().state();
         if (state.format().compareTo(format) >= 0) {
             return true;
         }
-        List<MemberId> started = state.membership().members().stream()
-                .filter(member -> !member.name().isEmpty())
-                .map(ClusterMember::id)
-                .toList();
-        return handshakes
-                .newestCommonFormat(started)
-                .filter(newest -> newest.compareTo(format) >= 0)
-                .isPresent();
+        // While the log is replayed, only the stored membership shows who has published.
+        return allSupport(state.membership(), format)
+                && allSupport(parts.known().membership(), format);
+    }
+
+    private boolean allSupport(Membership membership, DataFormat format) {
+        return membership.members().stream().allMatch(member -> handshakes.supports(member, format));
     }
 
     private void checkVerdicts() {

@@ -44,6 +44,18 @@ final class StatusWireTest extends WireTest {
     }
 
     @Test
+    void memberWithoutV3StoreIsLiveButNotReady() throws IOException {
+        node.consensus().replaceWith(unpublished());
+
+        assertUnhealthy("NOT READY");
+        assertThat(get("/health?serializable=true").status()).isEqualTo(503);
+        assertThat(get("/readyz").status()).isEqualTo(503);
+        assertThat(get("/readyz/linearizable_read").status()).isEqualTo(503);
+        assertThat(get("/livez").status()).isEqualTo(200);
+        assertThat(get("/livez/serializable_read").status()).isEqualTo(200);
+    }
+
+    @Test
     void reportsUnhealthyWithoutLeader() throws IOException {
         node.consensus().loseLeader();
         assertUnhealthy("RAFT NO LEADER");

@@ -9,6 +9,9 @@ import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.SetupGate;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.rpc.ResponseStream;
+import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.DataFormat;
+import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +39,7 @@ class HealthServiceTest {
     @Test
     void reportsNotServingUntilSetupHasFinished() {
         AtomicBoolean isFinished = new AtomicBoolean();
-        ServedMethods gated = new ServedMethods(new SetupGate("token", isFinished::get));
+        ServedMethods gated = new ServedMethods(new SetupGate("token", isFinished::get), DataFormat.TWO);
         var watch = gated.open(SERVICE + "Watch", WHOLE);
         var notServing = HealthCheckResponse.newBuilder()
                 .setStatus(ServingStatus.NOT_SERVING)
@@ -50,6 +53,21 @@ class HealthServiceTest {
         assertThat(watch.get()).isEqualTo(new ResponseStream.Next.Response<>(notServing));
         isFinished.set(true);
         assertThat(watch.get()).isEqualTo(new ResponseStream.Next.Response<>(serving));
+    }
+
+    @Test
+    void reportsNotServingUntilClusterHasV3Store() {
+        ServedMethods old = new ServedMethods(SetupGate.open(), DataFormat.ONE);
+        var watch = old.open(SERVICE + "Watch", WHOLE);
+
+        assertThat(watch.get()).isEqualTo(response(ServingStatus.NOT_SERVING));
+        old.consensus.propose(new Command.RaiseFormat(DataFormat.TWO, Instant.EPOCH));
+        assertThat(watch.get()).isEqualTo(response(ServingStatus.SERVING));
+    }
+
+    private static ResponseStream.Next<HealthCheckResponse> response(ServingStatus status) {
+        return new ResponseStream.Next.Response<>(
+                HealthCheckResponse.newBuilder().setStatus(status).build());
     }
 
     private ServingStatus status(String method, HealthCheckRequest request) {

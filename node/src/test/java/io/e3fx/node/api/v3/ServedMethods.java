@@ -41,10 +41,10 @@ final class ServedMethods {
     private final List<Rpc<?, ?>> methods = new ArrayList<>();
 
     ServedMethods() {
-        this(SetupGate.open());
+        this(SetupGate.open(), DataFormat.TWO);
     }
 
-    ServedMethods(SetupGate setup) {
+    ServedMethods(SetupGate setup, DataFormat format) {
         Membership membership =
                 Membership.initial(Map.of("one", List.of(new MemberUrl("http://127.0.0.1:2380"))), "token");
         ServedMember.Self self =
@@ -61,7 +61,7 @@ final class ServedMethods {
                 readiness,
                 clock,
                 Bcrypt.THREADS);
-        consensus.propose(new Command.RaiseFormat(DataFormat.TWO, clock.instant()));
+        consensus.propose(new Command.RaiseFormat(format, clock.instant()));
         consensus.propose(new Command.Publish(
                 self.id(),
                 "one",
@@ -77,7 +77,7 @@ final class ServedMethods {
                         context, change -> consensus.propose(change).thenApply(committed -> committed.outcome()), 1)
                 .methods());
         methods.addAll(new MaintenanceService(context).methods());
-        methods.addAll(HealthService.methods(setup));
+        methods.addAll(new HealthService(readiness, feed.storeReadiness()).methods());
     }
 
     /** Returns the response to a request that must succeed. */

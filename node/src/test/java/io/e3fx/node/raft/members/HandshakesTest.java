@@ -2,11 +2,13 @@ package io.e3fx.node.raft.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.machine.Origin;
 import io.e3fx.node.raft.peer.PeerMessages.Handshake;
 import io.e3fx.node.raft.peer.PeerMessages.Verdict;
@@ -222,6 +224,45 @@ class HandshakesTest {
         handshakes.tick(two);
         assertThat(handshakes.views()).extracting(View::member).containsExactly(THIRD);
         assertThat(handshakes.isConnectedFor(OTHER, Duration.ZERO)).isFalse();
+    }
+
+    @Test
+    void unpublishedMemberBlocksFormatOnlyUntilFirstHandshakeFails() {
+        ClusterMember other = THREE.member(OTHER).orElseThrow();
+        assertThat(handshakes.supports(other, DataFormat.TWO)).isFalse();
+        tick();
+        assertThat(handshakes.supports(other, DataFormat.TWO)).isFalse();
+        responses.forEach(response -> response.completeExceptionally(new IllegalStateException("down")));
+        assertThat(handshakes.supports(other, DataFormat.THREE)).isTrue();
+    }
+
+    @Test
+    void unpublishedMemberOfOlderReleaseBlocksFormatEvenWhenDown() {
+        ClusterMember other = THREE.member(OTHER).orElseThrow();
+        tick();
+        respondToAll(Verdict.WELCOME);
+        assertThat(handshakes.supports(other, DataFormat.THREE)).isFalse();
+        loseAllPeers();
+        assertThat(handshakes.supports(other, DataFormat.THREE)).isFalse();
+        assertThat(handshakes.supports(other, DataFormat.TWO)).isTrue();
+    }
+
+    @Test
+    void publishedMemberMustBeReachableAndSupportFormat() {
+        ClusterMember other = new ClusterMember(
+                OTHER, "b", urls(2), urls(4), Optional.of(new DataId(1)), 1, ClusterMember.Suffrage.VOTER);
+        tick();
+        respondToAll(Verdict.WELCOME);
+        assertThat(handshakes.supports(other, DataFormat.TWO)).isTrue();
+        assertThat(handshakes.supports(other, DataFormat.THREE)).isFalse();
+        loseAllPeers();
+        assertThat(handshakes.supports(other, DataFormat.TWO)).isFalse();
+    }
+
+    private void loseAllPeers() {
+        canCall = false;
+        nanos += 10_000;
+        tick();
     }
 
     private void tick() {

@@ -10,8 +10,8 @@ public enum EtcdDefect {
     READ_ONLY_TXN_PANICS(23, 7, 0),
     /** A database over its quota rejects even a transaction that only reads or deletes (pull requests 14254 and 14884). */
     FULL_DATABASE_REJECTS_TXN(20, 7, 0),
-    /** A requested progress notification can overtake the pending events of a watch, or never arrive. */
-    UNORDERED_PROGRESS(Integer.MAX_VALUE, 13, 0),
+    /** A requested progress notification can overtake the pending events of a watch, or never arrive (pull requests 17566 and 17567). */
+    UNORDERED_PROGRESS(31, 13, 0),
     /** A learner is listed as a voter once its peer URLs have changed (pull request 21737). */
     UPDATE_PROMOTES_LEARNER(Integer.MAX_VALUE, 31, 12);
 

@@ -206,6 +206,9 @@ public final class Main {
         CommandLine v3 = Objects.requireNonNull(line.getSubcommands().get(ETCDCTL));
         Optional<V3Fallback> fallback = V3Fallback.of(v2, v3, args, environment);
         if (fallback.isPresent()) {
+            if (console.isTerminal()) {
+                console.err().println(V3Fallback.NOTE);
+            }
             return CtlV3.run(
                     name, console, fallback.get().environment(), fallback.get().arguments());
         }

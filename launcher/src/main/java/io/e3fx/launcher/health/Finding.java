@@ -132,6 +132,9 @@ public sealed interface Finding {
         }
     }
 
+    /** The member is connected to these peers, but they report it as disconnected, as they do if they cannot dial it. */
+    record OneWayLinks(String member, List<String> peers) implements Finding {}
+
     /** The members of each pair run and reach other peers, but not each other. */
     record BrokenLinks(List<String> pairs) implements Finding {}
 

@@ -70,6 +70,7 @@ public record FindingText(String cause, Finding finding, String title, String re
                 words.of("uncompacted", revision, Sizes.text(bytesInUse));
             case Finding.TwoVoters _ -> words.of("twoVoters");
             case Finding.BrokenLinks(var pairs) -> words.of("brokenLinks", list(pairs));
+            case Finding.OneWayLinks(String member, var peers) -> words.ofMember("oneWayLinks", member, list(peers));
             case Finding.Impaired(String member, KnownCause cause) -> words.ofMember("impaired." + cause, member);
             case Finding.Replaced(var members) -> words.of("replaced", list(members));
             case Finding.Waiting(var members) -> words.of("waiting", list(members));

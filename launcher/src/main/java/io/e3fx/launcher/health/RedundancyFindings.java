@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds what makes a cluster that works now lose its quorum when one member stops. Pure. */
@@ -21,6 +22,15 @@ record RedundancyFindings(ObservedCluster cluster, HealthHistory history, Map<St
         List<String> broken = brokenLinks();
         if (!broken.isEmpty()) {
             findings.add(new Finding.BrokenLinks(broken));
+        }
+        for (ObservedMember member : cluster.members()) {
+            List<String> peers = cluster.members().stream()
+                    .filter(peer -> cannotDial(peer, member))
+                    .map(ObservedMember::name)
+                    .toList();
+            if (!peers.isEmpty()) {
+                findings.add(new Finding.OneWayLinks(member.name(), peers));
+            }
         }
         if (cluster.voters().size() == 2 && cluster.hasQuorum() && !cluster.isGrpcProxy()) {
             findings.add(new Finding.TwoVoters());
@@ -56,8 +66,23 @@ record RedundancyFindings(ObservedCluster cluster, HealthHistory history, Map<St
         return misses(one, other) && misses(other, one);
     }
 
-    /** Whether the member's latest scrapes show other peers but not this one, although it was responding to us. */
+    /** Each failed dial marks the target as disconnected, even while the connections that the target opened work. */
+    private boolean cannotDial(ObservedMember source, ObservedMember target) {
+        return keepsReporting(source, target, scrape -> scrape.hasLost(target.id()))
+                && keepsReporting(
+                        target, source, scrape -> scrape.activePeerIds().contains(source.id()));
+    }
+
+    /** Whether the member's latest scrapes show other peers but not this one. */
     private boolean misses(ObservedMember member, ObservedMember peer) {
+        return keepsReporting(member, peer, scrape -> {
+            Set<String> active = scrape.activePeerIds();
+            return !active.isEmpty() && !active.contains(peer.id());
+        });
+    }
+
+    /** Whether the member's scrapes have matched for {@link #MIN_LINK_OUTAGE}, while the peer was responding to us. */
+    private boolean keepsReporting(ObservedMember member, ObservedMember peer, Predicate<Scrape> condition) {
         if (!member.observedState().isUp()
                 || !peer.observedState().isUp()
                 || !metrics(member).isCurrent(now)) {
@@ -66,8 +91,7 @@ record RedundancyFindings(ObservedCluster cluster, HealthHistory history, Map<St
         Instant lastAbsence = history.absences().getOrDefault(peer.id(), Instant.MIN);
         List<Scrape> scrapes = metrics(member).scrapes();
         for (Scrape scrape : scrapes.reversed()) {
-            Set<String> active = scrape.activePeerIds();
-            if (active.isEmpty() || active.contains(peer.id()) || !scrape.at().isAfter(lastAbsence)) {
+            if (!condition.test(scrape) || !scrape.at().isAfter(lastAbsence)) {
                 return false;
             }
             if (!scrape.at().plus(MIN_LINK_OUTAGE).isAfter(scrapes.getLast().at())) {

@@ -89,6 +89,11 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
                 .findFirst();
     }
 
+    /** Whether the member was once connected to the peer, and now reports it as disconnected. */
+    boolean hasLost(String peerId) {
+        return value(ACTIVE_PEERS, peerId).orElse(1) == 0;
+    }
+
     /** The peers that the member is connected to. A peer that it has never reached has no sample. */
     Set<String> activePeerIds() {
         return samples.entrySet().stream()

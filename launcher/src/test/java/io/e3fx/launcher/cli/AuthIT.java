@@ -13,6 +13,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +55,43 @@ public class AuthIT {
             run("add");
             assertThat(Files.readString(first.logFile())).containsOnlyOnce(warning);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 3, --user", "3, 2, --username"})
+    void authEnableWarnsUntilBothApisHaveAuth(String first, String second, String userOption) throws Exception {
+        Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
+        try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
+            cluster.start();
+            cluster.awaitReady(TIMEOUT);
+            String endpoints =
+                    "--endpoints=" + cluster.layout().members().getFirst().endpoint();
+
+            assertThat(enableWithCtl(first, endpoints))
+                    .contains(
+                            "the v" + second + " keys stay open",
+                            "ETCDCTL_API=" + second + " and " + userOption + " root");
+            assertThat(enableWithCtl(second, endpoints + " " + userOption + " root:p"))
+                    .isEmpty();
+
+            assertThat(CommandRun.of(home, "export", "-", endpoints).err()).contains("log in with --user");
+            assertThat(CommandRun.of(home, "du", endpoints).err()).contains("log in with --user");
+        }
+    }
+
+    /** Adds root and enables auth. Returns the warnings. */
+    private static String enableWithCtl(String api, String options) {
+        String timeouts = api.equals("2")
+                ? " --no-sync --timeout=30s --total-timeout=30s "
+                : " --dial-timeout=30s --command-timeout=30s ";
+        StringBuilder warnings = new StringBuilder();
+        for (String command : List.of("user add root:p", "auth enable")) {
+            CommandRun run =
+                    CommandRun.of(Map.of("ETCDCTL_API", api), ("ctl " + options + timeouts + command).split(" "));
+            assertThat(run.status()).as(run.err()).isZero();
+            warnings.append(run.err());
+        }
+        return warnings.toString();
     }
 
     public static void enableAuth(MemberLayout member, String api) throws Exception {

@@ -105,6 +105,7 @@ final class ScriptComparison {
     private static String withoutNoise(String err) {
         return err.lines()
                 .filter(line -> !line.isBlank())
+                .filter(line -> !line.matches("Warning: the v[23] keys stay open .*"))
                 .filter(line -> !line.startsWith("Try: ") && !line.startsWith("stty: "))
                 .toList()
                 .toString();

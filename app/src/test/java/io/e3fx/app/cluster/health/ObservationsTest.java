@@ -330,6 +330,23 @@ class ObservationsTest {
     }
 
     @Test
+    void reportsMemberThatItsPeersCannotDial() {
+        peers("a", Map.of("b", 1, "c", 0));
+        peers("b", Map.of("a", 1, "c", 0));
+        peers("c", Map.of("a", 1, "b", 1));
+        assertThat(pollThree()).isEmpty();
+        now = now.plusSeconds(2);
+        assertThat(pollThree()).isEmpty();
+        assertThat(pollThree()).containsExactly(new Finding.OneWayLinks("c", List.of("a", "b")));
+
+        peers("a", Map.of("b", 1, "c", 1));
+        assertThat(pollThree()).containsExactly(new Finding.OneWayLinks("c", List.of("b")));
+
+        peers("b", Map.of("a", 1, "c", 1));
+        assertThat(pollThree()).isEmpty();
+    }
+
+    @Test
     void memberThatWasDownHasNoBrokenLink() {
         peers("b", Map.of("a", 1, "c", 0));
         peers("c", Map.of("a", 1));

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests resumed watches against a fake member. Like etcd before 3.5.13, the member responds to a progress request
@@ -52,6 +54,7 @@ class ChangeStreamTest {
     private volatile String version = "3.5.12";
     private volatile List<WatchResponse> script = List.of();
     private volatile boolean dropsConnection;
+    private volatile boolean deniesStatus;
     private FakeEtcd member;
     private V3Client client;
 
@@ -79,8 +82,16 @@ class ChangeStreamTest {
     }
 
     @Test
-    void catchUpWithoutEventsCompletesOnProgressNotification() throws Exception {
-        version = "3.5.13";
+    void catchUpWithoutEventsCompletesIfStatusIsDenied() throws Exception {
+        deniesStatus = true;
+        catchUp();
+        assertThat(delivered).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.4.31", "3.5.13"})
+    void catchUpWithoutEventsCompletesOnProgressNotification(String release) throws Exception {
+        version = release;
         catchUp();
         assertThat(delivered).isEmpty();
     }
@@ -166,6 +177,12 @@ class ChangeStreamTest {
     private final class Version extends MaintenanceGrpc.MaintenanceImplBase {
         @Override
         public void status(StatusRequest request, StreamObserver<StatusResponse> response) {
+            if (deniesStatus) {
+                response.onError(Status.PERMISSION_DENIED
+                        .withDescription("etcdserver: permission denied")
+                        .asRuntimeException());
+                return;
+            }
             response.onNext(StatusResponse.newBuilder().setVersion(version).build());
             response.onCompleted();
         }

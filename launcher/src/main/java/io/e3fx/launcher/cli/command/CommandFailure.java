@@ -1,5 +1,8 @@
 package io.e3fx.launcher.cli.command;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.FailureCause;
+import io.e3fx.client.transport.FailureText;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 
@@ -20,6 +23,16 @@ public final class CommandFailure extends Exception {
                 ExitCode.NOT_RUNNING,
                 "cluster '" + cluster.name() + "' is not running: start it with '"
                         + ClusterName.commandLine("up", cluster.name()) + "'");
+    }
+
+    /** Describes a failure of a command that has {@link ConnectionFlags}, and names the option if a login is missing. */
+    public static String describe(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof EtcdException rejection && rejection.is(FailureCause.NO_USER)) {
+                return FailureText.of(failure) + "; the cluster has auth enabled: log in with --user NAME";
+            }
+        }
+        return FailureText.of(failure);
     }
 
     public int exitCode() {

@@ -4,7 +4,6 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.transport.FailureText;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.bench.BenchResult;
 import io.e3fx.launcher.bench.Load;
@@ -221,7 +220,7 @@ public final class BenchCommand implements Callable<Integer> {
             var _ = OneCluster.require(api(), target.members(), target.options());
             return MeasuredCluster.find(api(), target.members(), target.options());
         } catch (EtcdException e) {
-            throw new CommandFailure(ExitCode.FAILED, FailureText.of(e));
+            throw new CommandFailure(ExitCode.FAILED, CommandFailure.describe(e));
         }
     }
 

@@ -2,7 +2,6 @@ package io.e3fx.launcher.cli.diagnostics;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cli.command.BackupFile;
 import io.e3fx.launcher.cli.command.ClusterArgument;
@@ -150,7 +149,7 @@ public final class DuCommand implements Callable<Integer> {
                     isCompacted
                             ? "the revision was compacted during the scan: try again, with a longer --prefix, or on a"
                                     + " snapshot file"
-                            : FailureText.of(e));
+                            : CommandFailure.describe(e));
         }
     }
 }

@@ -15,6 +15,10 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 public record V3Fallback(List<String> arguments, Map<String, String> environment) {
 
+    public static final String NOTE =
+            "Note: this command exists only in the v3 API, so it uses v3. Others, such as get, watch and auth enable,"
+                    + " use v2, which has separate keys. Set ETCDCTL_API=3 to use v3 for all commands.";
+
     private static final Map<String, String> OPTIONS = Map.of(
             "--endpoints", "--endpoints",
             "--username", "--user",

@@ -5,7 +5,6 @@ import static io.e3fx.launcher.transfer.TransferTexts.ENGLISH;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.formats.Export;
@@ -185,11 +184,14 @@ public final class ExportCommand implements Callable<Integer> {
                 printObjects(result, origin);
             }
         } catch (EtcdException e) {
-            throw failed(e.is(EtcdException.Reason.NOT_FOUND) ? "no key is at or below " + path : FailureText.of(e));
+            throw failed(
+                    e.is(EtcdException.Reason.NOT_FOUND)
+                            ? "no key is at or below " + path
+                            : CommandFailure.describe(e));
         } catch (IOException e) {
             throw failed(ClusterException.reason(e));
         } catch (UncheckedIOException e) {
-            throw failed(FailureText.of(e));
+            throw failed(CommandFailure.describe(e));
         }
     }
 
@@ -283,11 +285,12 @@ public final class ExportCommand implements Callable<Integer> {
                 }
             }
         } catch (EtcdException e) {
-            throw failed(e.is(EtcdException.Reason.NOT_FOUND) ? "no key starts with " + start : FailureText.of(e));
+            throw failed(
+                    e.is(EtcdException.Reason.NOT_FOUND) ? "no key starts with " + start : CommandFailure.describe(e));
         } catch (IOException e) {
             throw failed(ClusterException.reason(e));
         } catch (UncheckedIOException e) {
-            throw failed(FailureText.of(e));
+            throw failed(CommandFailure.describe(e));
         }
     }
 
@@ -351,7 +354,7 @@ public final class ExportCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "the export is incomplete: " + ClusterException.reason(e));
         } catch (UncheckedIOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "the export is incomplete: " + FailureText.of(e));
+            throw new CommandFailure(ExitCode.FAILED, "the export is incomplete: " + CommandFailure.describe(e));
         }
     }
 

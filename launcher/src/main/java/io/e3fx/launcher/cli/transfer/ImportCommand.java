@@ -5,7 +5,6 @@ import static io.e3fx.launcher.transfer.TransferTexts.ENGLISH;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.ValueSample;
@@ -182,7 +181,7 @@ public final class ImportCommand implements Callable<Integer> {
         } catch (InvalidFileException e) {
             throw rejected(TransferTexts.describe(e, "--documents"));
         } catch (EtcdException | UncheckedIOException e) {
-            throw rejected(FailureText.of(e));
+            throw rejected(CommandFailure.describe(e));
         }
     }
 
@@ -334,7 +333,7 @@ public final class ImportCommand implements Callable<Integer> {
             return run.apply(tally -> applied = tally, this::report);
         } catch (EtcdException | UncheckedIOException e) {
             progress.clear();
-            context.warn(FailureText.of(e));
+            context.warn(CommandFailure.describe(e));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

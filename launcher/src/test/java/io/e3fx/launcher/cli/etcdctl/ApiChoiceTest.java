@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.etcdctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.FakeMember;
+import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cli.etcdctl.v2.CtlRun;
 import io.e3fx.launcher.cli.etcdctl.v2.FakeGrpcMember;
 import java.io.IOException;
@@ -68,6 +69,19 @@ class ApiChoiceTest {
                             name + " --timeout 30s --total-timeout 30s --no-sync -C " + v2.endpoint() + " get put"))
                     .isEqualTo(new CtlRun(0, "v2\n", ""));
         }
+    }
+
+    @Test
+    void saysOnATerminalThatItChoseV3() {
+        String[] put = {
+            "ctl", "put", "a", "b", "--endpoints=" + member.endpoint(), "--dial-timeout=30s", "--command-timeout=30s"
+        };
+
+        assertThat(CommandRun.onTerminal(Map.of(), "", put))
+                .isEqualTo(new CommandRun(0, "OK\n", V3Fallback.NOTE + "\n"));
+        assertThat(CommandRun.onTerminal(Map.of("ETCDCTL_API", "3"), "", put).err())
+                .isEmpty();
+        assertThat(CommandRun.of(Map.of(), put).err()).isEmpty();
     }
 
     @Test

@@ -5,7 +5,6 @@ import io.e3fx.client.EndpointRotation;
 import io.e3fx.client.EtcdDefect;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.transport.Endpoint;
@@ -14,7 +13,6 @@ import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.GrpcException;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchCreateRequest.FilterType;
 import io.e3fx.messages.WatchProgressRequest;
@@ -185,16 +183,7 @@ public final class RangeWatch implements AutoCloseable {
 
     /** Whether a progress notification of this member means that all earlier events were sent. */
     public static boolean hasOrderedProgress(V3Calls calls) throws EtcdException, InterruptedException {
-        try {
-            return EtcdDefect.UNORDERED_PROGRESS.isFixedIn(
-                    calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance())
-                            .value()
-                            .getVersion());
-        } catch (RejectedException _) {
-            // The Status call may require the root role. The version is then unknown, so assume that progress
-            // notifications can overtake events.
-            return false;
-        }
+        return calls.isFixed(EtcdDefect.UNORDERED_PROGRESS);
     }
 
     @Override

@@ -258,6 +258,11 @@ public final class V3Calls {
         });
     }
 
+    /** Whether the members at the current endpoint are known to have the fix. Requests their version if it is unknown. */
+    public boolean isFixed(EtcdDefect defect) throws EtcdException, InterruptedException {
+        return execute(true, endpoint -> isFixedAt(endpoint, defect));
+    }
+
     private boolean isFixedAt(Endpoint endpoint, EtcdDefect defect)
             throws IOException, EtcdException, InterruptedException {
         if (versions.needsStatus(endpoint)) {

@@ -1,5 +1,7 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cli.etcdctl.OpenKeyspaceWarning;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import java.util.List;
@@ -34,8 +36,10 @@ final class AuthCommand extends CommandGroup {
     int enable(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments)
             throws InterruptedException {
         return withoutArguments(arguments, session -> {
-            session.send(client -> client.auth().enable());
+            Endpoint member = session.send(client -> client.auth().enable()).endpoint();
             ctl.console().out().println("Authentication Enabled");
+            OpenKeyspaceWarning.ofV3(member, session.options())
+                    .ifPresent(ctl.console().err()::println);
             return CtlExitCode.OK;
         });
     }

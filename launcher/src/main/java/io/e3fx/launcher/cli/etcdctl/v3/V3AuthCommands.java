@@ -68,6 +68,7 @@ final class V3AuthCommands {
         }
         session.output().line("Authentication Enabled");
         warnings(session, V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder()).afterEnable();
+        session.openKeyspaceWarning().ifPresent(session.console().err()::println);
     }
 
     static void disable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -325,9 +326,11 @@ final class V3AuthCommands {
                         .setRole(words.getFirst())
                         .setKey(range.key())
                         .setRangeEnd(range.end()));
+        // An empty key is sent as a zero byte, but printed as it was typed.
+        ByteString start = words.get(1).isEmpty() ? ByteString.EMPTY : range.key();
         String what = range.end().isEmpty()
                 ? "key " + words.get(1)
-                : "range " + range(range.key(), range.end()).toStringUtf8();
+                : "range " + range(start, range.end()).toStringUtf8();
         session.output().printResult(response, "Permission of " + what + " is revoked from role " + words.getFirst());
     }
 

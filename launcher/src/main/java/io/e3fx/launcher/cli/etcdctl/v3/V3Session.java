@@ -22,6 +22,7 @@ import io.e3fx.client.v3.range.ResumingWatch;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cli.etcdctl.ConnectionSettings;
+import io.e3fx.launcher.cli.etcdctl.OpenKeyspaceWarning;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.messages.LeaseKeepAliveRequest;
 import io.e3fx.messages.WatchCreateRequest;
@@ -191,6 +192,14 @@ final class V3Session implements AutoCloseable {
         } catch (EtcdException e) {
             return e.is(EtcdException.Reason.PERMISSION_DENIED);
         }
+    }
+
+    /** Returns a warning if v2 has no auth. An embedded command has only a v3 connection, so it cannot check. */
+    Optional<String> openKeyspaceWarning() throws EtcdException, V3CommandException, InterruptedException {
+        if (embeddedConnection.isPresent()) {
+            return Optional.empty();
+        }
+        return OpenKeyspaceWarning.ofV2(calls().rotation().current(), clientOptions);
     }
 
     private ClientOptions options(List<Endpoint> members) throws V3CommandException {

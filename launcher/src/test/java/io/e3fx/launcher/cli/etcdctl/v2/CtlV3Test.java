@@ -406,6 +406,12 @@ class CtlV3Test {
         assertThat(member.calls().getLast().method()).isEqualTo("Auth/AuthStatus");
     }
 
+    @Test
+    void revokingAllKeysPrintsNoZeroByte() {
+        assertThat(ctl("role", "revoke-permission", "r", "", "--prefix").out())
+                .isEqualTo("Permission of range [, <open ended> is revoked from role r\n");
+    }
+
     private int statusWithClosedOutput(String... arguments) {
         PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         closed.close();

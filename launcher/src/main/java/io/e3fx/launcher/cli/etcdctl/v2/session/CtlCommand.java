@@ -188,7 +188,8 @@ public final class CtlCommand implements Callable<Integer> {
         debug("start to sync cluster using endpoints(" + joined(given, ",") + ")");
         List<Endpoint> endpoints = given;
         try (V2Client first = new V2Client(given, options)) {
-            endpoints = advertised(session(first).send(V2Client::members).value());
+            endpoints =
+                    advertised(session(first, options).send(V2Client::members).value());
         } catch (EtcdException e) {
             if (CtlErrors.isConnectionFailure(e)) {
                 console.err().print(CtlErrors.fullMessage(e));
@@ -211,11 +212,11 @@ public final class CtlCommand implements Callable<Integer> {
             throws InterruptedException {
         debug("Cluster-Endpoints: " + joined(endpoints, ", "));
         try (V2Client client = new V2Client(endpoints, options)) {
-            return run(work, session(client), mode, options);
+            return run(work, session(client, options), mode);
         }
     }
 
-    private int run(Work work, CtlSession session, Mode mode, ClientOptions options) throws InterruptedException {
+    private int run(Work work, CtlSession session, Mode mode) throws InterruptedException {
         try {
             return work.run(session);
         } catch (EtcdException e) {
@@ -224,7 +225,7 @@ public final class CtlCommand implements Callable<Integer> {
                     console.err().print(CtlErrors.fullMessage(e));
                     connection.advice(e).ifPresent(console.err()::println);
                     if (requiredKey.isPresent()) {
-                        V3KeyHint.of(e, requiredKey.get(), options).ifPresent(console.err()::println);
+                        V3KeyHint.of(e, requiredKey.get(), session.options()).ifPresent(console.err()::println);
                     }
                     yield CtlExitCode.SERVER_ERROR;
                 }
@@ -257,8 +258,8 @@ public final class CtlCommand implements Callable<Integer> {
         return command.getCommandSpec().qualifiedName();
     }
 
-    private CtlSession session(V2Client client) {
-        return new CtlSession(client, connection.totalTimeout());
+    private CtlSession session(V2Client client, ClientOptions options) {
+        return new CtlSession(client, options, connection.totalTimeout());
     }
 
     private int reportNoEndpoints(List<Endpoint> given) {

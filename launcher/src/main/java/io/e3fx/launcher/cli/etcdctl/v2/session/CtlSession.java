@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.etcdctl.v2.session;
 
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.v2.V2Client;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeoutException;
  * @param totalTimeout the limit for one request across all endpoints; as in etcdctl, zero or less makes every request
  *     time out
  */
-public record CtlSession(V2Client client, Duration totalTimeout) {
+public record CtlSession(V2Client client, ClientOptions options, Duration totalTimeout) {
 
     @FunctionalInterface
     public interface Request<T> {

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.CheckStep;
@@ -18,16 +19,23 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Reconnector;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Retries;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.WatchStream;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.messages.PutRequest;
+import io.e3fx.messages.RangeRequest;
 import io.e3fx.testkit.FreePorts;
 import io.e3fx.testkit.Needs;
 import java.io.IOException;
@@ -156,6 +164,27 @@ class V3ConnectionIT {
         etcdctl("put /b 2");
         assertThat(next(WatchUpdate.Changed.class).event().node().path()).isEqualTo(TreePath.of("/b"));
         assertThat(views.take().upCount()).isEqualTo(1);
+
+        try (V3Client client = new V3Client(Endpoint.parseList(address), access.options())) {
+            long missingLease = 77;
+            client.leases().revoke(missingLease);
+            var key = ByteString.copyFromUtf8("/a");
+            var put = PutRequest.newBuilder().setKey(key).setLease(missingLease).build();
+            var range = RangeRequest.newBuilder().setKey(key).setRevision(1000).build();
+            assertRejectedPermanently(
+                    FailureCause.LEASE_NOT_FOUND, () -> client.calls().call(V3Method.PUT, put));
+            assertRejectedPermanently(
+                    FailureCause.FUTURE_REVISION, () -> client.calls().call(V3Method.RANGE, range));
+            assertRejectedPermanently(
+                    FailureCause.EMPTY_KEY, () -> client.calls().call(V3Method.PUT, PutRequest.getDefaultInstance()));
+        }
+    }
+
+    private static void assertRejectedPermanently(FailureCause cause, Retries.Call<?> call) {
+        assertThatThrownBy(call::call).isInstanceOfSatisfying(RejectedException.class, rejected -> {
+            assertThat(rejected.error().failureCause()).isEqualTo(cause);
+            assertThat(Reconnector.isRecoverable(rejected)).isFalse();
+        });
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.app.session.Queues;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.check.CheckResult;
@@ -12,12 +13,14 @@ import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
+import io.e3fx.app.session.requests.RequestLog;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
@@ -27,14 +30,21 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Exchange;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.WatchCreateRequest;
+import io.e3fx.messages.WatchRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
@@ -123,7 +133,39 @@ class V3ConnectionTest {
         requests.clear();
         Queues.take(kit, views);
         Queues.take(kit, views);
-        assertThat(requests).noneMatch(sent -> sent.problem().isPresent());
+        assertThat(requests).noneMatch(sent -> sent.result() instanceof Exchange.NoResponse);
+    }
+
+    @Test
+    void logsEachCallOnceWithItsResult() throws Exception {
+        RequestLog log = new RequestLog(LoggedRequest.Origin.ACTION, InstantSource.system(), requests::add);
+        try (V3Client client =
+                new V3Client(cluster.endpoints(), access().options().withListener(log))) {
+            var key = ByteString.copyFromUtf8("/a");
+            var range = RangeRequest.newBuilder().setKey(key).build();
+            var watch = List.of(WatchRequest.newBuilder()
+                    .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
+                    .build());
+            // A read that verifies the cluster precedes the first write.
+            client.leases().revoke(77);
+            assertThatThrownBy(() -> client.calls().withMaxReplyBytes(1).call(V3Method.RANGE, range))
+                    .isInstanceOf(RejectedException.class);
+            client.calls().open(V3Method.WATCH, watch).response().close();
+
+            assertThat(requests)
+                    .extracting(LoggedRequest::result)
+                    .containsExactly(
+                            new Exchange.HttpStatus(200),
+                            new Exchange.GrpcError(5, "etcdserver: requested lease not found"),
+                            new Exchange.Incomplete("a response of more than 1 bytes"),
+                            new Exchange.StreamOpened());
+            assertThat(requests).anyMatch(sent -> sent.result().text().startsWith("NotFound: "));
+
+            requests.clear();
+            enableAuth();
+            client.calls().open(V3Method.WATCH, watch).response().close();
+            assertThat(requests.remove().result()).isInstanceOf(Exchange.WatchRejected.class);
+        }
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.transport.Exchange;
 import io.e3fx.icons.Icon;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -75,9 +76,14 @@ final class RequestsPane extends BorderPane {
     }
 
     private String status(LoggedRequest request) {
-        return request.status().isPresent()
-                ? Integer.toString(request.status().getAsInt())
-                : ui.text("noResponse", request.problem().orElse(""));
+        String text = request.result().text();
+        return switch (request.result()) {
+            case Exchange.HttpStatus _, Exchange.GrpcError _ -> text;
+            case Exchange.StreamOpened _ -> ui.text("streamOpened", text);
+            case Exchange.WatchRejected _ -> ui.text("watchRejected", text);
+            case Exchange.Incomplete _ -> ui.text("incomplete", text);
+            case Exchange.NoResponse _ -> ui.text("noResponse", text);
+        };
     }
 
     private ContextMenu menu(Runnable replaySelected) {

@@ -96,16 +96,13 @@ public final class RequestsViewModel {
     }
 
     private String text(LoggedRequest request) {
-        String status = request.status().isPresent()
-                ? Integer.toString(request.status().getAsInt())
-                : request.problem().orElse("");
         return String.join(
                         " ",
                         request.request().method(),
                         request.request().path(),
                         request.target(),
                         request.request().bodyText().orElse(""),
-                        status,
+                        request.result().text(),
                         member(request))
                 .toLowerCase(Locale.ROOT);
     }

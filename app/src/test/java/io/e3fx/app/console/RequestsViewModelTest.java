@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Exchange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -90,7 +89,6 @@ class RequestsViewModelTest {
                 request,
                 LoggedRequest.BodyState.WHOLE,
                 Duration.ofMillis(1),
-                OptionalInt.of(200),
-                Optional.empty());
+                new Exchange.HttpStatus(200));
     }
 }

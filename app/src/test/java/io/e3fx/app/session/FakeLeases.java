@@ -64,7 +64,7 @@ public final class FakeLeases implements LeaseAccess {
     public synchronized List<Long> ids() throws EtcdException {
         respond();
         if (isOld) {
-            throw new UnexpectedReplyException(ENDPOINT, 501, "unknown method LeaseLeases");
+            throw UnexpectedReplyException.unimplemented(ENDPOINT, "unknown method LeaseLeases");
         }
         return List.copyOf(leases.keySet());
     }

@@ -22,6 +22,7 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.members.TwinCheck;
+import io.e3fx.client.transport.Exchange;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
@@ -186,7 +187,7 @@ class SessionTest {
         })) {
             logged.keys().create(Key.of("/logged"), Bytes.of("it's \"this\""), Ttl.NONE);
             LoggedRequest request = Queues.take(kit, sent);
-            assertThat(request.status()).hasValue(201);
+            assertThat(request.result()).isEqualTo(new Exchange.HttpStatus(201));
             assertThat(request.toString()).doesNotContain("s3cret", "YWRhOnMzY3JldA");
             assertThat(logged.run(request.request()).body()).contains("105");
         }

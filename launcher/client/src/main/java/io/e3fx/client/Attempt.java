@@ -16,7 +16,7 @@ import javax.net.ssl.SSLException;
  * A failed attempt to send a request to one endpoint. Immutable.
  *
  * @param problem a description, such as {@code connection refused}
- * @param httpStatus the status of the server error, if the member returned one
+ * @param httpStatus the status of the server error, if the member returned one; {@link EtcdError#NO_HTTP_STATUS} for gRPC
  * @param certificate what is wrong with a certificate, if that explains the failure
  */
 public record Attempt(

@@ -8,6 +8,8 @@ import java.util.OptionalLong;
 /** An error response. Its {@code toString} is the text that etcdctl prints. Immutable. */
 public interface EtcdError {
 
+    int NO_HTTP_STATUS = 0;
+
     static EtcdError of(Reason reason, int httpStatus, String message) {
         return of(reason, FailureCause.OTHER, httpStatus, message);
     }
@@ -24,7 +26,7 @@ public interface EtcdError {
 
     FailureCause failureCause();
 
-    /** The HTTP status of the response. For gRPC, this is the status that the JSON gateway would return. */
+    /** The HTTP status of the response. A v3 error has {@link #NO_HTTP_STATUS}; use its cause. */
     int httpStatus();
 
     /** The fixed text, such as {@code Key not found}. */

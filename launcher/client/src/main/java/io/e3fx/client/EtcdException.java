@@ -82,7 +82,7 @@ public abstract sealed class EtcdException extends Exception
                 unavailable.attempts().stream().anyMatch(attempt -> attempt.cause() == expected);
             case OutcomeUnknownException unknown -> unknown.attempt().cause() == expected;
             case ClientException own -> own.failureCause() == expected;
-            case UnexpectedReplyException _ -> expected == FailureCause.OTHER;
+            case UnexpectedReplyException reply -> reply.failureCause() == expected;
         };
     }
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The loop in which watches, lease renewals and locks outlast an outage, in the app and in the commands. It repeats an
@@ -15,8 +16,16 @@ public final class Reconnector {
     public static final Duration MAX_PAUSE = Duration.ofSeconds(3);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-    private static final int TOO_MANY_REQUESTS = 429;
-    private static final int SERVER_ERROR = 500;
+    private static final Set<FailureCause> TEMPORARY_CAUSES = Set.of(
+            FailureCause.TOO_MANY_REQUESTS,
+            FailureCause.CORRUPT,
+            FailureCause.WATCH_CANCELLED,
+            FailureCause.NOT_LEADER,
+            FailureCause.NOT_CAPABLE,
+            FailureCause.REQUEST_CANCELLED,
+            FailureCause.CONTEXT_CANCELLED,
+            FailureCause.DEADLINE_EXCEEDED,
+            FailureCause.SERVER_FAULT);
 
     /** What happens between two attempts. */
     @FunctionalInterface
@@ -55,10 +64,9 @@ public final class Reconnector {
      */
     public static boolean isRecoverable(EtcdException failure) {
         if (failure instanceof RejectedException rejected) {
-            int status = rejected.error().httpStatus();
-            boolean isServerFault = status >= SERVER_ERROR || status == TOO_MANY_REQUESTS;
+            boolean isTemporary = TEMPORARY_CAUSES.contains(rejected.error().failureCause());
             return rejected.is(FailureCause.OUTDATED_TOKEN)
-                    || (isServerFault && rejected.is(EtcdException.Reason.REJECTED));
+                    || (isTemporary && rejected.is(EtcdException.Reason.REJECTED));
         }
         return failure.isTransient();
     }

@@ -3,7 +3,7 @@ package io.e3fx.client;
 import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.TransportException;
 
-/** A member responded with a server error: HTTP status 500 or above. */
+/** A member responded with a server error: HTTP status 500 or above, or its gRPC counterpart. */
 public final class ServerFaultException extends TransportException {
 
     private static final long serialVersionUID = 1L;

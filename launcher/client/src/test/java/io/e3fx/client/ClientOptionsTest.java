@@ -92,12 +92,15 @@ class ClientOptionsTest {
         }
 
         assertThat(ended)
-                .extracting(e -> e.status().orElse(0), e -> e.body().orElseThrow())
+                .extracting(
+                        e -> e.result() instanceof Exchange.HttpStatus(int code) ? code : 0,
+                        e -> e.body().orElseThrow())
                 .containsExactly(tuple(0, "value=v+w"), tuple(200, "value=v+w"), tuple(0, "value=v"));
         assertThat(ended.get(0).url().getPort()).isEqualTo(unreachable.uri().getPort());
-        assertThat(ended.get(0).problem()).isPresent();
-        assertThat(ended.get(1).problem()).isEmpty();
+        assertThat(ended.get(0).result()).isInstanceOf(Exchange.NoResponse.class);
         assertThat(ended.get(1).duration()).isPositive();
-        assertThat(ended.get(2).problem()).hasValueSatisfying(p -> assertThat(p).contains("closed"));
+        assertThat(ended.get(2).result())
+                .isInstanceOfSatisfying(
+                        Exchange.NoResponse.class, p -> assertThat(p.text()).contains("closed"));
     }
 }

@@ -14,8 +14,8 @@ import io.e3fx.app.ui.Ticker;
 import io.e3fx.app.ui.TimeLeft;
 import io.e3fx.app.ui.TtlText;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Durations;
@@ -44,7 +44,7 @@ import javafx.scene.layout.VBox;
 final class LeasesView extends BorderPane {
 
     private static final Duration TICK = Duration.ofMillis(500);
-    private static final int NOT_IMPLEMENTED = 501;
+
     private static final int MAX_PREVIEWED_KEYS = 5;
 
     private final Page page;
@@ -231,9 +231,7 @@ final class LeasesView extends BorderPane {
     }
 
     static String describe(EtcdException failure, Texts texts, Function<EtcdException, String> otherwise) {
-        return failure instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
-                ? texts.get("leases.unknown")
-                : otherwise.apply(failure);
+        return failure.is(FailureCause.UNIMPLEMENTED) ? texts.get("leases.unknown") : otherwise.apply(failure);
     }
 
     private boolean isKeptAlive(long id) {

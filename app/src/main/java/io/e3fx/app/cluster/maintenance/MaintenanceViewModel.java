@@ -10,11 +10,11 @@ import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.files.SaveTarget;
 import io.e3fx.files.TemporaryPath;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -73,8 +73,6 @@ final class MaintenanceViewModel {
     private interface Operation {
         Outcome run(ClusterMaintenance.Monitor monitor) throws EtcdException, InterruptedException;
     }
-
-    private static final int NOT_IMPLEMENTED = 501;
 
     private final ClusterMaintenance maintenance;
     private final Supplier<ObservedCluster> cluster;
@@ -317,7 +315,7 @@ final class MaintenanceViewModel {
                     finish(describe(action, result, done, skipped));
                 },
                 failure -> finish(
-                        failure instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
+                        failure.is(FailureCause.UNIMPLEMENTED)
                                 ? texts.get("maintenance.none")
                                 : failureMessages.apply(failure) + partialResult(action, done)));
     }

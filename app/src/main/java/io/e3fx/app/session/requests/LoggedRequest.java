@@ -3,10 +3,9 @@ package io.e3fx.app.session.requests;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Exchange;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,9 +15,7 @@ import java.util.regex.Pattern;
  * @param at when the request was sent
  * @param request the request, without its body if that was omitted
  * @param body whether the body was retained
- * @param duration the time until the response headers arrived or the request failed
- * @param status the HTTP status; absent if there was no response
- * @param problem why there was no response
+ * @param duration the time until the result was known
  */
 public record LoggedRequest(
         Instant at,
@@ -27,8 +24,7 @@ public record LoggedRequest(
         RawRequest request,
         BodyState body,
         Duration duration,
-        OptionalInt status,
-        Optional<String> problem) {
+        Exchange.Result result) {
 
     private static final Pattern KEY = Pattern.compile("\"key\":\"([A-Za-z0-9+/]+=*)\"");
 

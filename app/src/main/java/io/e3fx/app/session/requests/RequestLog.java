@@ -51,8 +51,7 @@ public final class RequestLog implements RequestListener {
                 Secrets.masked(request),
                 state,
                 exchange.duration(),
-                exchange.status(),
-                exchange.problem()));
+                exchange.result()));
     }
 
     private LoggedRequest.Origin origin(RawRequest request) {

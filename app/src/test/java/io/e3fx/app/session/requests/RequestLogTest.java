@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class RequestLogTest {
@@ -112,17 +111,11 @@ class RequestLogTest {
                 RawRequest.ofKey("PUT", "/a").form("value", value),
                 LoggedRequest.BodyState.WHOLE,
                 Duration.ofMillis(1),
-                OptionalInt.of(200),
-                Optional.empty());
+                new Exchange.HttpStatus(200));
     }
 
     private static Exchange exchange(String method, String target, Optional<String> body) {
         return new Exchange(
-                method,
-                URI.create("http://h:1" + target),
-                body,
-                Duration.ofMillis(20),
-                OptionalInt.of(200),
-                Optional.empty());
+                method, URI.create("http://h:1" + target), body, Duration.ofMillis(20), new Exchange.HttpStatus(200));
     }
 }

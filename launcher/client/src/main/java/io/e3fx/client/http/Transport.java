@@ -17,8 +17,6 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
 
 /** Sends one request to one endpoint, over persistent connections. Thread-safe. */
 public final class Transport implements AutoCloseable {
@@ -100,28 +98,26 @@ public final class Transport implements AutoCloseable {
         long startedAt = scheduler().nanoTime();
         try {
             Response response = exchangeOrRepeatRead(endpoint, request);
-            notifyListener(request, url, startedAt, OptionalInt.of(response.status()), null);
+            notifyListener(request, url, startedAt, new Exchange.HttpStatus(response.status()));
             return response;
         } catch (IOException e) {
             String problem = Optional.ofNullable(e.getMessage()).orElse("no response");
-            notifyListener(request, url, startedAt, OptionalInt.empty(), problem);
+            notifyListener(request, url, startedAt, new Exchange.NoResponse(problem));
             throw e;
         } catch (InterruptedException e) {
-            notifyListener(request, url, startedAt, OptionalInt.empty(), "cancelled");
+            notifyListener(request, url, startedAt, new Exchange.NoResponse("cancelled"));
             throw e;
         }
     }
 
-    private void notifyListener(
-            Request request, URI url, long startNanos, OptionalInt status, @Nullable String problem) {
+    private void notifyListener(Request request, URI url, long startNanos, Exchange.Result result) {
         options.listener()
                 .ended(new Exchange(
                         request.method().name(),
                         url,
                         request.body().map(Request.Body::text),
                         scheduler().since(startNanos),
-                        status,
-                        Optional.ofNullable(problem)));
+                        result));
     }
 
     /** A load balancer or NAT may forget an idle connection, which shows only when the next request is sent on it. */

@@ -33,7 +33,7 @@ public interface LeaseAccess {
     /**
      * Returns the sorted IDs of all leases.
      *
-     * @throws UnexpectedReplyException with status 501 if the member cannot list leases, as before etcd 3.3
+     * @throws UnexpectedReplyException with the cause {@code UNIMPLEMENTED} if the member cannot list leases, as before etcd 3.3
      */
     List<Long> ids() throws EtcdException, InterruptedException;
 

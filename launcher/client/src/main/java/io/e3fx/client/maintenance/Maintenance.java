@@ -175,7 +175,7 @@ public interface Maintenance {
      * Streams a member's database in the file format of {@code etcdctl snapshot save}.
      *
      * @throws IOException if {@code parts} throws it
-     * @throws UnexpectedReplyException with status 501 if the member does not support snapshots
+     * @throws UnexpectedReplyException with the cause {@code UNIMPLEMENTED} if the member does not support snapshots
      */
     void snapshot(Endpoint member, ChunkSink parts) throws EtcdException, IOException, InterruptedException;
 }

@@ -77,6 +77,10 @@ public enum FailureCause {
     CONTEXT_CANCELLED(Outcome.UNKNOWN, "context canceled"),
     DEADLINE_EXCEEDED(Outcome.UNKNOWN, "deadline exceeded"),
     CLUSTER_ID_MISMATCH(Outcome.UNKNOWN, "cluster id mismatch"),
+    /** An error with an unknown message, whose gRPC status does not blame the request. */
+    SERVER_FAULT(Outcome.UNKNOWN),
+    /** The server does not have the gRPC method. */
+    UNIMPLEMENTED(Outcome.REJECTED),
 
     // The connection
     UNKNOWN_HOST(Outcome.NOT_SENT),

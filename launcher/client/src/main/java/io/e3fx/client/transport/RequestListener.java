@@ -4,8 +4,7 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * A listener that is called twice for each attempt at a request: before sending, and when the response starts or the
- * attempt fails. Called on the requesting thread. Thread-safe.
+ * A listener that is called twice for each attempt at a request: before sending, and when its result is known. Thread-safe.
  */
 @FunctionalInterface
 public interface RequestListener {
@@ -23,6 +22,6 @@ public interface RequestListener {
      */
     void sending(String method, URI url, Optional<String> body);
 
-    /** Called when the request fails or its response starts. A watch response may continue afterwards. */
+    /** Called at a failure, at the headers of an HTTP response, at the end of a unary gRPC call, or at a gRPC stream's first message. */
     default void ended(Exchange exchange) {}
 }

@@ -39,8 +39,6 @@ import java.util.Optional;
 /** A client of the Lease service. Thread-safe. */
 public final class V3LeaseAccess implements LeaseAccess {
 
-    private static final int NOT_FOUND = 404;
-
     private final V3Calls calls;
 
     public V3LeaseAccess(V3Calls calls) {
@@ -182,7 +180,7 @@ public final class V3LeaseAccess implements LeaseAccess {
             var _ = calls.call(
                     V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build());
         } catch (RejectedException rejected) {
-            if (rejected.error().httpStatus() != NOT_FOUND) {
+            if (!rejected.is(FailureCause.LEASE_NOT_FOUND)) {
                 throw rejected;
             }
         }

@@ -28,9 +28,9 @@ public final class GrpcErrors {
      * @throws ServerFaultException if another endpoint might succeed
      */
     static EtcdException of(Endpoint endpoint, V3Method<?> rpc, GrpcException rejection) throws ServerFaultException {
-        FailureCause cause = rejection.failureCause();
+        FailureCause cause = cause(rejection);
         int status = originalStatus(rejection);
-        EtcdError error = EtcdError.of(reason(rejection), cause, httpStatus(status), rejection.text());
+        EtcdError error = EtcdError.of(reason(rejection), cause, EtcdError.NO_HTTP_STATUS, rejection.text());
         boolean mayFailOver = rpc.isRead() && status == GrpcException.UNAVAILABLE;
         if (cause.outcome() == FailureCause.Outcome.REJECTED && !mayFailOver) {
             return new RejectedException(error, endpoint);
@@ -47,8 +47,7 @@ public final class GrpcErrors {
                 KEY_WRITES.contains(rpc)
                         ? new OutcomeUnknownException(endpoint, error)
                         : new RejectedException(error, endpoint);
-            case GrpcException.UNIMPLEMENTED ->
-                new UnexpectedReplyException(endpoint, error.httpStatus(), rejection.text());
+            case GrpcException.UNIMPLEMENTED -> UnexpectedReplyException.unimplemented(endpoint, rejection.text());
             default -> new RejectedException(error, endpoint);
         };
     }
@@ -71,8 +70,7 @@ public final class GrpcErrors {
 
     /** Creates a rejection for a request that the client itself finds invalid. */
     public static RejectedException rejectedWithMessage(String message, Endpoint endpoint) {
-        int status = httpStatus(GrpcException.INVALID_ARGUMENT);
-        return new RejectedException(EtcdError.of(Reason.REJECTED, status, message), endpoint);
+        return new RejectedException(EtcdError.of(Reason.REJECTED, EtcdError.NO_HTTP_STATUS, message), endpoint);
     }
 
     /** Creates a rejection for a failed precondition that has no gRPC status of its own. */
@@ -100,12 +98,7 @@ public final class GrpcErrors {
     private static RejectedException rejected(
             Reason reason, FailureCause cause, String message, String subject, long revision, Endpoint endpoint) {
         EtcdError error = new EtcdError.Plain(
-                reason,
-                cause,
-                httpStatus(GrpcException.FAILED_PRECONDITION),
-                message,
-                Optional.of(subject),
-                OptionalLong.of(revision));
+                reason, cause, EtcdError.NO_HTTP_STATUS, message, Optional.of(subject), OptionalLong.of(revision));
         return new RejectedException(error, endpoint);
     }
 
@@ -122,18 +115,19 @@ public final class GrpcErrors {
         };
     }
 
-    /** Maps a gRPC status to the HTTP status that the JSON gateway would return. */
-    private static int httpStatus(int status) {
-        return switch (status) {
-            case GrpcException.INVALID_ARGUMENT, GrpcException.FAILED_PRECONDITION, GrpcException.OUT_OF_RANGE -> 400;
-            case GrpcException.UNAUTHENTICATED -> 401;
-            case GrpcException.PERMISSION_DENIED -> 403;
-            case GrpcException.NOT_FOUND -> 404;
-            case GrpcException.RESOURCE_EXHAUSTED -> 429;
-            case GrpcException.UNIMPLEMENTED -> 501;
-            case GrpcException.UNAVAILABLE -> 503;
-            case GrpcException.DEADLINE_EXCEEDED -> 504;
-            default -> 500;
+    /** Uses the status only for a message that has no known cause. */
+    private static FailureCause cause(GrpcException rejection) {
+        if (!rejection.is(FailureCause.OTHER)) {
+            return rejection.failureCause();
+        }
+        return switch (rejection.status()) {
+            case GrpcException.INVALID_ARGUMENT,
+                    GrpcException.FAILED_PRECONDITION,
+                    GrpcException.OUT_OF_RANGE,
+                    GrpcException.UNAUTHENTICATED,
+                    GrpcException.PERMISSION_DENIED,
+                    GrpcException.NOT_FOUND -> FailureCause.OTHER;
+            default -> FailureCause.SERVER_FAULT;
         };
     }
 }

@@ -1,6 +1,8 @@
 package io.e3fx.client.v3.rpc;
 
 import com.google.protobuf.Message;
+import io.e3fx.client.transport.Exchange;
+import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.GrpcChannel;
 import java.io.EOFException;
 import java.io.IOException;
@@ -19,18 +21,34 @@ public final class GrpcResponse<A extends Message> implements V3Transport.Respon
     private final InputStream body;
     private final V3Method<A> rpc;
     private final long maxBytes;
+    private final CallLog log;
     private volatile boolean isClosed;
     private @Nullable WatchFragments fragments;
 
-    GrpcResponse(GrpcChannel.Call call, V3Method<A> rpc, long maxBytes) {
+    GrpcResponse(GrpcChannel.Call call, V3Method<A> rpc, long maxBytes, CallLog log) {
         this.call = call;
         this.body = call.responses();
         this.rpc = rpc;
         this.maxBytes = maxBytes;
+        this.log = log;
     }
 
     @Override
     public Optional<A> next() throws IOException, GrpcException {
+        try {
+            Optional<A> message = readMessage();
+            message.ifPresentOrElse(log::received, log::succeeded);
+            return message;
+        } catch (GrpcException e) {
+            log.failed(e);
+            throw e;
+        } catch (IOException e) {
+            log.report(new Exchange.Incomplete(FailureText.of(e)));
+            throw e;
+        }
+    }
+
+    private Optional<A> readMessage() throws IOException, GrpcException {
         if (fragments != null && fragments.hasNext()) {
             return Optional.of(rpc.parser().parseFrom(fragments.next()));
         }
@@ -46,7 +64,7 @@ public final class GrpcResponse<A extends Message> implements V3Transport.Respon
         int length = ByteBuffer.wrap(prefix).getInt(1);
         if (length > WatchFragments.FRAGMENT_BYTES && rpc.equals(V3Method.WATCH)) {
             fragments = new WatchFragments(body, length, maxBytes);
-            return next();
+            return readMessage();
         }
         if (length > maxBytes && rpc.equals(V3Method.RANGE)) {
             // Do not fail over: another member would send the same response.
@@ -91,6 +109,7 @@ public final class GrpcResponse<A extends Message> implements V3Transport.Respon
     @Override
     public void close() {
         isClosed = true;
+        log.report(new Exchange.Incomplete("cancelled"));
         call.cancel();
     }
 }

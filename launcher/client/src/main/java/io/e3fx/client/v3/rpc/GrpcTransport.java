@@ -11,34 +11,26 @@ import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.NoResponseException;
-import io.e3fx.client.transport.RequestListener;
 import io.e3fx.client.transport.Routing;
 import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.messages.MemberListRequest;
-import io.e3fx.messages.MessageJson;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.TxnRequest;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** Sends one gRPC call to one endpoint, over persistent connections. Thread-safe. */
 final class GrpcTransport implements V3Transport {
 
-    /** Larger transactions are logged without their bodies, because converting those to JSON slows a bulk task. */
-    private static final int MAX_LOGGED_OPS = 64;
-
     private static final int PREFIX_BYTES = 5;
-    private static final int OK = 200;
 
     /** The timeout of maintenance calls. A member may have to process gigabytes of data before it responds. */
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(30);
@@ -222,7 +214,8 @@ final class GrpcTransport implements V3Transport {
     private <A extends Message> A call(
             Route route, V3Method<A> rpc, Message payload, Map<String, String> metadata, Runnable onHeaders)
             throws IOException, GrpcException, InterruptedException {
-        try (GrpcResponse<A> response = open(route, rpc, List.of(payload), metadata, limits.idleTimeout())) {
+        CallLog log = CallLog.start(options, route.endpoint(), rpc, payload, CallLog.Kind.UNARY);
+        try (GrpcResponse<A> response = open(route, rpc, List.of(payload), metadata, limits.idleTimeout(), log)) {
             onHeaders.run();
             A message = response.next().orElseThrow(() -> new EOFException("the response has no message"));
             if (response.next().isPresent()) {
@@ -237,7 +230,9 @@ final class GrpcTransport implements V3Transport {
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {
         try {
-            return open(route(endpoint, metadata(token)), rpc, requests, metadata(token), streamIdleTimeout);
+            Route route = route(endpoint, metadata(token));
+            CallLog log = CallLog.start(options, endpoint, rpc, requests.getFirst(), CallLog.Kind.STREAM);
+            return open(route, rpc, requests, metadata(token), streamIdleTimeout, log);
         } catch (IOException failure) {
             reconnectIfSilent(endpoint, failure);
             throw failure;
@@ -249,19 +244,10 @@ final class GrpcTransport implements V3Transport {
             V3Method<A> rpc,
             List<? extends Message> requests,
             Map<String, String> metadata,
-            Duration idleTimeout)
+            Duration idleTimeout,
+            CallLog log)
             throws IOException, InterruptedException {
         Endpoint endpoint = route.endpoint().toAnyMember();
-        URI shown = URI.create(endpoint + rpc.gatewayPath());
-        // Do not log the body of an authenticate request, because it contains the password.
-        boolean isLogged = !options.listener().equals(RequestListener.NONE)
-                && !(requests.getFirst() instanceof AuthenticateRequest)
-                && !(requests.getFirst() instanceof TxnRequest txn && txn.getSuccessCount() > MAX_LOGGED_OPS);
-        Optional<String> text = isLogged ? Optional.of(MessageJson.text(requests.getFirst())) : Optional.empty();
-        options.listener().sending("POST", shown, text);
-        long startedAt = options.scheduler().nanoTime();
-        OptionalInt status = OptionalInt.empty();
-        Optional<String> problem = Optional.of("cancelled");
         try {
             options.environment().checkDestination(endpoint);
             List<ByteBuffer> messages =
@@ -270,16 +256,13 @@ final class GrpcTransport implements V3Transport {
             GrpcChannel.Call call = route.connection().isPresent()
                     ? route.connection().get().open(start, limits.responseTimeout())
                     : channel.open(start, limits.responseTimeout());
-            GrpcResponse<A> response = new GrpcResponse<>(call, rpc, limits.maxReplyBytes());
-            status = OptionalInt.of(OK);
-            problem = Optional.empty();
-            return response;
+            return new GrpcResponse<>(call, rpc, limits.maxReplyBytes(), log);
         } catch (IOException e) {
-            problem = Optional.of(FailureText.of(e));
+            log.report(new Exchange.NoResponse(FailureText.of(e)));
             throw e;
-        } finally {
-            options.listener()
-                    .ended(new Exchange("POST", shown, text, options.scheduler().since(startedAt), status, problem));
+        } catch (InterruptedException | RuntimeException e) {
+            log.report(new Exchange.NoResponse("cancelled"));
+            throw e;
         }
     }
 

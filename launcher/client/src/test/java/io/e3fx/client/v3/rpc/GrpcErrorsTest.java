@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.OutcomeUnknownException;
+import io.e3fx.client.Reconnector;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.ServerFaultException;
 import io.e3fx.client.transport.Endpoint;
@@ -12,6 +13,25 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GrpcErrorsTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "5, etcdserver: requested lease not found, false",
+        "11, etcdserver: mvcc: required revision is a future revision, false",
+        "3, etcdserver: key is not provided, false",
+        "8, grpc: received message larger than max, false",
+        "8, etcdserver: too many requests, true",
+        "16, etcdserver: invalid auth token, true",
+        "1, context canceled, true",
+        "13, something new, true"
+    })
+    void grpcProxyDoesNotChangeWhatIsRecoverable(int status, String text, boolean isRecoverable) throws Exception {
+        for (int sent : new int[] {status, GrpcException.UNKNOWN}) {
+            var failure =
+                    GrpcErrors.of(Endpoint.parse("127.0.0.1:2379"), V3Method.RANGE, new GrpcException(sent, text));
+            assertThat(Reconnector.isRecoverable(failure)).isEqualTo(isRecoverable);
+        }
+    }
 
     @Test
     void timeoutThroughGrpcProxyIsNoRejection() throws Exception {

@@ -243,7 +243,8 @@ final class Node implements AutoCloseable {
                 ? () -> checker.checkAtStart(CorruptionChecker.MAX_START_DELAY, serve, terminationListener)
                 : serve;
         V3PeriodicProposals v3Proposals = v3PeriodicProposals(consensus, clock, identity, config);
-        closeOnStop(new PeriodicProposals(consensus, clock, publication, published, v3Proposals))
+        closeOnStop(new PeriodicProposals(
+                        consensus, clock, publication, consensus.hasPublished(), published, v3Proposals))
                 .start();
         // This step is registered last, so it runs first on shutdown.
         opened.push(consensus::prepareToStop);

@@ -32,14 +32,15 @@ final class PeriodicProposals implements AutoCloseable {
     /** The cluster version, as etcd 3.4 reports it. */
     private static final String CLUSTER_VERSION = "3.4.0";
 
-    private static final String NO_LEADER_HINT =
-            "; no leader is known: start a majority of the members, or use --force-new-cluster if they are lost permanently";
+    private static final String NO_LEADER_HINT = "; no leader is known: start a majority of the members";
+    private static final String LOST_MAJORITY_HINT = ", or use --force-new-cluster if they are lost permanently";
 
     private static final Logger log = LoggerFactory.getLogger(PeriodicProposals.class);
 
     private final Consensus consensus;
     private final InstantSource clock;
     private final Command.Publish publication;
+    private final String noLeaderHint;
     private final Runnable published;
     private final V3PeriodicProposals v3;
     private final Duration interval;
@@ -54,21 +55,24 @@ final class PeriodicProposals implements AutoCloseable {
      * Creates an instance that is idle until {@link #start}.
      *
      * @param publication the command that publishes this member's attributes
+     * @param hasPublishedBefore false for a member of a new cluster, which has no data to recover
      * @param published called when this member has applied that command
      */
     PeriodicProposals(
             Consensus consensus,
             InstantSource clock,
             Command.Publish publication,
+            boolean hasPublishedBefore,
             Runnable published,
             V3PeriodicProposals v3) {
-        this(consensus, clock, publication, published, v3, TICK);
+        this(consensus, clock, publication, hasPublishedBefore, published, v3, TICK);
     }
 
     PeriodicProposals(
             Consensus consensus,
             InstantSource clock,
             Command.Publish publication,
+            boolean hasPublishedBefore,
             Runnable published,
             V3PeriodicProposals v3,
             Duration interval) {
@@ -77,6 +81,7 @@ final class PeriodicProposals implements AutoCloseable {
         this.consensus = consensus;
         this.clock = clock;
         this.publication = publication;
+        this.noLeaderHint = hasPublishedBefore ? NO_LEADER_HINT + LOST_MAJORITY_HINT : NO_LEADER_HINT;
         this.published = published;
     }
 
@@ -119,7 +124,7 @@ final class PeriodicProposals implements AutoCloseable {
                     committed == null
                             ? String.valueOf(failure == null ? null : failure.getMessage())
                             : committed.outcome().orElseThrow(),
-                    consensus.leadership().leader().isEmpty() ? NO_LEADER_HINT : "");
+                    consensus.leadership().leader().isEmpty() ? noLeaderHint : "");
         }
         try {
             if (isDone) {

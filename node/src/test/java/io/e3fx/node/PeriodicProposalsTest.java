@@ -44,7 +44,7 @@ class PeriodicProposalsTest {
     private final Cluster cluster = new Cluster();
     private volatile Instant now = NOW;
     private final PeriodicProposals proposals =
-            new PeriodicProposals(cluster, () -> now, PUBLICATION, () -> {}, v3(cluster), Duration.ofMillis(10));
+            new PeriodicProposals(cluster, () -> now, PUBLICATION, false, () -> {}, v3(cluster), Duration.ofMillis(10));
 
     private static V3PeriodicProposals v3(Consensus consensus) {
         return new V3PeriodicProposals(

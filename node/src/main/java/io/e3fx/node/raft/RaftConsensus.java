@@ -441,6 +441,15 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         return members.supports(format);
     }
 
+    /** Whether this member has ever published its attributes. Known even before the log is replayed. */
+    public boolean hasPublished() {
+        return members.clusterInfo()
+                .membership()
+                .member(self)
+                .filter(ClusterMember::hasPublished)
+                .isPresent();
+    }
+
     /** Asks another member for a hash of its keys; completes or fails within the request timeout. */
     public CompletableFuture<OptionalInt> hashOf(MemberId member, HashRequest request) {
         return links.hash(member, request, timing.requestTimeout());

@@ -61,7 +61,13 @@ public final class MetricsApi implements Api {
             case "/health" -> exchange.requireMethod("GET", health::health);
             case "/livez" -> exchange.requireMethod("GET", health::live);
             case "/readyz" -> exchange.requireMethod("GET", health::ready);
-            case "/metrics" -> exchange.requireMethod("GET", metrics::respond);
+            case "/metrics" -> {
+                if (exchange.method().equals("HEAD")) {
+                    metrics.respond(exchange);
+                } else {
+                    exchange.requireMethod("GET", metrics::respond);
+                }
+            }
             case "/debug/vars" -> exchange.requireMethod("GET", debugVars::respond);
             default -> exchange.requireMethod("GET", health::singleCheck);
         }

@@ -10,6 +10,7 @@ import io.e3fx.node.raft.peer.PeerMessages.Handshake;
 import io.e3fx.node.raft.peer.PeerMessages.Verdict;
 import io.e3fx.node.raft.peer.PeerMessages.View;
 import io.e3fx.node.raft.settings.RaftSettings;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Performs periodic handshakes with all peers. A response confirms that the peer is reachable and has the expected
  * identity, and reports how it sees this member. Thread-safe and non-blocking.
  */
 final class Handshakes {
+    private static final Logger log = LoggerFactory.getLogger(Handshakes.class);
+
     private final RaftSettings.Self self;
     private final ClusterId clusterId;
     private final Caller caller;
@@ -72,7 +77,7 @@ final class Handshakes {
         others.forEach(other -> {
             Contact contact = contacts.computeIfAbsent(other, id -> new Contact());
             if (contact.startIfDue(nanoTime.getAsLong(), interval(contact))) {
-                call(other, contact);
+                call(membership.member(other).orElseThrow(), contact);
             }
         });
     }
@@ -83,11 +88,20 @@ final class Handshakes {
         return isNew || now - fastUntilNanos < 0 ? intervals.fast() : intervals.usual();
     }
 
-    private void call(MemberId other, Contact contact) {
+    private void call(ClusterMember peer, Contact contact) {
+        MemberId other = peer.id();
         Handshake handshake = new Handshake(clusterId, self.member(), self.dataId(), other);
         var _ = sendHandshake(other, handshake).whenComplete((view, failure) -> {
             boolean isExpectedMember = failure == null && view.member().equals(other);
-            contact.onResponse(isExpectedMember ? view : null, nanoTime.getAsLong());
+            long now = nanoTime.getAsLong();
+            if (isExpectedMember) {
+                contact.outages.responded(peer);
+            } else if (failure != null) {
+                contact.outages.failed(peer, failure, now);
+            } else {
+                contact.outages.failed(peer, new IOException("member " + view.member() + " responded instead"), now);
+            }
+            contact.onResponse(isExpectedMember ? view : null, now);
         });
     }
 
@@ -189,6 +203,7 @@ final class Handshakes {
 
     /** The state of the calls to one member. Thread-safe. */
     private static final class Contact {
+        private final UnreachablePeerLog outages = new UnreachablePeerLog(log::warn, log::info);
         private boolean isCalling;
         private boolean isDue = true;
         private long calledNanos;

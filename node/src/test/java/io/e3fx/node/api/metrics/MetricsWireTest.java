@@ -25,6 +25,12 @@ final class MetricsWireTest extends WireTest {
     }
 
     @Test
+    void respondsToHeadWithoutBody() throws IOException {
+        assertThat(client.send("HEAD", "/metrics").head().status()).isEqualTo(200);
+        assertThat(get("/metrics").status()).isEqualTo(200);
+    }
+
+    @Test
     void countsCompletedRequests() throws IOException {
         client.send("PUT", "/v2/keys/a?value=1").response();
         get("/v2/keys/a");

@@ -17,11 +17,14 @@ RUN /opt/e3fx/java/bin/java -De3fx.node.lib=/opt/e3fx/lib/node -cp '/opt/e3fx/li
 
 FROM debian:bookworm-slim
 RUN useradd --system --uid 2379 --home-dir /data --create-home e3fx
+# Compose files for etcd often mount a volume at one of these paths. A new volume gets the owner of its mount point.
+RUN install -d -o e3fx /etcd-data /var/lib/etcd
 COPY --from=build /opt/e3fx /opt/e3fx
+RUN ln -s /opt/e3fx/bin/etcd /opt/e3fx/bin/etcdctl /usr/local/bin/
 ENV PATH=/opt/e3fx/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 USER e3fx
 WORKDIR /data
 VOLUME /data
 EXPOSE 2379 2380
 HEALTHCHECK --interval=5s --timeout=3s --start-period=15s CMD ["healthy"]
-CMD ["etcd", "--data-dir=/data/member", "--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://0.0.0.0:2379"]
+CMD ["etcd-with-defaults", "/data/member", "http://0.0.0.0:2379"]

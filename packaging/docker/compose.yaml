@@ -12,6 +12,11 @@ x-member: &member
   pull_policy: never
   mem_limit: 768m
   restart: unless-stopped
+  # Compact as "e3fx up" does. Otherwise the history fills the quota, which follows the memory limit.
+  environment:
+    ETCD_AUTO_COMPACTION_MODE: revision
+    ETCD_AUTO_COMPACTION_RETENTION: "10000"
+    ETCD_AUTO_COMPACTION_NEAR_QUOTA: "true"
 
 services:
   etcd1:

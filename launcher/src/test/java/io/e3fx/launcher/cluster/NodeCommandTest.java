@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,6 +58,19 @@ class NodeCommandTest {
                         "--auto-compaction-near-quota",
                         "--max-snapshots",
                         "2");
+    }
+
+    @Test
+    void composeFileCompactsLikeLocalCluster() throws Exception {
+        List<String> flags = command().arguments();
+        String mode = flags.get(flags.indexOf("--auto-compaction-mode") + 1);
+        String retention = flags.get(flags.indexOf("--auto-compaction-retention") + 1);
+
+        assertThat(Files.readString(Path.of("../packaging/docker/compose.yaml")))
+                .contains(
+                        "ETCD_AUTO_COMPACTION_MODE: " + mode,
+                        "ETCD_AUTO_COMPACTION_RETENTION: \"" + retention + "\"",
+                        "ETCD_AUTO_COMPACTION_NEAR_QUOTA: \"" + flags.contains("--auto-compaction-near-quota"));
     }
 
     @Test

@@ -179,7 +179,8 @@ public final class JettyClient implements AutoCloseable {
         };
     }
 
-    private static NotSentException refusedStream(Throwable failure) {
+    /** Reports a request that the server has refused without processing it. */
+    public static NotSentException refusedStream(Throwable failure) {
         String problem = "the server accepts no more requests on the connection";
         return new NotSentException(problem, new TransportException(FailureCause.STREAM_REFUSED, problem, failure));
     }

@@ -80,10 +80,7 @@ public final class GrpcResponse<A extends Message> implements V3Transport.Respon
         return Optional.of(rpc.parser().parseFrom(message));
     }
 
-    /**
-     * Fills the array, unless the stream ends first. Avoids {@link InputStream#readNBytes(int)}, which may issue a
-     * zero-length read that blocks on Jetty's stream.
-     */
+    /** Fills the array, unless the stream ends first. */
     private int read(byte[] bytes) throws IOException {
         return body.readNBytes(bytes, 0, bytes.length);
     }

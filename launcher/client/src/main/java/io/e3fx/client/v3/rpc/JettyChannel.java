@@ -17,15 +17,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.eclipse.jetty.client.AsyncRequestContent;
-import org.eclipse.jetty.client.ConnectionPool;
 import org.eclipse.jetty.client.HttpClient;
-import org.eclipse.jetty.client.InputStreamResponseListener;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.http.MetaData;
 import org.eclipse.jetty.http2.client.HTTP2Client;
 import org.eclipse.jetty.util.Callback;
 
@@ -65,8 +65,8 @@ final class JettyChannel implements GrpcChannel {
 
     @Override
     public Connection connect(Endpoint endpoint, Duration timeout) throws NotSentException, InterruptedException {
-        var connection = client.connect(endpoint, timeout);
-        StreamSlots slots = new StreamSlots(((ConnectionPool.MaxMultiplexable) connection)::getMaxMultiplex);
+        var connection = (DrainingConnection) client.connect(endpoint, timeout);
+        StreamSlots slots = new StreamSlots(connection::getMaxMultiplex);
         return new Connection() {
             // After a GOAWAY, Jetty keeps the connection open for its remaining streams.
             private volatile boolean isDraining;
@@ -94,7 +94,7 @@ final class JettyChannel implements GrpcChannel {
 
             @Override
             public void close() {
-                connection.close();
+                connection.closeNow();
             }
         };
     }
@@ -108,42 +108,53 @@ final class JettyChannel implements GrpcChannel {
         AsyncRequestContent content = new AsyncRequestContent(CONTENT_TYPE);
         for (int i = 0; i < start.messages().size(); i++) {
             // Send END_STREAM with the last message. A separate END_STREAM frame could arrive after etcd has responded.
-            // etcd would then reset the stream, and Jetty would drop the response.
+            // etcd would then reset the stream.
             boolean isLast =
                     start.idleTimeout().isPositive() && i == start.messages().size() - 1;
             content.write(isLast, start.messages().get(i), Callback.NOOP);
         }
+        ResponseBuffer response = new ResponseBuffer();
+        AtomicBoolean isSent = new AtomicBoolean();
         Request request = client.newRequest(start.endpoint(), start.path())
                 .tag(pools.getOrDefault(start.endpoint(), 0))
                 .method(HttpMethod.POST)
                 .idleTimeout(start.idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .headers(fields -> {
-                    fields.put("te", "trailers");
                     options.headers().forEach(fields::put);
                     start.metadata().forEach(fields::put);
+                    fields.put(new ConnectionFrames.CallHeader(response));
                 })
+                .onRequestSuccess(_ -> isSent.set(true))
                 .body(content);
         client.failWithConnection(request);
-        Call call = send(request, content, timeout, sender);
+        Call call = new JettyCall(request, content, isSent, send(request, response, timeout, sender), response);
         options.environment().ports().ifPresent(ports -> ports.grpcResponded(start.endpoint()));
         return call;
     }
 
-    private static Call send(Request request, AsyncRequestContent content, Duration timeout, Sender sender)
+    /** Returns the head of the response. */
+    private static MetaData.Response send(Request request, ResponseBuffer response, Duration timeout, Sender sender)
             throws IOException, InterruptedException {
-        InputStreamResponseListener listener = new InputStreamResponseListener();
         Consumer<Response.CompleteListener> dispatch = sender.admit(request);
-        Response response = JettyClient.send(request, () -> dispatch.accept(listener), timeout);
+        try {
+            var _ = JettyClient.send(request, () -> dispatch.accept(response), timeout);
+        } catch (IOException failure) {
+            if (ConnectionFrames.isRefused(request)) {
+                throw JettyClient.refusedStream(failure);
+            }
+            if (!response.isComplete()) {
+                throw failure;
+            }
+        }
+        MetaData.Response head = response.head().orElseThrow(() -> new IOException("the response has no headers"));
         String type =
-                Optional.ofNullable(response.getHeaders().get("content-type")).orElse("");
-        if (response.getStatus() == TOO_LARGE) {
-            return new JettyCall(request, content, response, InputStream.nullInputStream());
-        }
-        if (response.getStatus() != OK || !type.startsWith(CONTENT_TYPE)) {
+                Optional.ofNullable(head.getHttpFields().get("content-type")).orElse("");
+        boolean isGrpc = head.getStatus() == OK && type.startsWith(CONTENT_TYPE);
+        if (!isGrpc && head.getStatus() != TOO_LARGE) {
             var _ = request.abort(new IOException("not a gRPC response"));
-            throw new IOException("HTTP " + response.getStatus() + ", not gRPC");
+            throw new IOException("HTTP " + head.getStatus() + ", not gRPC");
         }
-        return new JettyCall(request, content, response, listener.getInputStream());
+        return head;
     }
 
     @Override
@@ -151,20 +162,30 @@ final class JettyChannel implements GrpcChannel {
         client.close();
     }
 
-    private record JettyCall(Request request, AsyncRequestContent requests, Response response, InputStream responses)
+    private record JettyCall(
+            Request request,
+            AsyncRequestContent requests,
+            AtomicBoolean isSent,
+            MetaData.Response head,
+            ResponseBuffer body)
             implements Call {
+
+        @Override
+        public InputStream responses() {
+            return head.getStatus() == TOO_LARGE ? InputStream.nullInputStream() : body;
+        }
 
         /** The status is in the trailers, or in the headers of a response without messages. */
         @Override
         public Optional<Status> status() {
-            if (response.getStatus() == TOO_LARGE) {
+            if (head.getStatus() == TOO_LARGE) {
                 return Optional.of(new Status(
                         GrpcException.INVALID_ARGUMENT,
                         FailureCause.REQUEST_TOO_LARGE,
                         "the request is too large for the proxy (HTTP 413)"));
             }
-            HttpFields trailers = response.getTrailers();
-            HttpFields fields = trailers != null && trailers.contains(STATUS) ? trailers : response.getHeaders();
+            HttpFields trailers = body.trailers();
+            HttpFields fields = trailers.contains(STATUS) ? trailers : head.getHttpFields();
             String message = Optional.ofNullable(fields.get("grpc-message")).orElse("");
             return Optional.ofNullable(fields.get(STATUS))
                     .map(code -> new Status(
@@ -179,7 +200,11 @@ final class JettyChannel implements GrpcChannel {
 
         @Override
         public void cancel() {
-            var _ = request.abort(new IOException("closed"));
+            body.close();
+            // The reader can finish before Jetty does, and an abort would then reset a stream that has ended.
+            if (!isSent.get() || !body.isFullyRead()) {
+                var _ = request.abort(new IOException("closed"));
+            }
         }
     }
 }

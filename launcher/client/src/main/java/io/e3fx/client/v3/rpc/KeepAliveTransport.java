@@ -39,21 +39,21 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
 
     @Override
     protected Connection newConnection(Destination destination, Session session, HTTP2Connection connection) {
-        Connection pooled = super.newConnection(destination, session, connection);
+        DrainingConnection pooled = new DrainingConnection(destination, session, connection);
         new Check(pooled, session, connection).schedule();
         return pooled;
     }
 
     /** Checks one connection once per interval. */
     private final class Check implements Runnable {
-        private final Connection pooled;
+        private final DrainingConnection pooled;
         private final Session session;
         private final HTTP2Connection connection;
         private long bytesIn;
         private long bytesOut;
         private int silentIntervals;
 
-        Check(Connection pooled, Session session, HTTP2Connection connection) {
+        Check(DrainingConnection pooled, Session session, HTTP2Connection connection) {
             this.pooled = pooled;
             this.session = session;
             this.connection = connection;
@@ -84,7 +84,7 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
             if (silentIntervals >= SILENT_INTERVALS && !mayStaySilent) {
                 // Remove the connection from the pool before failing its requests, so that a retry gets a new
                 // connection.
-                pooled.close();
+                pooled.closeNow();
                 connection.getEndPoint().close();
             } else if (connection.getEndPoint().isOpen()) {
                 // Jetty closes an idle connection even if one of its streams has a longer timeout.

@@ -58,8 +58,9 @@ public class AuthIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 3, --user", "3, 2, --username"})
-    void authEnableWarnsUntilBothApisHaveAuth(String first, String second, String userOption) throws Exception {
+    @CsvSource({"2, 3, --user, auth enable", "3, 2, --username, role revoke guest"})
+    void authEnableWarnsUntilBothApisHaveAuth(String first, String second, String userOption, String lastStep)
+            throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
@@ -70,7 +71,8 @@ public class AuthIT {
             assertThat(enableWithCtl(first, endpoints))
                     .contains(
                             "the v" + second + " keys stay open",
-                            "ETCDCTL_API=" + second + " and " + userOption + " root");
+                            "ETCDCTL_API=" + second + " and " + userOption + " root",
+                            lastStep);
             assertThat(enableWithCtl(second, endpoints + " " + userOption + " root:p"))
                     .isEmpty();
 

@@ -18,11 +18,16 @@ import java.util.Optional;
  */
 public final class OpenKeyspaceWarning {
 
+    /** Enabling v2 auth creates the guest role, which may read and write every key. */
+    private static final String REVOKE_GUEST = ", and then 'role revoke guest --path \"/*\" --rw'";
+
     private OpenKeyspaceWarning() {}
 
     public static Optional<String> ofV2(Endpoint member, ClientOptions options) throws InterruptedException {
         try (V2Client client = new V2Client(List.of(member), options)) {
-            return client.auth().isEnabled().value() ? Optional.empty() : Optional.of(text(2, "--username"));
+            return client.auth().isEnabled().value()
+                    ? Optional.empty()
+                    : Optional.of(text(2, "--username") + REVOKE_GUEST);
         } catch (EtcdException _) {
             return Optional.empty();
         }

@@ -113,6 +113,62 @@ class KubernetesWindowTest extends EditorWindow {
                         "1 encrypted object could not be checked");
     }
 
+    @Test
+    void exportIsTheMainActionOfABackup() throws Exception {
+        driver.robot().interact(() -> wiring.window().openSnapshot(SAMPLE.resolve("snapshot.db.gz")));
+        driver.expect("the export", () -> driver.isUsable("#snapshot-export"));
+        assertThat(driver.robot().lookup("#snapshot-export").queryButton().getStyleClass())
+                .contains("accent");
+        assertThat(driver.robot().lookup("#snapshot-restoreKeys").queryButton().getStyleClass())
+                .doesNotContain("accent");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+
+        driver.click("#snapshot-export");
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the objects", () -> driver.isUsable("#export-namespace") && driver.showsPartly(" objects."));
+    }
+
+    @Test
+    void restoreNamesTheObjectsWhoseUidChanges() throws Exception {
+        Map<String, Bytes> secrets = putObjects("/registry/secrets/shop/aescbc-");
+        putClaim("recreated", "first", "disk-1");
+        putClaim("edited", "same", "");
+        putClaim("locked", "first", "");
+        connect();
+        driver.expect("the guard", () -> driver.showsPartly("keys protected"));
+        driver.choose(AppCommand.ALLOW_CHANGES);
+        driver.click("#dialog-action");
+        driver.reveal(SECRET);
+        driver.expect("the reason", () -> driver.showsPartly("needs the encryption configuration"));
+        loadConfiguration();
+        driver.reveal("/registry");
+        driver.choose(AppCommand.BROWSE_REVISION);
+        driver.advance(Duration.ofSeconds(1));
+        putClaim("recreated", "second", "disk-2");
+        putClaim("edited", "same", "disk-3");
+        put("/registry/persistentvolumeclaims/shop/locked", "k8s:enc:aescbc:v1:unknown:0123456789abcdef");
+        cluster.put(Bytes.of(SECRET), secrets.get("/registry/secrets/shop/aescbc-2"), 0);
+        driver.advance(Duration.ofSeconds(1));
+        driver.click("#revision-restore");
+        driver.expect("the warning", () -> driver.showsPartly("can harm the Kubernetes cluster"));
+        assertThat(driver.robot()
+                        .lookup("#hazards .text-area")
+                        .queryTextInputControl()
+                        .getText())
+                .startsWith("PersistentVolumeClaim shop/recreated exists with another UID")
+                .contains(
+                        "live volume disk-2",
+                        "Secret shop/aescbc-2 exists with another UID",
+                        "1 encrypted object could not be checked for UIDs")
+                .doesNotContain("shop/edited");
+    }
+
+    private void putClaim(String name, String uid, String volume) throws Exception {
+        put("/registry/persistentvolumeclaims/shop/" + name, """
+                {"apiVersion":"v1","kind":"PersistentVolumeClaim",\
+                "metadata":{"name":"%s","namespace":"shop","uid":"%s"},"spec":{"volumeName":"%s"}}""".formatted(name, uid, volume));
+    }
+
     private void loadConfiguration() {
         driver.click(".load-encryption");
         driver.enter(

@@ -13,6 +13,8 @@ import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.ValueSample;
+import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.recovery.Backup;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
@@ -56,6 +58,13 @@ public final class SnapshotSession implements KeyspaceSession {
             Scheduler scheduler) {
         this.backup = backup;
         this.index = index;
+        access = ConnectionSettings.of(List.of(V3Client.SNAPSHOT))
+                .with(ApiVersion.V3)
+                .withSeparator(separator)
+                .withEnvironment(new Environment(scheduler, Optional.empty()));
+        writeRule = new ConnectionWriteRule(ConnectionWriteRule.State.SNAPSHOT);
+        client = Clients.ofSnapshot(index, access.optionsForAnyCluster().withWriteRule(writeRule));
+        keys = client.keys();
         SnapshotFile file = index.file();
         long revision = file.info().revision();
         ByteString all = ByteString.copyFrom(new byte[1]);
@@ -68,17 +77,22 @@ public final class SnapshotSession implements KeyspaceSession {
                         .map(report -> requestedRevision == Backup.NEWEST ? report.databaseBytes() : 0)
                         .orElse(file.databaseBytes()),
                 index.count(all, all, revision),
+                isKubernetes(client),
                 file.hasHash(),
                 file.laterWrites(),
                 backup.report(),
                 backup.refusal());
-        access = ConnectionSettings.of(List.of(V3Client.SNAPSHOT))
-                .with(ApiVersion.V3)
-                .withSeparator(separator)
-                .withEnvironment(new Environment(scheduler, Optional.empty()));
-        writeRule = new ConnectionWriteRule(ConnectionWriteRule.State.SNAPSHOT);
-        client = Clients.ofSnapshot(index, access.optionsForAnyCluster().withWriteRule(writeRule));
-        keys = client.keys();
+    }
+
+    private static boolean isKubernetes(V3Client client) {
+        KubernetesGuard guard = new KubernetesGuard(Optional.of(bounds -> new ValueSample(client, bounds)), () -> {});
+        try {
+            guard.prepare();
+        } catch (InterruptedException _) {
+            // The file is open by now, so the caller must get the session in order to close it.
+            Thread.currentThread().interrupt();
+        }
+        return guard.state() == KubernetesGuard.State.GUARDING;
     }
 
     /** Opens the newest state of a backup. */

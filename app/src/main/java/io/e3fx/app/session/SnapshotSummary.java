@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param databaseBytes the uncompressed size, including free pages. After a recovery, that of the member's own
  *     database, or 0 if it is unreadable or belongs to another revision
  * @param keyCount the number of keys at the snapshot's revision
+ * @param isKubernetes whether a sample of the values has one that Kubernetes stored
  * @param hasHash whether the file has a SHA-256, which was verified
  * @param laterWrites writes in the member's WAL that the database lacks
  * @param report present if a data directory was recovered
@@ -28,6 +29,7 @@ public record SnapshotSummary(
         long compactedRevision,
         long databaseBytes,
         long keyCount,
+        boolean isKubernetes,
         boolean hasHash,
         LaterWrites laterWrites,
         Optional<RecoveryReport> report,

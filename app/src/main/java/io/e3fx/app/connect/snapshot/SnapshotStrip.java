@@ -38,11 +38,16 @@ public final class SnapshotStrip extends VBox {
         VBox words = Nodes.grow(new VBox(file, facts));
         words.setMinWidth(0);
         Button restore = button(Icon.HISTORY, AppCommand.RESTORE_KEYS, commands, texts);
-        restore.getStyleClass().add(Styles.ACCENT);
+        Button export = button(Icon.SAVE, AppCommand.EXPORT, commands, texts);
+        Nodes.show(export, snapshot.isKubernetes());
+        // Raw keys can harm a Kubernetes cluster, so its objects should return through the API server.
+        Button main = snapshot.isKubernetes() ? export : restore;
+        main.getStyleClass().add(Styles.ACCENT);
         getChildren()
                 .add(Nodes.row(
                         "strip",
                         words,
+                        export,
                         restore,
                         button(Icon.COPY, AppCommand.COMPARE_WITH, commands, texts),
                         button(Icon.START, AppCommand.LOCAL_COPY, commands, texts)));

@@ -14,9 +14,11 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.KeySource;
+import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
@@ -101,13 +103,20 @@ public final class ImportExportTool implements Tool {
 
     private void export() {
         KeyScope scope = KeyScope.of(page.cluster().selection());
+        ExportViewModel model = new ExportViewModel(
+                scope.selection().committedKeys(),
+                page.cluster().session().access().separator(),
+                page.context().background());
+        if (page.session()
+                .snapshotSummary()
+                .filter(SnapshotSummary::isKubernetes)
+                .isPresent()) {
+            model.formatProperty().set(FileFormat.KUBERNETES);
+        }
 
         new ExportDialog(
                         page.host(),
-                        new ExportViewModel(
-                                scope.selection().committedKeys(),
-                                page.cluster().session().access().separator(),
-                                page.context().background()),
+                        model,
                         scope,
                         page.counts()
                                 .getValue()

@@ -386,17 +386,14 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (!page.safeguard().allows(Need.PUT)) {
             return;
         }
-        boolean isFromElsewhere = request.targetCluster().isPresent() || request.activity() == Activity.FILES;
         new TransferDialog(
                         host.window(),
                         request,
                         connection(),
                         cluster::isDirectory,
                         importPlanner,
-                        isFromElsewhere
-                                ? RestoreHazards.Check.at(
-                                        cluster.access(), context.choices().encryption())
-                                : RestoreHazards.Check.NONE,
+                        RestoreHazards.Check.at(
+                                cluster.access(), context.choices().encryption()),
                         context,
                         (plan, target) -> start(request, plan, target))
                 .show();

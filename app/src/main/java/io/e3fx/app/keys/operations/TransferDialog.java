@@ -299,7 +299,9 @@ final class TransferDialog extends RequestDialog {
     private void onPlanned(Preview preview) {
         endReading();
         owned = Optional.of(preview);
-        if (!request.isComplete() && preview.plan().canSkipPreview()) {
+        boolean isHarmless =
+                preview.plan().canSkipPreview() && preview.hazards().isEmpty();
+        if (!request.isComplete() && isHarmless) {
             accept(preview.plan().with(OnExisting.STOP));
         } else {
             show(preview.plan(), preview.rows());

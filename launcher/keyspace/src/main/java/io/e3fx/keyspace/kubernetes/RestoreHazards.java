@@ -108,14 +108,47 @@ public final class RestoreHazards {
                             use.directory().toString()));
         }
         if (!(encryption.open(put.source().key(), value) instanceof Decryption.Plain(Bytes plain))) {
-            firstUnchecked = uncheckedCount++ == 0 ? put.target().bytes().toString() : firstUnchecked;
+            addUnchecked(put.target());
             return;
         }
         try {
-            ApiObject.of(put.target(), plain).ifPresent(this::examine);
+            Optional<ApiObject> written = ApiObject.of(put.target(), plain);
+            String uid = written.map(RestoreHazards::uid).orElse("");
+            put.existing().flatMap(entry -> openLive(entry, encryption)).ifPresent(object -> compareUid(object, uid));
+            written.ifPresent(this::examine);
         } catch (UndecodableException _) {
             add("corrupt", put.target().bytes().toString());
         }
+    }
+
+    /** Decodes the object that a put overwrites, or counts it as unchecked if it cannot be decrypted. */
+    private Optional<ApiObject> openLive(KeyEntry entry, EncryptionKeys encryption) {
+        if (!(encryption.open(entry.key(), entry.value().orElse(Bytes.EMPTY))
+                instanceof Decryption.Plain(Bytes plain))) {
+            addUnchecked(entry.key());
+            return Optional.empty();
+        }
+        try {
+            return ApiObject.of(entry.key(), plain);
+        } catch (UndecodableException _) {
+            // Overwriting a corrupt object is its repair.
+            return Optional.empty();
+        }
+    }
+
+    private void compareUid(ApiObject live, String writtenUid) {
+        if (!uid(live).isEmpty() && !uid(live).equals(writtenUid)) {
+            String volume = live.spec().text("volumeName");
+            if (live.builtInKind().equals("PersistentVolumeClaim") && !volume.isEmpty()) {
+                add("claimUid", live.label(), volume);
+            } else {
+                add("uid", live.label());
+            }
+        }
+    }
+
+    private static String uid(ApiObject object) {
+        return object.metadata().text("uid");
     }
 
     private void examine(ApiObject object) {
@@ -180,9 +213,15 @@ public final class RestoreHazards {
         }
     }
 
+    private void addUnchecked(Key key) {
+        if (uncheckedCount++ == 0) {
+            firstUnchecked = key.bytes().toString();
+        }
+    }
+
     private void add(String name, String... arguments) {
-        // Volumes come first, because only their hazard cannot be repaired.
-        if (name.equals("volume")) {
+        // Hazards that erase a volume come first, because that cannot be repaired.
+        if (name.equals("volume") || name.equals("claimUid")) {
             hazards.addFirst(new Hazard(name, List.of(arguments)));
         } else {
             hazards.add(new Hazard(name, List.of(arguments)));

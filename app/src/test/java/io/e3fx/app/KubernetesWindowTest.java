@@ -87,6 +87,29 @@ class KubernetesWindowTest extends EditorWindow {
     }
 
     @Test
+    void exportNamesTheRevisionBeforeANamespaceWasDeleted() throws Exception {
+        putObjects("/registry/namespaces/");
+        callKv("deleterange", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}");
+        putObjects("/registry/configmaps/shop/main-state");
+        connect();
+        driver.reveal("/registry");
+        run(AppCommand.EXPORT);
+        driver.robot()
+                .interact(() -> driver.robot()
+                        .lookup("#export-format")
+                        .<FileFormat>queryComboBox()
+                        .setValue(FileFormat.KUBERNETES));
+        driver.enter("#export-namespace", "shop");
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the warning", () -> driver.showsPartly("Export without"));
+        assertThat(driver.robot()
+                        .lookup("#export-unreadable")
+                        .queryTextInputControl()
+                        .getText())
+                .contains("shop has been deleted", "time travel to revision");
+    }
+
+    @Test
     void restoreNamesItsHazards() throws Exception {
         putObjects("/registry/persistentvolumes/shop-files");
         putObjects("/registry/configmaps/shop/main-state");

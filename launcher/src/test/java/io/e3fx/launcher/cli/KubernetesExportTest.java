@@ -70,6 +70,18 @@ class KubernetesExportTest {
     }
 
     @Test
+    void warnsOfARepeatedAndAMissingNamespace() {
+        CommandRun run = export("--namespace=shop", "--namespace=shpo");
+
+        assertThat(run.status()).isOne();
+        assertThat(run.err())
+                .contains(
+                        "only the last one counts: shpo",
+                        "shpo was not found",
+                        "--file DATA_DIR --format kubernetes --namespace shpo");
+    }
+
+    @Test
     void prefixMayBeOneObject() throws IOException {
         assertThat(export("--prefix=/registry/secrets/shop/aesgcm-3", "--encryption-config=" + CONFIG)
                         .status())

@@ -199,7 +199,7 @@ final class ExportDialog extends RequestDialog {
                 summary.setText(texts.join(
                         texts.get("export.objects", ready.count()),
                         texts.get("export.revision", String.valueOf(ready.revision()))));
-                objects.showLosses(ready.report().losses(texts));
+                objects.showLosses(ready);
                 preview.setText(
                         ready.count() == 0
                                 ? ""

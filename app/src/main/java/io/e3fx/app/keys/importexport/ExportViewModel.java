@@ -15,6 +15,7 @@ import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.SelectedKeys;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import io.e3fx.keyspace.kubernetes.ExportReport;
+import io.e3fx.keyspace.kubernetes.LostNamespace;
 import io.e3fx.keyspace.kubernetes.ObjectExport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +64,8 @@ public final class ExportViewModel implements AutoCloseable {
         record Ready(int keyCount, OptionalLong revision, Losses losses, String preview) implements State {}
 
         /** Kubernetes objects are ready to be written. The preview lists them. */
-        record ObjectsReady(int count, long revision, ExportReport report, String preview) implements State {}
+        record ObjectsReady(int count, long revision, ExportReport report, Optional<LostNamespace> lost, String preview)
+                implements State {}
 
         record Writing(int writtenCount, int keyCount) implements State {}
     }
@@ -180,7 +182,7 @@ public final class ExportViewModel implements AutoCloseable {
             return () -> {
                 export = Optional.of(result.export());
                 state.set(new State.ObjectsReady(
-                        result.export().keyCount(), result.revision(), result.report(), preview));
+                        result.export().keyCount(), result.revision(), result.report(), result.lost(), preview));
             };
         });
     }

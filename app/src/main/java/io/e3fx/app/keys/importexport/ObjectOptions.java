@@ -8,6 +8,10 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.EncryptionPrompt;
 import io.e3fx.app.ui.value.ValueContext;
+import io.e3fx.keyspace.kubernetes.LostNamespace;
+import io.e3fx.launcher.cli.eject.Shell;
+import io.e3fx.os.OperatingSystem;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.TextField;
@@ -36,6 +40,33 @@ final class ObjectOptions extends VBox {
                 namespace.textProperty(),
                 context.choices().encryptionProperty());
         showLosses(List.of());
+    }
+
+    void showLosses(ExportViewModel.State.ObjectsReady ready) {
+        List<String> lines = new ArrayList<>();
+        ready.lost().ifPresent(lost -> lines.add(texts.join(lost.describe(texts), advice(lost))));
+        lines.addAll(ready.report().losses(texts));
+        showLosses(lines);
+    }
+
+    private String advice(LostNamespace lost) {
+        return switch (lost.before()) {
+            case LostNamespace.Before.Retained(long revision) ->
+                texts.get("objects.lost.travel", String.valueOf(revision));
+            case LostNamespace.Before.Compacted _, LostNamespace.Before.Unknown _ ->
+                texts.get("objects.lost.recover") + "\n"
+                        + Shell.detect(System.getenv(), OperatingSystem.current())
+                                .line(List.of(
+                                        "e3fx",
+                                        "export",
+                                        lost.name() + ".yaml",
+                                        "--file",
+                                        "DATA_DIR",
+                                        "--format",
+                                        "kubernetes",
+                                        "--namespace",
+                                        lost.name()));
+        };
     }
 
     /** Shows why objects are missing. The user has to accept each new list. */

@@ -38,6 +38,7 @@ public final class ExportReport {
         VERSION_CHANGED,
         VERSION_NOT_SERVED,
         STATUS_IGNORED,
+        TERMINATING,
         NOT_FOUND;
 
         /** Whether the file lacks data because of this. */

@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class ObjectExport {
 
     /** The caller closes the export. */
-    public record Result(Export export, long revision, ExportReport report) {}
+    public record Result(Export export, long revision, ExportReport report, Optional<LostNamespace> lost) {}
 
     private static final String CLAIMS = "/persistentvolumeclaims/";
 
@@ -51,6 +51,9 @@ public final class ObjectExport {
     private final List<Key> unrecognized = new ArrayList<>();
 
     private final Set<String> prefixesInUse = new HashSet<>();
+
+    /** The directory of the Namespaces, if one of them was listed. */
+    private Optional<String> namespaces = Optional.empty();
 
     private ObjectExport(String namespace, EncryptionKeys encryption) {
         this.namespace = namespace;
@@ -72,6 +75,7 @@ public final class ObjectExport {
             throws EtcdException, InterruptedException {
         NavigableSet<Key> candidates = new TreeSet<>();
         Scan.Coverage coverage = selected.list(key -> {
+            noteNamespaces(key);
             if (mayBeSelected(key)) {
                 candidates.add(key);
             }
@@ -100,8 +104,33 @@ public final class ObjectExport {
                                     () -> report.note(
                                             Note.NOT_FOUND, key.bytes().toString())));
             unrecognized.forEach(this::reportUnrecognized);
-            return new Result(manifests(objects), revision, report);
+            Optional<LostNamespace> lost =
+                    findLost(selected.keys().revisions().orElseThrow(), revision, !candidates.isEmpty());
+            return new Result(manifests(objects), revision, report, lost);
         }
+    }
+
+    /** Other directories can have the same name, but Kubernetes never deletes the Namespace {@code default}. */
+    private void noteNamespaces(Key key) {
+        String text = key.bytes().text();
+        if (text.endsWith("/namespaces/default") || text.endsWith("/namespaces/" + namespace)) {
+            String directory = text.substring(0, text.lastIndexOf('/') + 1);
+            if (namespaces.isEmpty() || directory.length() < namespaces.get().length()) {
+                namespaces = Optional.of(directory);
+            }
+        }
+    }
+
+    private Optional<LostNamespace> findLost(Revisions source, long revision, boolean hasObjects)
+            throws EtcdException, InterruptedException {
+        if (namespace.isEmpty()) {
+            return Optional.empty();
+        }
+        Key key = Key.of(namespaces.orElse("/registry/namespaces/") + namespace);
+        boolean mayBeElsewhere = namespaces.isEmpty() && hasObjects;
+        return new NamespaceHistory(source, namespace, key, encryption)
+                .lostAt(revision)
+                .filter(lost -> !mayBeElsewhere || !(lost.before() instanceof LostNamespace.Before.Unknown));
     }
 
     /** The API server puts an object's namespace into the last directory of its key. */
@@ -148,6 +177,9 @@ public final class ObjectExport {
         if (object.name().isEmpty()) {
             report.skippedOtherKey();
             return;
+        }
+        if (namespace.isEmpty() && NamespaceHistory.isTerminating(object)) {
+            report.note(Note.TERMINATING, object.name());
         }
         skipping.add(object);
         if (Skipping.isAlways(object)) {

@@ -17,6 +17,7 @@ import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.SelectedKeys;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import io.e3fx.keyspace.kubernetes.ExportReport;
+import io.e3fx.keyspace.kubernetes.LostNamespace;
 import io.e3fx.keyspace.kubernetes.ObjectExport;
 import io.e3fx.launcher.cli.command.BackupFile;
 import io.e3fx.launcher.cli.command.ClusterArgument;
@@ -48,8 +49,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code e3fx export}: writes the keys of one revision to a file. */
 @Command(
@@ -130,6 +133,15 @@ public final class ExportCommand implements Callable<Integer> {
     @Mixin
     private final EncryptionOption configs = new EncryptionOption();
 
+    @Option(
+            names = "--revision",
+            paramLabel = "N",
+            description = "With --format kubernetes: the revision to read, which must not be compacted.")
+    private Optional<Long> pastRevision = Optional.empty();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     private EncryptionKeys encryption = EncryptionKeys.NONE;
 
     public ExportCommand(CommandContext context) {
@@ -162,6 +174,13 @@ public final class ExportCommand implements Callable<Integer> {
         if (namespace.filter(String::isBlank).isPresent()) {
             throw options.invalid("--namespace is empty; omit it to export all objects");
         }
+        if (pastRevision.isPresent() && (wanted != FileFormat.KUBERNETES || pastRevision.get() < 1)) {
+            throw options.invalid("--revision must be positive, and needs --format kubernetes");
+        }
+        if (spec.findOption("--namespace").originalStringValues().size() > 1) {
+            context.warn("--namespace is repeated, and only the last one counts: "
+                    + TerminalText.cell(namespace.orElseThrow()));
+        }
         encryption = configs.read();
         for (Path config : configs.files()) {
             if (Files.exists(file) && Files.isSameFile(file, config)) {
@@ -174,14 +193,21 @@ public final class ExportCommand implements Callable<Integer> {
         TreePath path = TreePath.parse(prefix, options.separator());
         try (ProgressLine progress = new ProgressLine(context.console())) {
             ObjectExport.Result result = ObjectExport.read(
-                    new SelectedKeys(client.keys(), List.of(path)),
+                    new SelectedKeys(pastRevision.map(client::at).orElse(client).keys(), List.of(path)),
                     namespace.orElse(""),
                     encryption,
                     (keys, total) -> progress.show("Read", keys, total));
             progress.clear();
             try (Export export = result.export()) {
+                if (result.lost().isPresent()) {
+                    warnOfLoss(result.lost().get());
+                }
                 writeObjects(export, result.report());
                 printObjects(result, origin);
+                if (result.lost().isPresent()) {
+                    context.warn(
+                            "this file may lack most of the namespace: read the warning above before you apply it");
+                }
             }
         } catch (EtcdException e) {
             throw failed(
@@ -193,6 +219,18 @@ public final class ExportCommand implements Callable<Integer> {
         } catch (UncheckedIOException e) {
             throw failed(CommandFailure.describe(e));
         }
+    }
+
+    private void warnOfLoss(LostNamespace lost) throws InterruptedException {
+        context.warn(TerminalText.cell(lost.describe(ENGLISH)));
+        new EarlierExport(
+                        lost,
+                        file,
+                        cluster.name(),
+                        List.copyOf(spec.commandLine().getParseResult().matchedOptionsSet()),
+                        Shell.detect(context.environment(), OperatingSystem.current()))
+                .steps(backup)
+                .forEach(line -> context.console().err().println(TerminalText.cell(line)));
     }
 
     private void writeObjects(Export export, ExportReport report) throws CommandFailure, IOException {

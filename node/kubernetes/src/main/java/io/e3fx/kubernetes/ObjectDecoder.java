@@ -26,21 +26,34 @@ final class ObjectDecoder {
     private static final DateTimeFormatter MICRO_TIME = timeFormat(".SSSSSS");
 
     private final Wire wire = new Wire();
+    private boolean foundMalformedField;
 
     private ObjectDecoder() {}
 
     /** Decodes the {@code runtime.Unknown} that follows the magic bytes, or throws {@link UndecodableException}. */
     static Map<Object, Object> decode(ByteString envelope) {
+        return new ObjectDecoder().object(envelope);
+    }
+
+    static boolean findsMalformedField(ByteString envelope) {
         ObjectDecoder decoder = new ObjectDecoder();
-        List<Wire.Field> outer = decoder.require(envelope);
-        List<Wire.Field> typeMeta = decoder.require(Wire.bytes(outer, 1));
+        try {
+            var _ = decoder.object(envelope);
+        } catch (UndecodableException _) {
+            // A valid object can exceed a limit, so only the fields that were read count.
+        }
+        return decoder.foundMalformedField;
+    }
+
+    private Map<Object, Object> object(ByteString envelope) {
+        List<Wire.Field> outer = require(envelope);
+        List<Wire.Field> typeMeta = require(Wire.bytes(outer, 1));
         String apiVersion = Wire.bytes(typeMeta, 1).toStringUtf8();
         String kind = Wire.bytes(typeMeta, 2).toStringUtf8();
         if (kind.isEmpty() || Wire.bytes(outer, 2).isEmpty()) {
             throw new UndecodableException();
         }
-        Map<Object, Object> object =
-                decoder.struct(Schema.of(apiVersion, kind), decoder.require(Wire.bytes(outer, 2)), 0);
+        Map<Object, Object> object = struct(Schema.of(apiVersion, kind), require(Wire.bytes(outer, 2)), 0);
         object.put("apiVersion", apiVersion);
         object.put("kind", kind);
         return object;
@@ -58,7 +71,7 @@ final class ObjectDecoder {
         Map<FieldDescriptorProto, List<Object>> repeated = new LinkedHashMap<>();
         List<Wire.Field> unknown = new ArrayList<>();
         for (Wire.Field field : fields) {
-            if (field.isDelimited() && field.bytes().isEmpty() && type.hasRemoved(field.number())) {
+            if (field.isZero() && type.hasRemoved(field.number())) {
                 continue;
             }
             FieldDescriptorProto known = type.fields().get(field.number());
@@ -74,7 +87,9 @@ final class ObjectDecoder {
             }
         }
         repeated.forEach((known, values) -> struct.put(Schema.jsonName(known), collection(known, values)));
-        struct.putAll(Protobuf.byNumber(wire, unknown, depth));
+        Protobuf.byNumber(wire, unknown, depth)
+                .forEach((number, value) ->
+                        struct.put(type.hasRemoved(number) ? new RemovedField(number) : number, value));
         return struct;
     }
 
@@ -128,10 +143,19 @@ final class ObjectDecoder {
             case TYPE_STRING -> bytes.map(Protobuf::textOrBinary);
             case TYPE_BYTES -> bytes.map(data -> Base64.getEncoder().encodeToString(data.toByteArray()));
             case TYPE_MESSAGE ->
-                bytes.flatMap(wire::fields)
+                bytes.flatMap(this::messageFields)
                         .map(fields -> message(Schema.named(known.getTypeName()), fields, depth + 1));
             default -> Optional.empty();
         };
+    }
+
+    private Optional<List<Wire.Field>> messageFields(ByteString message) {
+        Optional<List<Wire.Field>> fields = wire.fields(message);
+        // Text proves nothing: an alpha or beta version may have a string where the descriptor has a message.
+        if (fields.isEmpty() && !Protobuf.isText(message)) {
+            foundMalformedField = true;
+        }
+        return fields;
     }
 
     /**

@@ -42,8 +42,8 @@ public final class Protobuf {
     }
 
     /** Maps field numbers to values. A repeated field maps to a list. */
-    static Map<Object, Object> byNumber(Wire wire, List<Wire.Field> fields, int depth) {
-        Map<Object, Object> message = new LinkedHashMap<>();
+    static Map<Integer, Object> byNumber(Wire wire, List<Wire.Field> fields, int depth) {
+        Map<Integer, Object> message = new LinkedHashMap<>();
         fields.stream().collect(Collectors.groupingBy(Wire.Field::number)).forEach((number, repeated) -> {
             List<Object> values =
                     repeated.stream().map(field -> guess(wire, field, depth)).toList();

@@ -56,6 +56,19 @@ final class Schema {
             LeaseSpec.holderIdentity GRPCAction.service HTTPHeader.value Sysctl.value ContainerStatus.imageID
             """);
 
+    /**
+     * The numbers of removed fields, which Kubernetes never reuses. A gap between numbers proves nothing, because a newer
+     * release may fill it.
+     *
+     * <p>Three alpha fields are not listed, because an object cannot do without them. A Pod is invalid without
+     * {@code PodResourceClaim.2}, and a taint applies to more devices without {@code DeviceTaintSelector.1} and 5.
+     */
+    private static final Set<String> REMOVED = names("""
+            ObjectMeta.15 ObjectMeta.16 ManagedFieldsEntry.5 NetworkPolicy.3 ServiceSpec.6 ServiceSpec.15 ServiceSpec.16
+            EphemeralVolumeSource.2 EventSeries.3 NodeConfigSource.1 PersistentVolumeClaimStatus.6 PodSpec.42
+            VolumeResourceRequirements.3 NodeAllocatableResourceClaimStatus.3 Device.13 BasicDevice.12
+            """);
+
     private static final Map<String, Type> TYPES = load();
 
     /** A message type with its simple name and its fields by number. */
@@ -71,12 +84,8 @@ final class Schema {
             };
         }
 
-        /**
-         * Whether the number belongs to a removed field. Kubernetes never reuses field numbers, so any gap between the
-         * known numbers is taken to be a removed field.
-         */
         boolean hasRemoved(int number) {
-            return !fields.containsKey(number) && fields.keySet().stream().anyMatch(known -> known > number);
+            return !fields.containsKey(number) && REMOVED.contains(name + "." + number);
         }
 
         private boolean isListed(Set<String> names, FieldDescriptorProto field) {

@@ -75,7 +75,7 @@ public record StoredObject(String apiVersion, String kind, ByteString value) {
 
     /**
      * Decodes the object into new, mutable maps and lists. A field that is unknown, or does not match its descriptor, has
-     * its {@code Integer} number in place of a name.
+     * its {@code Integer} number in place of a name. One that Kubernetes has removed has a {@link RemovedField}.
      *
      * @throws UndecodableException if the object is corrupt or too large
      */
@@ -83,6 +83,14 @@ public record StoredObject(String apiVersion, String kind, ByteString value) {
         return isProtobuf(value)
                 ? ObjectDecoder.decode(value.substring(MAGIC.size()))
                 : (Map<?, ?>) document(value).orElseThrow();
+    }
+
+    /**
+     * Whether a protobuf field that must hold a message holds other binary data. Unknown fields never count, nor does the
+     * part of an object that is beyond the decoder's limits.
+     */
+    public boolean hasMalformedField() {
+        return isProtobuf(value) && ObjectDecoder.findsMalformedField(value.substring(MAGIC.size()));
     }
 
     private static Optional<Object> document(ByteString value) {

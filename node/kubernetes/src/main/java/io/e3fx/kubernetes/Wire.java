@@ -24,6 +24,10 @@ final class Wire {
      * {@code scalar}.
      */
     record Field(int number, int wireType, long scalar, ByteString bytes) {
+        boolean isZero() {
+            return scalar == 0 && bytes.isEmpty();
+        }
+
         boolean isDelimited() {
             return wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED;
         }

@@ -38,14 +38,14 @@ public final class YamlWriter {
 
     private static final int MAX_CHARS = 16_000_000;
 
-    /** Strings that YAML 1.1 or 1.2 would read as null, a boolean, a number or a timestamp. */
+    /** Strings that YAML 1.1, YAML 1.2 or kubectl would read as null, a boolean, a number or a timestamp. */
     private static final Pattern NOT_A_STRING = Pattern.compile("""
-            (?x) | ~ | << | null|Null|NULL | [yYnN] | yes|Yes|YES | no|No|NO | on|On|ON | off|Off|OFF
+            (?x) | ~ | << | = | null|Null|NULL | [yYnN] | yes|Yes|YES | no|No|NO | on|On|ON | off|Off|OFF
             | true|True|TRUE | false|False|FALSE | [-+]?\\.(?:inf|Inf|INF|nan|NaN|NAN)
             | [-+]?(?:\\.[0-9][0-9_]*+ | [0-9][0-9_]*+(?:\\.[0-9_]*+)?)(?:[eE][-+]?[0-9]++)?
-            | [-+]?0(?:[xX][0-9a-fA-F_]++ | [oO][0-7_]++ | [bB][01_]++)
+            | [-+]?0(?:[xX][0-9a-fA-F_]++ | [oO][-+]?[0-7_]++ | [bB][-+]?[01_]++)
             | [-+]?[0-9][0-9_]*+(?::[0-5]?[0-9]){1,20}(?:\\.[0-9_]*+)?
-            | [0-9]{4}-[0-9]{1,2}-[0-9]{1,2}(?:[Tt\\x20][0-9]{1,2}:[0-9]{1,2}:[-+0-9:.Z\\x20]++)?
+            | [0-9]{4}-[0-9]{1,2}-[0-9]{1,2}(?:(?:[Tt]|\\x20++)[0-9]{1,2}:[0-9]{1,2}:[-+0-9:.,Z\\x20]++)?
             """);
 
     private final StringBuilder out = new StringBuilder();
@@ -74,7 +74,18 @@ public final class YamlWriter {
         writer.node(tree);
         writer.emitter.emit(new DocumentEndEvent(false));
         writer.emitter.emit(new StreamEndEvent());
-        return writer.out.toString();
+        return completeEscapes(writer.out.toString());
+    }
+
+    /**
+     * Escapes what SnakeYAML's emitter leaves raw: DEL and the byte order mark, which parsers may reject, and the separators
+     * that YAML 1.1 reads as line breaks. These characters must occur only in double quotes.
+     */
+    public static String completeEscapes(String emitted) {
+        return emitted.replace("\177", "\\x7f")
+                .replace("\u2028", "\\u2028")
+                .replace("\u2029", "\\u2029")
+                .replace("\ufeff", "\\ufeff");
     }
 
     private void node(Object node) {
@@ -110,10 +121,19 @@ public final class YamlWriter {
 
     /** Returns the preferred YAML style for the text. The emitter uses quotes if that style cannot represent it. */
     private static ScalarStyle style(String text) {
-        if (NOT_A_STRING.matcher(text).matches() || text.chars().anyMatch(YamlWriter::needsEscape)) {
+        if (readsAsAnotherType(text) || text.chars().anyMatch(YamlWriter::needsEscape)) {
             return ScalarStyle.DOUBLE_QUOTED;
         }
         return text.contains("\n") ? ScalarStyle.LITERAL : ScalarStyle.PLAIN;
+    }
+
+    private static boolean readsAsAnotherType(String text) {
+        if (NOT_A_STRING.matcher(text).matches()) {
+            return true;
+        }
+        // kubectl removes all underscores before it parses a number.
+        boolean startsLikeNumber = "+-.0123456789".indexOf(text.charAt(0)) >= 0;
+        return startsLikeNumber && NOT_A_STRING.matcher(text.replace("_", "")).matches();
     }
 
     private static boolean needsEscape(int c) {

@@ -2,6 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.disk.Spool;
+import io.e3fx.kubernetes.YamlWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -59,7 +60,7 @@ final class YamlFile {
             @Override
             public void write(String part, int from, int length) {
                 try {
-                    text.write(part, from, length);
+                    text.write(YamlWriter.completeEscapes(part.substring(from, from + length)));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

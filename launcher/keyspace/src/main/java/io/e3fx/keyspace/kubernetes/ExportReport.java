@@ -34,6 +34,7 @@ public final class ExportReport {
         TOKEN_REMOVED,
         JOB_RESTARTS,
         NODE_REMOVED,
+        OBSOLETE_FIELDS,
         CONVERTED,
         VERSION_CHANGED,
         VERSION_NOT_SERVED,

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.kubernetes;
 
 import io.e3fx.keyspace.kubernetes.ExportReport.Note;
+import io.e3fx.kubernetes.RemovedField;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -73,7 +74,10 @@ final class Manifest {
             case "Secret" -> removeToken(object, changed);
             default -> {}
         }
-        if (removeUnknownFields(object.fields().map())) {
+        if (removeFields(object.fields().map(), RemovedField.class)) {
+            changed.accept(Note.OBSOLETE_FIELDS);
+        }
+        if (removeFields(object.fields().map(), Integer.class)) {
             changed.accept(Note.UNKNOWN_FIELDS);
         }
     }
@@ -149,16 +153,16 @@ final class Manifest {
         changed.accept(Note.CONVERTED);
     }
 
-    /** Removes the fields that are known only by number, which the server would reject. Returns whether there were any. */
-    private static boolean removeUnknownFields(Object node) {
-        boolean found = node instanceof Map<?, ?> fields && fields.keySet().removeIf(Integer.class::isInstance);
+    /** Removes the fields with such a key in place of a name, which the server would reject. Returns whether there were any. */
+    private static boolean removeFields(Object node, Class<?> keyType) {
+        boolean found = node instanceof Map<?, ?> fields && fields.keySet().removeIf(keyType::isInstance);
         Collection<?> children = switch (node) {
             case Map<?, ?> map -> map.values();
             case List<?> list -> list;
             default -> List.of();
         };
         for (Object child : children) {
-            found |= removeUnknownFields(child);
+            found |= removeFields(child, keyType);
         }
         return found;
     }

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.syntax;
 
+import io.e3fx.kubernetes.YamlWriter;
 import java.io.IOException;
 import java.io.LineNumberReader;
 import java.io.Reader;
@@ -243,7 +244,7 @@ final class Yaml implements FormatRules {
         try {
             Emitter emitter = new Emitter(settings, writer);
             events.forEach(emitter::emit);
-            return new Reformatted.Done(out.toString());
+            return new Reformatted.Done(YamlWriter.completeEscapes(out.toString()));
         } catch (YamlEngineException _) {
             return new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE);
         }

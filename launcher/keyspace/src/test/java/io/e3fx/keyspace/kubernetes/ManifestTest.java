@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,21 @@ class ManifestTest {
         });
         assertThat(definition.spec().at("conversion", "webhook").map())
                 .containsOnlyKeys("clientConfig", "conversionReviewVersions");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, false", "4, true"})
+    void newerFieldIsALossButRemovedFieldIsNot(int number, boolean isLoss) {
+        String value = "k8s\0\n%\n\24networking.k8s.io/v1\22\rNetworkPolicy\22\4" + Character.toString(number << 3 | 2)
+                + "\2\n\0";
+        ApiObject policy = ApiObject.of(Key.of("/registry/networkpolicies/a/b"), Bytes.of(value))
+                .orElseThrow();
+        List<Boolean> losses = new ArrayList<>();
+
+        Manifest.prepare(policy, (note, _) -> losses.add(note.isLoss()));
+
+        assertThat(losses).containsExactly(isLoss);
+        assertThat(policy.fields().map()).containsOnlyKeys("apiVersion", "kind");
     }
 
     @ParameterizedTest

@@ -70,7 +70,9 @@ public final class Texts implements Messages {
                 .findFirst()
                 .orElse(bundle)
                 .getString(key);
-        return arguments.length == 0
+        // The bundles that the commands share are always patterns, with doubled apostrophes.
+        boolean isLiteral = arguments.length == 0 && bundle.containsKey(key);
+        return isLiteral
                 ? pattern
                 : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT)).format(arguments);
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -24,6 +25,14 @@ class TextsTest {
     private static final List<String> BUNDLES = List.of(
             "app/messages", "launcher/health/findings", "launcher/transfer/transfer", "launcher/recovery/recovery");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d+");
+
+    @Test
+    void sharedTextWithoutArgumentsReadsAsInTheCommand() {
+        Texts english = new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.ROOT));
+
+        assertThat(english.get("objects.next.definitions")).contains("file's");
+        assertThat(english.get("recovery.start.EMPTY_STORE")).contains("cluster's");
+    }
 
     @Test
     void formatsNumbersAlikeInsideAndOutsideMessages() {

@@ -40,8 +40,13 @@ class KubernetesExportTest {
                         "Exported 42 objects",
                         "Skipped 31 objects",
                         "PersistentVolume shop-files",
-                        "kubectl apply --server-side -f",
-                        "kubectl patch pv shop-db");
+                        "kubectl apply --server-side --field-manager=e3fx -f",
+                        "missing or empty disk (1): PersistentVolume shop-files",
+                        "kubectl patch pv shop-db")
+                .doesNotContain("kubectl create", "lacks the volumes");
+        assertThat(folder.resolve("out.yaml"))
+                .content(StandardCharsets.UTF_8)
+                .doesNotContain("last-applied-configuration");
         assertThat(List.copyOf(objects.keySet()))
                 .startsWith("CustomResourceDefinition backups.widgets.example.com")
                 .containsSubsequence(
@@ -79,6 +84,13 @@ class KubernetesExportTest {
                         "only the last one counts: shpo",
                         "shpo was not found",
                         "--file DATA_DIR --format kubernetes --namespace shpo");
+    }
+
+    @Test
+    void claimWithoutItsVolumeGetsThePatchCommand() {
+        assertThat(export("--prefix=/registry/persistentvolumeclaims/shop/data-db-0")
+                        .out())
+                .contains("kubectl patch pv shop-db", "empty volume (1): PersistentVolumeClaim shop/data-db-0");
     }
 
     @Test

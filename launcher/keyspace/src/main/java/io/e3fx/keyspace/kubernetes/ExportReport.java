@@ -69,6 +69,8 @@ public final class ExportReport {
     private final SortedMap<String, Integer> skipped = new TreeMap<>();
     private final NavigableSet<String> neededClasses = new TreeSet<>();
     private final NavigableSet<String> claimedVolumes = new TreeSet<>();
+    private final Names claimsWithoutVolume = new Names();
+    private final Names toCreate = new Names();
     private final Set<String> exportedClasses = new HashSet<>();
     private final Set<String> kinds = new HashSet<>();
     private int otherKeyCount;
@@ -98,12 +100,23 @@ public final class ExportReport {
         if (kind.endsWith("Class") || kind.equals("ClusterRole")) {
             exportedClasses.add(object.label());
         }
-        // The name goes into a command that the user pastes into a shell. Kubernetes allows no other characters.
-        if (kind.equals("PersistentVolume")
-                && object.spec().has("claimRef")
-                && object.name().matches("[a-z0-9][a-z0-9.-]*")) {
-            claimedVolumes.add(object.name());
+        if (Manifest.needsCreate(object)) {
+            toCreate.add(object.label());
         }
+        if (kind.equals("PersistentVolume") && object.spec().has("claimRef")) {
+            addClaimedVolume(object.name());
+        }
+        // Volumes precede claims, so a volume that is new here is not in the file.
+        if (kind.equals("PersistentVolumeClaim")
+                && addClaimedVolume(object.spec().text("volumeName"))) {
+            claimsWithoutVolume.add(object.label());
+        }
+    }
+
+    /** Returns whether the volume was added. */
+    private boolean addClaimedVolume(String name) {
+        // The name goes into a command that the user pastes into a shell. Kubernetes allows no other characters.
+        return name.matches("[a-z0-9][a-z0-9.-]*") && claimedVolumes.add(name);
     }
 
     /** Whether an object, or a part of one, is missing from the file although it was selected. */
@@ -167,9 +180,22 @@ public final class ExportReport {
         if (kinds.contains("CustomResourceDefinition")) {
             lines.add(texts.get("objects.next.definitions"));
         }
+        Names erasable = notes.get(Note.RETAINED);
+        if (erasable != null) {
+            lines.add(texts.get("objects.next.lostDisks", erasable.count, erasable));
+            lines.add(texts.get("objects.next.newVolume"));
+        }
+        if (claimsWithoutVolume.count > 0) {
+            lines.add(texts.get("objects.next.claims", claimsWithoutVolume.count, claimsWithoutVolume));
+        }
         lines.add(texts.get(
                 kinds.contains("CustomResourceDefinition") ? "objects.next.applyTwice" : "objects.next.apply"));
-        lines.add("  kubectl apply --server-side -f " + file);
+        lines.add("  kubectl apply --server-side --field-manager=e3fx -f " + file);
+        if (toCreate.count > 0) {
+            lines.add(texts.get("objects.next.repeated", toCreate.count, toCreate));
+            lines.add(texts.get("objects.next.create"));
+            lines.add("  kubectl create -f " + file);
+        }
         if (!claimedVolumes.isEmpty()) {
             lines.add(texts.get("objects.next.volumes"));
             claimedVolumes.forEach(name -> lines.add("  kubectl patch pv " + name
@@ -178,6 +204,7 @@ public final class ExportReport {
         if (kinds.contains("PersistentVolume") || kinds.contains("PersistentVolumeClaim")) {
             lines.add(texts.get("objects.next.contents"));
         }
+        lines.add(texts.get("objects.next.deploy"));
         if (kinds.contains("Secret")) {
             lines.add(texts.get("objects.next.secrets"));
         }

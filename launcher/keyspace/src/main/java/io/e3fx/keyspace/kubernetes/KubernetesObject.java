@@ -25,7 +25,7 @@ public final class KubernetesObject {
     private static final List<Bytes> STARTS = StoredObject.STARTS.stream()
             .map(start -> Bytes.of(start.toByteArray()))
             .toList();
-    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     private static final String MASK = "***";
 
     private final String apiVersion;

@@ -4,8 +4,10 @@ import io.e3fx.keyspace.kubernetes.ExportReport.Note;
 import io.e3fx.kubernetes.RemovedField;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -28,6 +30,19 @@ final class Manifest {
 
     /** These would change or reject the restored Pods. */
     private static final List<String> LAST = List.of("LimitRange", "ResourceQuota");
+
+    /** The lists in which Kubernetes accepts a repeated entry, each with the field that identifies an entry. */
+    private static final Map<String, String> REPEATABLE = Map.of(
+            "env",
+            "name",
+            "ports",
+            "containerPort",
+            "imagePullSecrets",
+            "name",
+            "hostAliases",
+            "ip",
+            "secrets",
+            "name");
 
     private Manifest() {}
 
@@ -54,6 +69,9 @@ final class Manifest {
                         "deletionGracePeriodSeconds",
                         "ownerReferences",
                         "managedFields");
+        // If this annotation exists, kubectl can fill it with the whole object. The owner's next apply would then
+        // remove every field that their manifest lacks.
+        object.metadata().at("annotations").remove(KubernetesObject.LAST_APPLIED);
         // Without a status subresource, the status of a custom resource is data.
         if (!object.isCustom()) {
             object.fields().remove("status");
@@ -165,6 +183,33 @@ final class Manifest {
             found |= removeFields(child, keyType);
         }
         return found;
+    }
+
+    /**
+     * Whether a server-side apply rejects the object because of a repeated entry. Removing one is not safe: a variable
+     * can refer to its earlier value, and a Service to either name of a port.
+     */
+    static boolean needsCreate(ApiObject object) {
+        return !object.isCustom() && hasRepeatedEntry(object.fields().map());
+    }
+
+    private static boolean hasRepeatedEntry(Object node) {
+        if (node instanceof List<?> list) {
+            return list.stream().anyMatch(Manifest::hasRepeatedEntry);
+        }
+        if (!(node instanceof Map<?, ?> map)) {
+            return false;
+        }
+        for (Map.Entry<String, String> list : REPEATABLE.entrySet()) {
+            Set<List<String>> seen = new HashSet<>();
+            for (Fields entry : new Fields(map).list(list.getKey())) {
+                String id = entry.text(list.getValue());
+                if (!id.isEmpty() && !seen.add(List.of(id, entry.text("protocol")))) {
+                    return true;
+                }
+            }
+        }
+        return map.values().stream().anyMatch(Manifest::hasRepeatedEntry);
     }
 
     /** Reports the classes and roles that the object names, which must exist in the cluster. */

@@ -28,7 +28,10 @@ final class Skipping {
     static boolean isAlways(ApiObject object) {
         return switch (object.builtInKind()) {
             case "ConfigMap" -> object.name().equals("kube-root-ca.crt");
-            case "Pod" -> object.metadata().at("annotations").has("kubernetes.io/config.mirror");
+            case "Pod" ->
+                object.metadata().at("annotations").has("kubernetes.io/config.mirror")
+                        || List.of("Succeeded", "Failed")
+                                .contains(object.fields().at("status").text("phase"));
             case "Job" -> isFinished(object);
             default -> MADE_BY_CLUSTER.contains(object.builtInKind());
         };

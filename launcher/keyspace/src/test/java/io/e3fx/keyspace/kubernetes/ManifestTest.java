@@ -76,4 +76,33 @@ class ManifestTest {
         assertThat(resource.fields().text("apiVersion")).isEqualTo(version);
         assertThat(notes).hasToString(expectedNotes);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | {"env":[{"name":"A","value":"1"},{"name":"A","value":"2"}]}
+            false | {"env":[{"name":"A"}]},{"env":[{"name":"A"}]}
+            true  | {"ports":[{"name":"a","containerPort":80},{"name":"b","containerPort":80}]}
+            false | {"ports":[{"containerPort":53,"protocol":"TCP"},{"containerPort":53,"protocol":"UDP"}]}
+            """)
+    void repeatedEntryAddsTheCreateCommand(boolean isRepeated, String containers) {
+        ExportReport report = new ExportReport();
+
+        report.exported(pod(containers, "Running"));
+
+        assertThat(report.nextSteps("a.yaml", (name, _) -> name).contains("  kubectl create -f a.yaml"))
+                .isEqualTo(isRepeated);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Succeeded, true", "Failed, true", "Running, false", "Pending, false"})
+    void skipsOnlyFinishedPods(String phase, boolean isSkipped) {
+        assertThat(Skipping.isAlways(pod("", phase))).isEqualTo(isSkipped);
+    }
+
+    private static ApiObject pod(String containers, String phase) {
+        return ApiObject.of(Key.of("/registry/pods/shop/a"), Bytes.of("""
+{"kind":"Pod","apiVersion":"v1","metadata":{"name":"a","uid":"1"},"spec":{"containers":[%s]},"status":{"phase":"%s"}}
+""".formatted(containers, phase)))
+                .orElseThrow();
+    }
 }

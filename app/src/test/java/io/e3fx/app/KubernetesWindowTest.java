@@ -144,6 +144,7 @@ class KubernetesWindowTest extends EditorWindow {
                 .contains("accent");
         assertThat(driver.robot().lookup("#snapshot-restoreKeys").queryButton().getStyleClass())
                 .doesNotContain("accent");
+        assertThat(driver.showsPartly("No cluster is open")).isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
         driver.click("#snapshot-export");

@@ -60,7 +60,9 @@ public final class SnapshotStrip extends VBox {
         commands.denialProperty(AppCommand.RESTORE_KEYS)
                 .subscribe(denial -> denial.ifPresentOrElse(
                         reason -> noDestination.display(Banner.Tone.INFO, reason, ""), noDestination::hide));
-        banners.add(Banners.Source.SNAPSHOT, noDestination);
+        if (!snapshot.isKubernetes()) {
+            banners.add(Banners.Source.SNAPSHOT, noDestination);
+        }
         Banner laterWrites = new Banner();
         laterWrites.setId("snapshot-later-writes");
         LaterWritesBanner.show(laterWrites, snapshot.laterWrites(), texts);

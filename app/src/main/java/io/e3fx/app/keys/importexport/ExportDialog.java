@@ -149,6 +149,7 @@ final class ExportDialog extends RequestDialog {
         FormArea text = FormArea.readOnly(steps);
         text.setId("export-steps");
         text.setPrefRowCount(16);
+        text.setPrefColumnCount(80);
         text.getStyleClass().add("code-input");
         Form form = new Form(host.window(), Icon.INFO, texts, "export.steps").add(text);
         text.setAccessibleText(texts.get("export.steps.title"));

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Turns a stored object into one that can be applied, and that Kubernetes neither deletes nor lets erase data. Stateless. */
 final class Manifest {
@@ -43,6 +44,9 @@ final class Manifest {
             "ip",
             "secrets",
             "name");
+
+    /** kubectl sends these unescaped, and the API server reads a server-side apply as YAML, which forbids them. */
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\x7f-\\x84\\x86-\\x9f\\x{fffe}\\x{ffff}]");
 
     private Manifest() {}
 
@@ -186,11 +190,21 @@ final class Manifest {
     }
 
     /**
-     * Whether a server-side apply rejects the object because of a repeated entry. Removing one is not safe: a variable
-     * can refer to its earlier value, and a Service to either name of a port.
+     * Whether a server-side apply rejects the object because of a control character or a repeated entry. Removing an
+     * entry is not safe: a variable can refer to its earlier value, and a Service to either name of a port.
      */
     static boolean needsCreate(ApiObject object) {
-        return !object.isCustom() && hasRepeatedEntry(object.fields().map());
+        Map<?, ?> fields = object.fields().map();
+        return hasUnprintableText(fields) || (!object.isCustom() && hasRepeatedEntry(fields));
+    }
+
+    private static boolean hasUnprintableText(Object node) {
+        return switch (node) {
+            case String text -> UNPRINTABLE.matcher(text).find();
+            case Collection<?> items -> items.stream().anyMatch(Manifest::hasUnprintableText);
+            case Map<?, ?> map -> hasUnprintableText(map.keySet()) || hasUnprintableText(map.values());
+            case null, default -> false;
+        };
     }
 
     private static boolean hasRepeatedEntry(Object node) {

@@ -83,14 +83,17 @@ class ManifestTest {
             false | {"env":[{"name":"A"}]},{"env":[{"name":"A"}]}
             true  | {"ports":[{"name":"a","containerPort":80},{"name":"b","containerPort":80}]}
             false | {"ports":[{"containerPort":53,"protocol":"TCP"},{"containerPort":53,"protocol":"UDP"}]}
+            true  | {"args":["a\\u007fb"]}
+            true  | {"args":["a\\u009fb"]}
+            false | {"args":["a\\u001b\\n\\u00e9",null]}
             """)
-    void repeatedEntryAddsTheCreateCommand(boolean isRepeated, String containers) {
+    void objectThatAnApplyRejectsAddsTheCreateCommand(boolean isRejected, String containers) {
         ExportReport report = new ExportReport();
 
         report.exported(pod(containers, "Running"));
 
         assertThat(report.nextSteps("a.yaml", (name, _) -> name).contains("  kubectl create -f a.yaml"))
-                .isEqualTo(isRepeated);
+                .isEqualTo(isRejected);
     }
 
     @ParameterizedTest

@@ -99,7 +99,7 @@
     <it.runOrder>alphabetical</it.runOrder>
     <!-- JUnit tags to include (empty means all) and to exclude. -->
     <test.groups/>
-    <test.excludedGroups>clients,long</test.excludedGroups>
+    <test.excludedGroups>clients,extended,long</test.excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -390,6 +390,13 @@
       </build>
     </profile>
     <profile>
+      <!-- Adds the window, Raft and process tests to the default tests. -->
+      <id>extended</id>
+      <properties>
+        <test.excludedGroups>clients,long</test.excludedGroups>
+      </properties>
+    </profile>
+    <profile>
       <!-- Runs only the slow compatibility tests with third-party etcd clients. -->
       <id>clients</id>
       <properties>
@@ -418,6 +425,7 @@
       <!-- Runs benchmarks instead of tests; see docs/performance.md. -->
       <id>bench</id>
       <properties>
+        <test.excludedGroups>clients,long</test.excludedGroups>
         <test.jvmArgs/>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.forks>1</test.forks>
@@ -445,6 +453,7 @@
       <!-- Runs only the fuzz test, which sends generated requests to a member. -->
       <id>fuzz</id>
       <properties>
+        <test.excludedGroups>clients,long</test.excludedGroups>
         <!-- Members run with the shipped JVM options. -->
         <it.node.lib>${e3fx.node.lib}</it.node.lib>
         <it.node.setup>io.e3fx.launcher.cli.MakeNodeCache</it.node.setup>
@@ -470,7 +479,10 @@
     <profile>
       <!-- Runs only the tests that need a display (drag and drop); use xvfb-run -a. -->
       <id>display</id>
-      <properties><test.forks>1</test.forks></properties>
+      <properties>
+        <test.excludedGroups>clients,long</test.excludedGroups>
+        <test.forks>1</test.forks>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -489,7 +501,10 @@
     <profile>
       <!-- Saves screenshots of every page to app/target/pictures instead of running tests. Needs a 2880 x 1800 display; see docs/contributing/testing.md. -->
       <id>pictures</id>
-      <properties><test.forks>1</test.forks></properties>
+      <properties>
+        <test.excludedGroups>clients,long</test.excludedGroups>
+        <test.forks>1</test.forks>
+      </properties>
       <build>
         <plugins>
           <plugin>

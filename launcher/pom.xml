@@ -52,7 +52,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Members in integration tests start from the AOT cache, as those of an installation do. -->
+            <!-- Members in integration tests start from the AOT cache, unless only the default tests run. -->
             <id>node-cache</id>
             <phase>pre-integration-test</phase>
             <goals><goal>exec</goal></goals>
@@ -63,6 +63,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-De3fx.node.lib=${it.node.lib}</argument>
+                <argument>-De3fx.test.excludedGroups=${test.excludedGroups}</argument>
                 <argument>-classpath</argument><classpath/>
                 <argument>${it.node.setup}</argument>
                 <argument>${e3fx.node.lib}</argument>

@@ -66,7 +66,7 @@ jobs:
           java-version: "25"
           cache: maven
       # The test phase is not enough, because some unit tests start members from the packaged jars.
-      - run: mvn --batch-mode --fail-at-end -DskipITs verify
+      - run: mvn --batch-mode --fail-at-end -Pextended -DskipITs verify
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

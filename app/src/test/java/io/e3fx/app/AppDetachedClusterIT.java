@@ -22,6 +22,7 @@ import javafx.scene.control.MenuItem;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,6 +34,7 @@ import org.testfx.framework.junit5.Start;
 @Timeout(300)
 @ExtendWith(FxExtension.class)
 @ExtendWith(DefaultPorts.class)
+@Tag("extended")
 class AppDetachedClusterIT {
 
     private static final Duration START = Duration.ofSeconds(60);

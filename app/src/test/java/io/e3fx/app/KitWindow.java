@@ -16,6 +16,7 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.testfx.api.FxRobot;
 
 /** The whole app on the test kit, with a new window and a new cluster for each test. */
 @ExtendWith(FxExtension.class)
+@Tag("extended")
 abstract class KitWindow {
 
     @AutoClose

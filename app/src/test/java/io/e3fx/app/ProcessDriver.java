@@ -117,6 +117,12 @@ final class ProcessDriver extends Driver {
         return send(HttpRequest.newBuilder(URI.create(url)).build());
     }
 
+    String post(String url, String json) {
+        return send(HttpRequest.newBuilder(URI.create(url))
+                .POST(HttpRequest.BodyPublishers.ofString(json))
+                .build());
+    }
+
     String put(String url, String value) {
         return send(HttpRequest.newBuilder(URI.create(url))
                 .header("Content-Type", "application/x-www-form-urlencoded")

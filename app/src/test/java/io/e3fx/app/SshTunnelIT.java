@@ -69,6 +69,7 @@ import org.testfx.util.WaitForAsyncUtils;
 /** Tests SSH tunnels with the system's ssh, a real sshd, and real etcd with and without TLS. */
 @Timeout(120)
 @Needs({ETCD, OPENSSL, SSH, SSH_KEYGEN, SSHD})
+@Tag("extended")
 class SshTunnelIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

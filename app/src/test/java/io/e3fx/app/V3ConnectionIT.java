@@ -60,6 +60,7 @@ import org.testfx.util.WaitForAsyncUtils;
 /** Connecting to the v3 API of the real etcd: ports, TLS, keepalive and resumed watches. */
 @Timeout(120)
 @Needs(ETCD)
+@Tag("extended")
 class V3ConnectionIT {
 
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(6);

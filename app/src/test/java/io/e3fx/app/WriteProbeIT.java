@@ -32,12 +32,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** Tests that the write probe goes through the Raft log and changes no data, on both etcd and e3fx. */
 @Needs(ETCDCTL)
+@Tag("extended")
 class WriteProbeIT {
 
     private static final int PROBES = 5;

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code --max-request-bytes}.
  */
 @Timeout(180)
+@Tag("extended")
 class LargeRequestsTest {
     private static final String RAISED = "--max-request-bytes=" + (16 << 20);
     private static final String DEFAULT = "--max-request-bytes=" + (3 << 19);

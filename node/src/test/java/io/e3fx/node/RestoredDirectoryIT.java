@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Starts members on the directories that the real {@code snapshot restore} writes. */
 @Timeout(120)
 @Needs({ETCD, ETCDCTL})
+@Tag("extended")
 class RestoredDirectoryIT {
     @TempDir
     static Path shared;

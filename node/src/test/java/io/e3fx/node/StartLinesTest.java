@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts a member with the settings that other programs use to start etcd. Only addresses and paths are changed. */
 @Timeout(120)
+@Tag("extended")
 class StartLinesTest {
     private final String client = "127.0.0.1:" + FreePorts.next();
     private final String peer = "127.0.0.1:" + FreePorts.next();

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Provokes real errors in a process whose C library reports them in Chinese. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the GNU C library")
+@Tag("extended")
 class TranslatedErrorsIT {
 
     @Test

@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stores passwords in GNOME Keyring, on a private session bus. */
 @Needs({DBUS_RUN_SESSION, DBUS_SEND, GNOME_KEYRING})
+@Tag("extended")
 class KeychainPasswordsIT {
 
     private static final String PASSWORD = "p\u00e4ss \"word\"";

@@ -45,6 +45,7 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ import org.testfx.framework.junit5.Start;
 
 /** Tests the main window on a small screen. */
 @ExtendWith(FxExtension.class)
+@Tag("extended")
 class MainWindowTest {
 
     private static final String LONG_FAILURE =

@@ -3,10 +3,12 @@ package io.e3fx.app.ui;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import javafx.application.Platform;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(FxExtension.class)
+@Tag("extended")
 class FxExtensionTest {
     @Test
     void uncaughtExceptionFailsTheNextFlushOrAction() {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tasks whose link fails for longer than their retries last. Each test ends with an undo that must restore all keys. */
 @Needs(ETCD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("extended")
 class RealEtcdOutageIT {
     private OneMember member;
     private ModelCluster cluster;

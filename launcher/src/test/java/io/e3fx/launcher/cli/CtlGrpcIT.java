@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests ctl with {@code ETCDCTL_API=3} on real etcd, in setups where the JSON gateway cannot be used. */
 @Needs(ETCD)
+@Tag("extended")
 class CtlGrpcIT {
 
     private static final CommandRun OK = new CommandRun(0, "OK\n", "");

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code e3fx du} on one real etcd member. The tests that change the cluster run last. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Needs(ETCD)
+@Tag("extended")
 class DuIT {
     private static final int JOBS = 6_000;
     private static final int KEYS = JOBS + 4;

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An import into real etcd leaves leases alone and stays within the quota. */
 @Timeout(300)
 @Needs(ETCD)
+@Tag("extended")
 class ImportSafetyIT {
     private static final int QUOTA_BYTES = 8 << 20;
 

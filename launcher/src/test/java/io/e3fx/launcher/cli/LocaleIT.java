@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs commands in the C locale, as on a system where the start script finds no UTF-8 locale. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere, Java does not take its charset from LC_ALL")
+@Tag("extended")
 class LocaleIT {
 
     private static final String ADVICE = "in this locale: set LC_ALL to a UTF-8 locale";

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.testkit.Needs;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 @Needs(ETCD)
+@Tag("extended")
 class LostNamespaceIT {
     private static final String NAMESPACE = "/k8s/namespaces/shop";
 

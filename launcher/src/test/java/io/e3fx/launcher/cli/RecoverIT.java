@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code e3fx recover} on a real etcd that was killed after a delete, a compaction and a defragmentation. */
 @Timeout(300)
 @Needs(ETCD)
+@Tag("extended")
 class RecoverIT {
     @TempDir
     private Path folder;

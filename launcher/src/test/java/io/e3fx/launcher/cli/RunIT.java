@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code e3fx run} as a separate process, and other commands against the temporary cluster that it starts. */
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
+@Tag("extended")
 class RunIT {
 
     /**

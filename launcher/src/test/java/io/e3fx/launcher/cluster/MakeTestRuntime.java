@@ -43,7 +43,10 @@ public final class MakeTestRuntime {
         writeOptions(packaged.resolve(NodeRuntime.JVM_OPTIONS), lib.resolve(NodeRuntime.JVM_OPTIONS));
 
         NodeRuntime runtime = NodeRuntime.find();
-        if (runtime.cache().isEmpty()) {
+        // The default tests start too few members to repay the training.
+        boolean runsOnlyDefaultTests =
+                System.getProperty("e3fx.test.excludedGroups", "").contains("extended");
+        if (!runsOnlyDefaultTests && runtime.cache().isEmpty()) {
             Path scratch = Files.createTempDirectory("e3fx-training");
             try {
                 NodeCache.make(runtime, scratch, TRAINING::run);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a scheduled start of a member whose addition was interrupted. */
 @Timeout(300)
+@Tag("extended")
 class MemberStartIT {
 
     private static final ClusterCommand START = new ClusterCommand.StartAfter("etcd2", Duration.ZERO);

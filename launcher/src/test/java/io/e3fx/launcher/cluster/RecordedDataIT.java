@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The cluster of release 1.1.0 has a README.md. The clusters use ports 9710 to 9761.
  */
 @Timeout(300)
+@Tag("extended")
 class RecordedDataIT {
     private static final ClientOptions ROOT =
             ClientOptions.defaults().withCredentials(new Credentials("root", "secret"));

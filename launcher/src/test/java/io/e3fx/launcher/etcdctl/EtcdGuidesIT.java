@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@code e3fx etcdctl} beside real etcdctl, on real etcd: etcd's guides, snapshots, locks and elections. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Needs({ETCD, ETCDCTL})
+@Tag("extended")
 class EtcdGuidesIT {
     private final List<ProcessHandle> started = new ArrayList<>();
 

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(3600)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "looks at the process in /proc")
+@Tag("extended")
 class FuzzIT {
     private static final long REQUESTS = Long.getLong("e3fx.fuzz.requests", 4_000);
     private static final long SEED = Long.getLong("e3fx.fuzz.seed", 1);

@@ -25,11 +25,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(90)
+@Tag("extended")
 class InitialSnapshotTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
     private static final long LEASE = 7;

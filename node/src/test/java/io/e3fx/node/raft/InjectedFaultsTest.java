@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Injects faults between real peer ports, and checks how the cluster reacts and recovers. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("extended")
 final class InjectedFaultsTest {
     private static final Set<Direction> BOTH = EnumSet.allOf(Direction.class);
 

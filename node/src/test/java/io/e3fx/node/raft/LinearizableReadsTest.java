@@ -24,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * to transfer leadership, and then rejoins.
  */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("extended")
 final class LinearizableReadsTest {
     private static final int IN_FLIGHT = 500;
 

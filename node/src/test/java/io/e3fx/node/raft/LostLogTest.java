@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that a member can tell a log that has lost committed entries from one that was merely interrupted by a crash.
  */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class LostLogTest {
     private static final String INCOMPLETE = "its Raft log is incomplete";
 

@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests disk and peer traffic metrics on real members. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class MeasurementsTest {
     private static final long SNAPSHOT_ENTRIES = 20;
 

@@ -14,12 +14,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests cluster bootstrap, before any data directory is registered. */
 @Timeout(90)
+@Tag("extended")
 class RaftBootstrapTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
 

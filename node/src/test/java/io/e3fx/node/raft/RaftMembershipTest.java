@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests adding and removing members, changing their peer URLs, and the resulting Ratis voter changes. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class RaftMembershipTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
 

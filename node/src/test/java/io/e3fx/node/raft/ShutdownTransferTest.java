@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * can change the leader. A test fails if anything waits for the election timeout.
  */
 @Timeout(value = 1, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class ShutdownTransferTest {
     @TempDir
     Path folder;

@@ -22,12 +22,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import javafx.application.Platform;
 import javafx.scene.control.Labeled;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 
 @ExtendWith(FxExtension.class)
+@Tag("extended")
 class MaintenanceViewModelTest {
 
     private final FakeMaintenance members = new FakeMaintenance();

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.OptionalLong;
 import javafx.scene.Scene;
 import javafx.scene.layout.Region;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(FxExtension.class)
+@Tag("extended")
 class SpacePaneTest {
     private static final long QUOTA_BYTES = 1_000_000;
 

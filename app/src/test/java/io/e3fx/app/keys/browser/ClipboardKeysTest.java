@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the drop targets of keys and files. */
 @ExtendWith(FxExtension.class)
+@Tag("extended")
 class ClipboardKeysTest {
 
     private static final TreeLine DIRECTORY = line(TreeEntry.directory(TreePath.of("/d"), 1), TreeLine.State.CLOSED);

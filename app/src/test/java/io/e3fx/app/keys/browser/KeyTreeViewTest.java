@@ -26,12 +26,14 @@ import javafx.scene.AccessibleAttribute;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 @ExtendWith(FxExtension.class)
+@Tag("extended")
 class KeyTreeViewTest {
 
     private static final int MANY = 100_000;

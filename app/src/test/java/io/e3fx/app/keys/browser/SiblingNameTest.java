@@ -3,12 +3,14 @@ package io.e3fx.app.keys.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.ui.FxExtension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 // Loading the class of a control needs the JavaFX toolkit.
 @ExtendWith(FxExtension.class)
+@Tag("extended")
 class SiblingNameTest {
     @ParameterizedTest
     @CsvSource({

@@ -23,6 +23,7 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -30,6 +31,7 @@ import org.testfx.framework.junit5.Start;
 
 /** Background work runs only when the test says so, which leaves the layout of the last keystroke pending. */
 @ExtendWith(FxExtension.class)
+@Tag("extended")
 class LargeJsonEditingTest {
 
     private static final TreePath KEY = TreePath.of("/k");

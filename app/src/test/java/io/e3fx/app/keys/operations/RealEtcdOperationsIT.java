@@ -7,8 +7,10 @@ import io.e3fx.client.v2.ServerVersion;
 import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 @Needs(ETCD)
+@Tag("extended")
 class RealEtcdOperationsIT extends OperationsIT {
 
     @Override

@@ -9,9 +9,11 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("extended")
 class LearnerDefectIT {
 
     /** The test kit cannot show this, because it emulates etcd's Status response. */

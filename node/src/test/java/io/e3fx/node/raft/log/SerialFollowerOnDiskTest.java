@@ -26,12 +26,14 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends entries to a real member's log, acting as its leader. */
 @Timeout(60)
+@Tag("extended")
 class SerialFollowerOnDiskTest {
     /**
      * A follower must not acknowledge an entry before fsyncing it, even if the entry arrives again. The test resends

@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Simulates the effects of a power failure on a real member's term file. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class TermFileTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
     private static final MemberId OTHER = new MemberId(0x1234);

@@ -36,12 +36,14 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the peer port with calls from a non-member. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class PeerCallHandlerTest {
     /** The timeout for peer calls, which are expected to be answered or rejected at once. */
     private static final Duration QUICK = Duration.ofSeconds(5);

@@ -27,11 +27,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class PeerSecurityTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
     private static final Duration QUICK = Duration.ofSeconds(5);

@@ -20,12 +20,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests connections that stay open but deliver nothing, as after prolonged packet loss. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES)
+@Tag("extended")
 final class SilentMemberTest {
     @TempDir
     private Path folder;

@@ -31,6 +31,12 @@ public final class CommandDocument {
                 .orElseThrow(() -> new AssertionError("no section about " + command));
     }
 
+    /** Returns the command's section, followed by that of the connection options if it links to them. */
+    static String options(String command) throws IOException {
+        String own = section(command);
+        return own.contains("(#connection-options)") ? own + section("Connection") : own;
+    }
+
     /** Returns the arguments of each example of the command in the code block that starts its section. */
     static List<List<String>> examples(String command) throws IOException {
         return EXAMPLES.matcher(section(command))

@@ -123,11 +123,12 @@ class CommandHelpTest {
         CommandLine.Model.CommandSpec spec =
                 line().getSubcommands().get(command).getCommandSpec();
         String section = CommandDocument.section(command);
+        String options = CommandDocument.options(command);
 
         for (OptionSpec option : spec.options()) {
             if (!option.usageHelp()) {
                 for (String name : option.names()) {
-                    assertThat(section).as(command).contains("`" + name);
+                    assertThat(options).as(command).contains("`" + name);
                 }
             }
         }

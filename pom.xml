@@ -422,7 +422,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Runs benchmarks instead of tests; see docs/performance.md. -->
+      <!-- Runs benchmarks instead of tests; see docs/contributing/benchmarks.md. -->
       <id>bench</id>
       <properties>
         <test.excludedGroups>clients,long</test.excludedGroups>

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Timeout;
 class ClosedTabsBenchmark extends KitWindow {
 
     private static final int ROUNDS = 20;
-    private static final long MAX_GROWTH_BYTES = 30_000_000;
 
     private final List<WeakReference<Workspace>> closed = new ArrayList<>();
 
@@ -55,7 +54,7 @@ class ClosedTabsBenchmark extends KitWindow {
         long growthBytes = heapBytes() - beforeBytes;
         System.out.printf("%d tabs added %.1f MB%n", ROUNDS, growthBytes / 1e6);
         assertThat(closed).allMatch(page -> page.refersTo(null));
-        assertThat(growthBytes).isLessThanOrEqualTo(MAX_GROWTH_BYTES);
+        Goal.CLOSED_TABS.check(growthBytes / 1e6);
     }
 
     private void openAndClose(Runnable open) {

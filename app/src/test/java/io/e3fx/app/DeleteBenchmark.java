@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Measures how long another client's puts wait while a directory is previewed and deleted on real etcd, without the window.
- * The goal is a p99 below 1 s for a million keys. {@code e3fx.bench.keys} lists the sizes.
+ * {@code e3fx.bench.keys} lists the sizes.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 @Needs(ETCD)
@@ -44,6 +44,7 @@ class DeleteBenchmark {
                     keys,
                     timing.seconds(),
                     timing.putMillis());
+            Goal.PUTS_DURING_DELETE.check((double) timing.putMillis());
         }
     }
 

@@ -20,6 +20,7 @@ import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.ExternalProgram;
 import io.e3fx.testkit.Needs;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -53,14 +54,16 @@ class DirectorySortBenchmark {
             while (tree.loader().status(DIRECTORY).isPresent()) {
                 mailbox.take().run();
             }
-            for (int round = 1; round <= 5; round++) {
+            long[] appMillis = new long[5];
+            long[] etcdctlMillis = new long[appMillis.length];
+            for (int round = 0; round < appMillis.length; round++) {
                 long startedAt = System.nanoTime();
                 Etcdctl.run(List.of("--endpoints=" + etcd.url(), "get", "--prefix", "/tenants/"));
-                long etcdctlMillis = (System.nanoTime() - startedAt) / 1_000_000;
-                System.out.printf(
-                        "round %d: sorted in %d ms; etcdctl %d ms; goal %d ms%n",
-                        round, sortMillis(tree, background), etcdctlMillis, 2 * etcdctlMillis + 300);
+                etcdctlMillis[round] = (System.nanoTime() - startedAt) / 1_000_000;
+                appMillis[round] = sortMillis(tree, background);
             }
+            System.out.printf("app %s ms, etcdctl %s ms%n", Arrays.toString(appMillis), Arrays.toString(etcdctlMillis));
+            Goal.SORTING.check(Goal.median(appMillis), Goal.median(etcdctlMillis));
         } finally {
             executor.shutdownNow();
             etcd.close();

@@ -70,7 +70,13 @@ class IdleBenchmark {
             Load minimized = measure();
             System.out.println("minimized: " + minimized);
 
-            assertThat(minimized.requestsPerMinute()).isBetween(1.0, 60.0);
+            assertThat(minimized.requestsPerMinute()).isGreaterThanOrEqualTo(1.0);
+            Goal.IDLE_REQUESTS.check(minimized.requestsPerMinute());
+            if (FxExtension.IS_HEADLESS) {
+                System.out.println("The CPU goal needs a display: the app slows the pulse timer only on GTK.");
+            } else {
+                Goal.IDLE_CPU.check(minimized.cpuPercent());
+            }
         } finally {
             processes.forEach(process -> process.destroyForcibly().onExit().join());
             driver.close();

@@ -35,6 +35,8 @@ class KubernetesExportBenchmark {
     void comparesExportWithDu() throws Exception {
         Path backup = createBackup();
         System.out.printf("backup: %,d MB%n", Files.size(backup) / 1_000_000);
+        long[] exportMillis = new long[ROUNDS];
+        long[] duMillis = new long[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             Path file = folder.resolve(round + ".yaml");
             double du = seconds("du", backup.toString());
@@ -42,7 +44,10 @@ class KubernetesExportBenchmark {
                     "export", file.toString(), "--file=" + backup, "--format=kubernetes", "--namespace=team-500");
             assertThat(Files.readAllLines(file)).filteredOn("---"::equals).hasSize(OBJECTS_PER_NAMESPACE);
             System.out.printf("export %.1f s, du %.1f s, ratio %.2f%n", export, du, export / du);
+            exportMillis[round] = Math.round(export * 1000);
+            duMillis[round] = Math.round(du * 1000);
         }
+        Goal.KUBERNETES_EXPORT.check(Goal.median(exportMillis), Goal.median(duMillis));
     }
 
     private Path createBackup() throws Exception {

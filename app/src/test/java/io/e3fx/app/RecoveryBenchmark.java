@@ -79,6 +79,9 @@ class RecoveryBenchmark {
         System.out.printf("salvage / intact: %.2f%n", salvaged / current);
         double etcd = restoreAndStart(folder.resolve("replayed.db"), Long.parseLong(Files.readString(count)));
         System.out.printf("e3fx / etcd: %.2f (current), %.2f (earlier)%n", current / etcd, replayed / etcd);
+        for (double seconds : List.of(current, replayed, salvaged)) {
+            Goal.RECOVERY.check(seconds * 1000, etcd * 1000);
+        }
     }
 
     /** Zeroes four pages in the middle of the database. */

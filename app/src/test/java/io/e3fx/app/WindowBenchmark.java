@@ -186,9 +186,7 @@ class WindowBenchmark {
         driver.robot().interact(reset);
         System.out.printf(
                 "%s: app %s ms, etcdctl %s ms%n", what, Arrays.toString(appMillis), Arrays.toString(etcdctlMillis));
-        Arrays.sort(appMillis);
-        Arrays.sort(etcdctlMillis);
-        assertThat(appMillis[2]).as(what).isLessThanOrEqualTo(2 * etcdctlMillis[2] + 200);
+        Goal.LISTING.check(Goal.median(appMillis), Goal.median(etcdctlMillis));
     }
 
     @Test
@@ -215,7 +213,7 @@ class WindowBenchmark {
                 ConnectionSettings.of(Endpoint.parseList(member.url())).with(api);
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.await("live", LONG, () -> driver.shows("Live"));
-        print("the window on a member, until it is followed", meter.stop());
+        report(Goal.FIRST_TAB_STALL, "the window on a member, until it is followed", meter.stop());
 
         long startedAt = System.nanoTime();
         meter = StallMeter.start();
@@ -227,7 +225,8 @@ class WindowBenchmark {
         driver.reveal(key(KEYS / 2));
         driver.await("the keys are read", LONG, () -> isRead() && driver.isUsable("#edit"));
         Stalls reading = meter.stop();
-        print(
+        report(
+                Goal.WINDOW_LOADING_STALL,
                 "%,d keys in %d directories, read in %.1f s"
                         .formatted(KEYS, directories.size(), (System.nanoTime() - startedAt) / 1e9),
                 reading);
@@ -244,7 +243,7 @@ class WindowBenchmark {
         for (int lines = 0; lines < 20; lines++) {
             driver.press(KeyCode.UP);
         }
-        print("moving in it: End, Home, pages, lines", meter.stop());
+        report(Goal.WINDOW_SCROLLING_STALL, "moving in it: End, Home, pages, lines", meter.stop());
 
         storm("changes in it");
     }
@@ -255,7 +254,8 @@ class WindowBenchmark {
         write((int) (STORM.toSeconds() * EVENTS_PER_SECOND), EVENTS_PER_SECOND);
         double seconds = (System.nanoTime() - startedAt) / 1e9;
         Stalls storm = meter.stop();
-        print(
+        report(
+                Goal.WINDOW_EVENTS_STALL,
                 "%s, %.0f each second for %.0f s"
                         .formatted(what, STORM.toSeconds() * EVENTS_PER_SECOND / seconds, seconds),
                 storm);
@@ -292,11 +292,12 @@ class WindowBenchmark {
                 .text();
     }
 
-    private static void print(String what, Stalls stalls) {
+    private static void report(Goal goal, String what, Stalls stalls) {
         System.out.printf("%s: %s%n", what, stalls.text());
         if (stalls.longest().toMillis() > 100) {
             System.out.println(stalls.cause());
         }
+        goal.check(stalls);
     }
 
     /** Makes {@code count} writes, cycling through the keys, at no more than {@code perSecond} per second. */

@@ -2,6 +2,7 @@ package io.e3fx.app.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.Goal;
 import io.e3fx.client.Bytes;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -16,7 +17,6 @@ class ArrayBenchmark {
     private static final int ELEMENTS = 10_000;
     private static final int WARM_UP_ROUNDS = 6;
     private static final int ROUNDS = 9;
-    private static final int GOAL_MILLIS = 300;
 
     @ParameterizedTest
     @ValueSource(
@@ -40,9 +40,9 @@ class ArrayBenchmark {
                             ValueChange.Fields.class,
                             fields -> assertThat(fields.count()).isEqualTo(ELEMENTS));
         }
-        long median = Arrays.stream(millis).skip(WARM_UP_ROUNDS).sorted().toArray()[ROUNDS / 2];
-        System.out.printf("%s: first %d ms, median %d ms%n", form, millis[0], median);
-        assertThat(median).isLessThanOrEqualTo(GOAL_MILLIS);
+        double median = Goal.median(Arrays.copyOfRange(millis, WARM_UP_ROUNDS, millis.length));
+        System.out.printf("%s: first %d ms, median %.0f ms%n", form, millis[0], median);
+        Goal.ARRAY_COMPARISON.check(median);
     }
 
     private static Bytes array(String form, int value) {

@@ -42,6 +42,10 @@ import org.junit.jupiter.api.io.TempDir;
 class CommandsBenchmark {
 
     private static final int ROUNDS = 5;
+
+    /** etcd's first election takes a random time, so the median of only a few starts is not typical. */
+    private static final int ETCD_STARTS_PER_ROUND = 7;
+
     private static final Duration REACTION_TIME = Duration.ofSeconds(1);
     private static final String ETCD = "etcd";
     private static final String UP = "`e3fx up -d`, new cluster";
@@ -61,7 +65,9 @@ class CommandsBenchmark {
         for (int round = 0; round < ROUNDS; round++) {
             timeE3fx(ours);
             timeResets(ours);
-            timeEtcd();
+            for (int start = 0; start < ETCD_STARTS_PER_ROUND; start++) {
+                timeEtcd();
+            }
         }
         for (String row : seconds.keySet()) {
             double time = median(row, ours).orElseThrow();
@@ -202,9 +208,7 @@ class CommandsBenchmark {
     }
 
     private Optional<Double> median(String row, String program) {
-        return seconds.get(row).getOrDefault(program, List.of()).stream()
-                .sorted()
-                .skip(ROUNDS / 2)
-                .findFirst();
+        List<Double> times = seconds.get(row).getOrDefault(program, List.of());
+        return times.stream().sorted().skip(times.size() / 2).findFirst();
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.editor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.Frames;
+import io.e3fx.app.Goal;
 import io.e3fx.app.StallMeter;
 import io.e3fx.app.Stalls;
 import io.e3fx.app.format.DiffTexts;
@@ -25,7 +26,6 @@ import io.e3fx.keyspace.kubernetes.Disclosure;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -61,7 +61,7 @@ class ValueBenchmark {
     private static final int SETTLE_FRAMES = 30;
 
     private static final int SIZE = 1 << 20;
-    private static final int GOAL_MILLIS = 100;
+    private static final int LONG_STALL_MILLIS = 100;
 
     @AutoClose
     private final TestKit kit = new TestKit();
@@ -70,7 +70,6 @@ class ValueBenchmark {
     private final Background background = new Background(executor, FxMailbox.onPulse());
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final EditorViewModel model = new EditorViewModel(keys, background, InstantSource.system());
-    private final List<Stalls> all = new ArrayList<>();
     private EditorView view;
 
     @Start
@@ -148,6 +147,8 @@ class ValueBenchmark {
         System.out.printf(
                 "1 MiB of one-line JSON, in ms: opened formatted %s, compared %s%n",
                 Arrays.toString(opening), Arrays.toString(comparing));
+        Goal.JSON_OPENING.check(Goal.median(opening));
+        Goal.JSON_COMPARISON.check(Goal.median(comparing));
     }
 
     @Test
@@ -176,7 +177,7 @@ class ValueBenchmark {
         open(robot, "/large");
         double seconds = (System.nanoTime() - startedAt) / 1e9;
         Frames.await(SETTLE_FRAMES);
-        note("1 MiB of %s, opened in %.2f s".formatted(what, seconds), meter.stop());
+        Stalls opening = note("1 MiB of %s, opened in %.2f s".formatted(what, seconds), meter.stop());
         System.out.printf("  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
 
         meter = StallMeter.start();
@@ -188,12 +189,12 @@ class ValueBenchmark {
         for (int rows = 0; rows < 40; rows++) {
             robot.push(KeyCode.DOWN);
         }
-        note("  moving in it: End, Home, pages, lines", meter.stop());
+        Stalls moving = note("  moving in it: End, Home, pages, lines", meter.stop());
 
         meter = StallMeter.start();
         type(robot, 40);
         Frames.await(SETTLE_FRAMES);
-        note("  typing 40 letters in the middle", meter.stop());
+        Stalls typing = note("  typing 40 letters in the middle", meter.stop());
 
         meter = StallMeter.start();
         robot.interact(() -> view.value().finder().find());
@@ -201,8 +202,9 @@ class ValueBenchmark {
         for (int times = 0; times < 5; times++) {
             robot.push(KeyCode.ENTER);
         }
-        note("  finding in it", meter.stop());
-        assertThat(all).allMatch(stalls -> stalls.longest().toMillis() < GOAL_MILLIS);
+        Stalls finding = note("  finding in it", meter.stop());
+        Goal.VALUE_OPENING_STALL.checkWithRegressionBound(opening);
+        List.of(moving, typing, finding).forEach(Goal.VALUE_STALL::check);
     }
 
     private void open(FxRobot robot, String key) throws Exception {
@@ -230,12 +232,12 @@ class ValueBenchmark {
         await(() -> model.stateProperty().get().typed().isPresent());
     }
 
-    private void note(String what, Stalls stalls) {
-        all.add(stalls);
+    private static Stalls note(String what, Stalls stalls) {
         System.out.printf("%s: %s%n", what, stalls.text());
-        if (stalls.longest().toMillis() > GOAL_MILLIS) {
+        if (stalls.longest().toMillis() > LONG_STALL_MILLIS) {
             System.out.println(stalls.cause());
         }
+        return stalls;
     }
 
     private static void await(BooleanSupplier condition) throws Exception {

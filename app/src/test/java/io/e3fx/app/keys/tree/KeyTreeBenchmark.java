@@ -1,7 +1,6 @@
 package io.e3fx.app.keys.tree;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.e3fx.app.Goal;
 import io.e3fx.app.StallMeter;
 import io.e3fx.app.Stalls;
 import io.e3fx.app.keys.browser.ColumnWidths;
@@ -53,8 +52,7 @@ class KeyTreeBenchmark {
 
     private static final int EVENTS_PER_SECOND = 1_000;
     private static final Duration STORM = Duration.ofSeconds(10);
-    private static final int LOADING_GOAL_MILLIS = 300;
-    private static final int GOAL_MILLIS = 100;
+    private static final int LONG_STALL_MILLIS = 100;
 
     private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private final FxMailbox mailbox = FxMailbox.onPulse();
@@ -140,7 +138,7 @@ class KeyTreeBenchmark {
         storm(directory(directories / 2), count);
         Stalls storm = meter.stop();
         print(EVENTS_PER_SECOND + " events each second in one of them", storm);
-        assertThat(loading.longest().toMillis()).isLessThan(LOADING_GOAL_MILLIS);
+        Goal.TREE_LOADING_STALL.checkWithRegressionBound(loading);
         assertGoal(moving, folding, storm);
     }
 
@@ -176,7 +174,7 @@ class KeyTreeBenchmark {
         storm("/big", count);
         Stalls tableStorm = meter.stop();
         print("the events again, with the table in sight", tableStorm);
-        assertThat(loading.longest().toMillis()).isLessThan(LOADING_GOAL_MILLIS);
+        Goal.TREE_LOADING_STALL.checkWithRegressionBound(loading);
         assertGoal(moving, storm, selecting, tableStalls, tableStorm);
     }
 
@@ -211,7 +209,7 @@ class KeyTreeBenchmark {
     }
 
     private static void assertGoal(Stalls... measured) {
-        assertThat(List.of(measured)).allMatch(stalls -> stalls.longest().toMillis() < GOAL_MILLIS);
+        List.of(measured).forEach(Goal.TREE_STALL::check);
     }
 
     /** Sends a steady stream of watch events. Nine in ten update a key; the rest create or delete one. */
@@ -246,7 +244,7 @@ class KeyTreeBenchmark {
 
     private static void print(String what, Stalls stalls) {
         System.out.printf("%s: %s%n", what, stalls.text());
-        if (stalls.longest().toMillis() > GOAL_MILLIS) {
+        if (stalls.longest().toMillis() > LONG_STALL_MILLIS) {
             System.out.println(stalls.cause());
         }
     }

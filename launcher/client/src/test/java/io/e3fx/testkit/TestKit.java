@@ -104,11 +104,12 @@ public final class TestKit implements AutoCloseable {
 
     @Override
     public void close() {
-        clock.close();
+        clock.interruptAll();
         members().forEach(member -> {
             member.kill();
             member.server().close();
         });
+        clock.close();
     }
 
     private final class KitNetwork implements Environment.Network {

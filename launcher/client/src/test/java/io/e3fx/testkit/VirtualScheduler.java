@@ -322,9 +322,20 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
                 .collect(Collectors.joining());
     }
 
-    /** Interrupts the remaining threads. */
+    /**
+     * Interrupts the remaining threads and waits until they have ended or are idle. File operations can outlast an
+     * interrupt, and JUnit deletes the test's temporary folder next.
+     */
     @Override
     public void close() {
+        interruptAll();
+        // An interrupted call may never complete the future that tracks it.
+        foreignWork.clear();
+        var _ = awaitIdle();
+    }
+
+    /** Ends the test without waiting. */
+    void interruptAll() {
         isClosed = true;
         threads.forEach(Thread::interrupt);
     }

@@ -3,6 +3,8 @@ package io.e3fx.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -11,11 +13,24 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class VirtualSchedulerTest {
 
     @AutoClose
     private final VirtualScheduler clock = new VirtualScheduler();
+
+    @Test
+    void closeWaitsForWorkThatOutlastsTheInterrupt(@TempDir Path folder) {
+        Future<Path> saved = clock.submit(() -> {
+            assertThatThrownBy(new Semaphore(0)::acquire).isInstanceOf(InterruptedException.class);
+            return Files.write(folder.resolve("settings"), new byte[1 << 20]);
+        });
+
+        clock.close();
+
+        assertThat(saved.resultNow()).hasSize(1 << 20);
+    }
 
     @Test
     void wakesSleepingThreadExactlyAtItsDeadline() {

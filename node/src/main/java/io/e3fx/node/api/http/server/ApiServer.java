@@ -140,6 +140,10 @@ public final class ApiServer implements AutoCloseable {
         return connectors.stream().map(ClientConnector::getLocalPort).toList();
     }
 
+    List<ClientConnector> connectors() {
+        return List.copyOf(connectors);
+    }
+
     /** Closes all connections, including those with watches. */
     @Override
     public void close() {

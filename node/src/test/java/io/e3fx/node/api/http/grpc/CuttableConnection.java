@@ -27,6 +27,9 @@ final class CuttableConnection implements AutoCloseable {
             while (true) {
                 Socket client = entry.accept();
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
+                // Configure the reset now: once one socket is cut, the relay may close the other at any moment.
+                client.setSoLinger(true, 0);
+                server.setSoLinger(true, 0);
                 sockets.addAll(List.of(client, server));
                 Thread.startVirtualThread(() -> pass(client, server));
                 Thread.startVirtualThread(() -> pass(server, client));
@@ -53,10 +56,7 @@ final class CuttableConnection implements AutoCloseable {
     void cut() throws IOException {
         entry.close();
         for (Socket socket : sockets) {
-            if (!socket.isClosed()) {
-                socket.setSoLinger(true, 0);
-                socket.close();
-            }
+            socket.close();
         }
     }
 }

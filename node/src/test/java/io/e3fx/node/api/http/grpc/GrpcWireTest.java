@@ -31,7 +31,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -75,21 +74,20 @@ class GrpcWireTest {
 
     @Test
     void deliversResponseThatTakesLongerThanIdleTimeout() throws Exception {
-        Duration idle = Duration.ofSeconds(1);
-        try (EchoServer impatient = new EchoServer(1_000, idle);
-                GrpcClient patient = new GrpcClient(impatient.port())) {
-            var call = new ListeningClient<>(patient, GrpcClient.ONCE);
-            call.send(request("wait", 0));
-            call.halfClose();
-            Responder<RangeResponse> responder = impatient.service.waiting.take();
-            CompletableFuture.delayedExecutor(2 * idle.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(() -> {
-                        responder.send(EchoService.response(ByteString.EMPTY, 5));
-                        responder.reject(EchoService.REJECTION);
-                    });
-            assertThat(call.next()).isEqualTo(EchoService.response(ByteString.EMPTY, 5));
-            assertThat(call.end().isOk()).isTrue();
-        }
+        var call = new ListeningClient<>(client, GrpcClient.ONCE);
+        call.send(request("wait", 0));
+        call.halfClose();
+        Responder<RangeResponse> responder = server.service.waiting.take();
+        // After another round trip, the server has finished reading the first request.
+        var _ = client.once(request("a", 0));
+
+        server.afterIdleTimeout(Duration.ofMillis(200), () -> {
+            responder.send(EchoService.response(ByteString.EMPTY, 5));
+            responder.reject(EchoService.REJECTION);
+        });
+
+        assertThat(call.next()).isEqualTo(EchoService.response(ByteString.EMPTY, 5));
+        assertThat(call.end().isOk()).isTrue();
     }
 
     /** Responding must not throw, because the caller may be Raft's apply thread, which must never fail. */

@@ -56,6 +56,20 @@ public final class EchoServer implements AutoCloseable {
         return server.ports().getFirst();
     }
 
+    /**
+     * Gives the open connections a short idle timeout for twice its length, and then runs the action. It runs on the
+     * thread that checks the timeouts, so it follows the check even if the JVM stalls.
+     */
+    public void afterIdleTimeout(Duration idle, Runnable action) {
+        ClientConnector connector = server.connectors().getFirst();
+        connector.getConnectedEndPoints().forEach(end -> end.setIdleTimeout(idle.toMillis()));
+        Runnable resume = () -> {
+            connector.getConnectedEndPoints().forEach(end -> end.setIdleTimeout(connector.getIdleTimeout()));
+            action.run();
+        };
+        connector.getScheduler().schedule(resume, idle.multipliedBy(2));
+    }
+
     @Override
     public void close() {
         server.close();

@@ -77,6 +77,11 @@ final class Http1Channel implements HttpChannel {
     }
 
     @Override
+    public void prepare(Endpoint endpoint) throws InterruptedException {
+        (endpoint.isSecure() ? secure : plain).prepare();
+    }
+
+    @Override
     public Head send(Message message, Duration timeout, Flow.Subscriber<List<ByteBuffer>> responseBody)
             throws IOException, InterruptedException {
         Endpoint endpoint = message.endpoint();

@@ -83,6 +83,13 @@ public final class JettyClient implements AutoCloseable {
         this.factory = factory;
     }
 
+    /** Starts the client ahead of its first request. */
+    synchronized void prepare() throws InterruptedException {
+        if (started == null && !isClosed) {
+            started = start(factory.get());
+        }
+    }
+
     /** Creates a request. Waits for the tunnel, if there is one. */
     public Request newRequest(Endpoint endpoint, String target) throws NotSentException, InterruptedException {
         URI uri = URI.create(reachable(endpoint) + target);

@@ -15,6 +15,7 @@ import io.e3fx.client.transport.Scheduler;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -55,6 +56,13 @@ public final class Transport implements AutoCloseable {
     /** Returns a view that sends another {@code Authorization} value. It shares the connections, and is closed with them. */
     public Transport withAuthorization(String value) {
         return new Transport(options, Optional.of(value), channel, false);
+    }
+
+    /** See {@link HttpChannel#prepare}. */
+    public void prepare(List<Endpoint> endpoints) throws InterruptedException {
+        for (Endpoint endpoint : endpoints) {
+            channel.prepare(endpoint);
+        }
     }
 
     Scheduler scheduler() {

@@ -27,6 +27,9 @@ public interface HttpChannel extends AutoCloseable {
     Head send(Message request, Duration timeout, Flow.Subscriber<List<ByteBuffer>> responseBody)
             throws IOException, InterruptedException;
 
+    /** Does the local set-up that the first request to the endpoint would do. Sends nothing. */
+    default void prepare(Endpoint endpoint) throws InterruptedException {}
+
     /** Aborts the requests in flight. */
     @Override
     void close();

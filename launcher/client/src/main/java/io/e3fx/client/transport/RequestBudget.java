@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
  * for a response's headers, minus the shortest such wait that the endpoint has shown, which stands for the link.
  *
  * <p>A user's single action and a poll never wait. Counts and storage scans run one at a time, and rest for three times
- * the server's time. Features keep no throttle of their own, except that v2 limits its concurrent writes, because each
- * needs a connection.
+ * the server's time. Tree reads and timeline probes also limit their own concurrency, and so do v2 writes, because
+ * each needs a connection.
  */
 public final class RequestBudget {
     /** The classes of requests, in the order in which they are admitted. */

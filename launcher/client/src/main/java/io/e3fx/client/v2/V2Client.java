@@ -88,6 +88,11 @@ public final class V2Client implements ClusterClient {
         this.ownsTransport = ownsTransport;
     }
 
+    /** Loads and starts the HTTP client, which the first request would otherwise do. Sends nothing. */
+    public void prepare() throws InterruptedException {
+        transport.prepare(endpoints());
+    }
+
     /** Returns an admin client for one e3fx member, which saves the time to start another HTTP client. */
     public AdminClient admin(Endpoint member, String token) {
         return new AdminClient(member, token, transport);

@@ -4,6 +4,7 @@ import static io.e3fx.client.v2.Clients.client;
 import static io.e3fx.client.v2.Clients.unreachable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.e3fx.client.Attempt;
@@ -356,7 +357,13 @@ class V2ClientTest {
             assertThatThrownBy(() -> client.get("/foo"))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("no response within 50 ms");
-            assertThatThrownBy(() -> client.set("/foo", "x")).isInstanceOf(OutcomeUnknownException.class);
+            // On a busy machine, the time can run out before the write is sent.
+            Throwable failure;
+            do {
+                assertThat(silent.lines()).noneMatch(line -> line.startsWith("PUT"));
+                failure = catchThrowable(() -> client.set("/foo", "x"));
+            } while (failure instanceof UnavailableException);
+            assertThat(failure).isInstanceOf(OutcomeUnknownException.class);
             never.countDown();
         }
     }

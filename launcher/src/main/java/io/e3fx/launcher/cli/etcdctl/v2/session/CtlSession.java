@@ -27,6 +27,8 @@ public record CtlSession(V2Client client, ClientOptions options, Duration totalT
         if (!totalTimeout.isPositive()) {
             throw CtlException.deadlineExceeded();
         }
+        // On a busy machine, loading the HTTP client takes seconds. That time must not count against the cluster.
+        client.prepare();
         FutureTask<T> response = new FutureTask<>(() -> request.send(client));
         Thread.ofPlatform().daemon().start(response);
         try {

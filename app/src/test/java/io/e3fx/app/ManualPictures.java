@@ -10,12 +10,19 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.json.JsonObject;
 import io.e3fx.testkit.Needs;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.zip.GZIPInputStream;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.MenuItem;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,7 +82,9 @@ class ManualPictures {
             curl.put("/app/greeting", "Hello");
             curl.put("/app/db/host", "localhost");
             fillMostOfQuota(curl);
-            connect(url);
+            enterConnection(url);
+            screenshots.take("connection");
+            connect();
             previewImport();
 
             driver.open("overview");
@@ -95,11 +104,13 @@ class ManualPictures {
         }
     }
 
-    private void connect(String url) throws Exception {
+    private void enterConnection(String url) {
         driver.choose(AppCommand.CONNECT);
         enter(".dialog-pane #address", url);
         enter("#connection-name", "Staging");
-        screenshots.take("connection");
+    }
+
+    private void connect() {
         fire("#dialog-action");
         driver.await("the keys", ProcessDriver.START, () -> driver.hasWorkspace() && driver.isInTree("/app"));
     }
@@ -137,6 +148,89 @@ class ManualPictures {
         fire("#recovered-report");
         driver.await("the report", () -> Screenshots.windows().size() > 1);
         screenshots.take("recovery-report");
+    }
+
+    @Test
+    void capturesTableAndHistory() throws Exception {
+        try (OneMember etcd = OneMember.ofEtcdWithoutV2(folder).awaitReady()) {
+            V3Curl curl = new V3Curl(etcd.url(), List.of());
+            for (int seconds : List.of(3, 5, 6, 30)) {
+                curl.put("/gateway/routes/orders", """
+                        {"name":"orders","uri":"/api/orders/*","methods":["GET","POST"],"upstream":{"type":"roundrobin",\
+                        "nodes":["orders-1:8080","orders-2:8080"],"timeout":{"connect":6,"read":%d}}}""".formatted(seconds));
+            }
+            curl.put("/app/greeting", "Hello");
+            putTenants(curl);
+            enterConnection(etcd.url());
+            connect();
+
+            driver.reveal("/tenants");
+            driver.await("the values", () -> driver.showsPartly("Lisbon"));
+            List.of("seats", "plan", "city").forEach(this::addColumn);
+            driver.click(".child-names .child-field");
+            driver.await("the ascending order", () -> driver.showsPartly("seats ↑"));
+            driver.click(".child-names .child-field");
+            driver.await("the descending order", () -> driver.showsPartly("seats ↓"));
+            driver.robot().moveTo(Screenshots.WIDTH + 1, Screenshots.HEIGHT + 1);
+            screenshots.take("table");
+
+            driver.reveal("/gateway/routes/orders");
+            driver.await("the route", () -> driver.value().contains("upstream"));
+            driver.choose(AppCommand.HISTORY);
+            driver.await("the diff", () -> driver.isUsable("#difference"));
+            screenshots.take("history");
+        }
+    }
+
+    private static void putTenants(V3Curl curl) {
+        List<String> plans = List.of("team", "pro", "enterprise");
+        List<String> cities = List.of("Lisbon", "Sydney", "Oslo", "Toronto", "Nairobi");
+        Random random = new Random(1);
+        for (int i = 10; i < 70; i++) {
+            curl.put(
+                    "/tenants/tenant-" + i,
+                    "{\"seats\":%d,\"plan\":\"%s\",\"city\":\"%s\"}"
+                            .formatted(
+                                    random.nextInt(5, 900),
+                                    plans.get(i % plans.size()),
+                                    cities.get(i % cities.size())));
+        }
+    }
+
+    private void addColumn(String field) {
+        fire("#directory-columns");
+        driver.await(field, () -> openMenuItem(field).isPresent());
+        driver.robot().interact(() -> {
+            MenuItem item = openMenuItem(field).orElseThrow();
+            item.getParentPopup().hide();
+            item.fire();
+        });
+    }
+
+    private static Optional<MenuItem> openMenuItem(String text) {
+        return Window.getWindows().stream()
+                .filter(ContextMenu.class::isInstance)
+                .flatMap(menu -> ((ContextMenu) menu).getItems().stream())
+                .filter(item -> text.equals(item.getText()))
+                .findFirst();
+    }
+
+    @Test
+    void capturesSnapshotAndStorage() throws Exception {
+        Path file = folder.resolve("backup.db");
+        try (InputStream in =
+                new GZIPInputStream(getClass().getResourceAsStream("format/kubernetes/kubernetes.db.gz"))) {
+            Files.copy(in, file);
+        }
+        driver.robot().interact(() -> wiring.window().openSnapshot(file));
+        driver.await("the keys", ProcessDriver.START, () -> driver.hasWorkspace() && driver.isInTree("/registry"));
+        driver.reveal("/registry/pods/shop/web-5969dfc859-hbg2v");
+        driver.await("the Pod", () -> driver.showsPartly("Pod (v1)"));
+        screenshots.take("snapshot");
+
+        driver.open("storage");
+        driver.await("the scan", () -> driver.showsPartly("clusterroles/"));
+        screenshots.take("storage");
     }
 
     private void fire(String query) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import javafx.scene.image.Image;
@@ -74,10 +75,11 @@ final class PalettePng {
     private static List<List<Integer>> boxes(Map<Integer, Integer> counts) {
         List<List<Integer>> boxes = new ArrayList<>();
         boxes.add(new ArrayList<>(counts.keySet()));
+        Map<List<Integer>, Long> weights = new IdentityHashMap<>();
         while (boxes.size() < COLOURS) {
             List<Integer> widest = boxes.stream()
                     .filter(box -> box.size() > 1)
-                    .max(Comparator.comparingLong(box -> weight(box, counts)))
+                    .max(Comparator.comparingLong(box -> weights.computeIfAbsent(box, _ -> weight(box, counts))))
                     .orElse(null);
             if (widest == null) {
                 break;

@@ -108,6 +108,18 @@ class Pictures {
         assertThat(screenshots.problems()).isEmpty();
     }
 
+    /** Takes the README's first picture. */
+    @Test
+    void capturesKey() throws Exception {
+        fire("#start-local");
+        awaitMembers();
+        loadSamples();
+        put(DATABASE, value().replace("\"max\": 32", "\"max\": 64"));
+        driver.await("the recent history", () -> driver.showsPartly("32 → 64"));
+        picture("key");
+        assertThat(screenshots.problems()).isEmpty();
+    }
+
     /** Takes the README's picture of a failover. */
     @Test
     void capturesFailover() throws Exception {
@@ -174,6 +186,11 @@ class Pictures {
         fire("#start-local");
         driver.await("starting", START, driver::hasWorkspace);
         picture("starting");
+        awaitMembers();
+        picture("empty");
+    }
+
+    private void awaitMembers() {
         driver.await(
                 "all members",
                 START,
@@ -189,10 +206,9 @@ class Pictures {
                 .clientUrl()
                 .orElseThrow()
                 .toString());
-        picture("empty");
     }
 
-    private void keys() throws Exception {
+    private void loadSamples() {
         run(AppCommand.LOAD_SAMPLES);
         driver.await("the samples", START, () -> driver.isUsable("#toast-action"));
         driver.robot().interact(() -> ((Pane) node(".toasts")).getChildren().clear());
@@ -200,7 +216,10 @@ class Pictures {
                 List.of("/leases/jobs/nightly-report", "/flags/maintenance", "/services/checkout", DATABASE)) {
             show(key);
         }
-        picture("key");
+    }
+
+    private void keys() throws Exception {
+        loadSamples();
         show("/services/checkout");
         picture("directory");
         show("/leases/leader/scheduler");
@@ -351,7 +370,7 @@ class Pictures {
         }
         write(Write.delete(Key.of("/sessions/worker-4")));
         show("/sessions/worker-2");
-        dialog("history", AppCommand.HISTORY);
+        dialog("key-history", AppCommand.HISTORY);
         dialog("deleted", AppCommand.DELETED);
         driver.choose(AppCommand.BROWSE_REVISION);
         driver.await("time travel", () -> driver.isUsable("#revision-previous"));

@@ -208,6 +208,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
             return summary.map(kind -> kind + ", ").orElse("") + texts.get("details.bytes", Texts.number(value.size()));
         }
         String text = value.text();
-        return text.substring(0, Math.min(text.length(), MAX_PREVIEW_CHARS)).replaceAll("\\s+", " ");
+        String start = text.length() > MAX_PREVIEW_CHARS ? text.substring(0, MAX_PREVIEW_CHARS) + "\u2026" : text;
+        return start.replaceAll("\\s+", " ");
     }
 }

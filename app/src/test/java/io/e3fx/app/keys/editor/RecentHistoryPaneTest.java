@@ -50,6 +50,17 @@ class RecentHistoryPaneTest {
     }
 
     @Test
+    void marksTruncatedPreview(FxRobot robot) {
+        robot.interact(() -> pane.show(new FakeVersions(100).version("/long", 1)));
+        work.forEach(Runnable::run);
+        FxExtension.flush();
+
+        assertThat(robot.lookup(".value-preview").queryAs(Label.class).getText())
+                .startsWith("value1")
+                .endsWith("\u2026");
+    }
+
+    @Test
     void readsOnlyLastSelectedKey(FxRobot robot) {
         robot.interact(() -> {
             for (int i = 1; i <= 50; i++) {

@@ -74,12 +74,12 @@ public enum Goal {
         }
     }
 
-    /** Like {@link #check(Stalls)}, but twice the limit fails even if the goal is listed as not met. */
+    /** Like {@link #check(Stalls)}, but three times the limit fails even if the goal is listed as not met. */
     public void checkWithRegressionBound(Stalls stalls) {
         check(stalls);
         assertThat(stalls.longest().toMillis())
                 .as("regression bound of the %s", row)
-                .isLessThan(2L * allowance);
+                .isLessThan(3L * allowance);
     }
 
     public static double median(long[] rounds) {

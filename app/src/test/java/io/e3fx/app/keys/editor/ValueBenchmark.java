@@ -204,7 +204,7 @@ class ValueBenchmark {
         }
         Stalls finding = note("  finding in it", meter.stop());
         Goal.VALUE_OPENING_STALL.checkWithRegressionBound(opening);
-        List.of(moving, typing, finding).forEach(Goal.VALUE_STALL::check);
+        List.of(moving, typing, finding).forEach(Goal.VALUE_STALL::checkWithRegressionBound);
     }
 
     private void open(FxRobot robot, String key) throws Exception {

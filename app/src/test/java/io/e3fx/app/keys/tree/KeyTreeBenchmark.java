@@ -209,7 +209,7 @@ class KeyTreeBenchmark {
     }
 
     private static void assertGoal(Stalls... measured) {
-        List.of(measured).forEach(Goal.TREE_STALL::check);
+        List.of(measured).forEach(Goal.TREE_STALL::checkWithRegressionBound);
     }
 
     /** Sends a steady stream of watch events. Nine in ten update a key; the rest create or delete one. */

@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.editor;
 
-import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.UnfinishedMerge;
@@ -9,14 +8,9 @@ import io.e3fx.app.keys.editor.EditState.Theirs.Removal;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
-import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.kv.Stored;
-import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
@@ -24,11 +18,9 @@ import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,42 +28,27 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
- * Reads the selected key and saves it by compare-and-swap on the mod revision that was read. Retains the state of open
- * keys and drafts while another key is selected. Confined to the FX thread.
+ * Reads and edits the selected key. Retains the state of open keys and drafts while another key is selected.
+ * Confined to the FX thread.
  */
 public final class EditorViewModel {
 
-    private static final Duration MIN_TTL = Duration.ofSeconds(1);
-
     private final KeyAccess access;
     private final Background background;
-    private final InstantSource clock;
+    private final DraftSaver saver;
     private final Function<TreePath, Optional<KeyNode>> knownDirectory;
     private final ReadOnlyObjectWrapper<EditState> state = new ReadOnlyObjectWrapper<>(EditState.initial());
-    private final Map<TreePath, EditState> retained = new HashMap<>();
 
-    /** The unfinished merges. Only keys that have a draft have an entry. */
-    private final Map<TreePath, UnfinishedMerge> merges = new HashMap<>();
+    /** The shown key, the drafts, and the values of the open keys. */
+    private final Map<TreePath, EditedKey> keys = new HashMap<>();
 
     private final ReadOnlyObjectWrapper<Map<TreePath, Draft>> drafts = new ReadOnlyObjectWrapper<>(Map.of());
     private final ReadOnlyObjectWrapper<Set<TreePath>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
-
-    /**
-     * The keys whose draft was loaded from disk or taken from another page. Before such a draft is saved, both the mod
-     * revision and the value on the server are checked. The cluster may since have been restored from a snapshot, so
-     * the same revision may now hold a different value.
-     */
-    private final Set<TreePath> restoredKeys = new HashSet<>();
-
-    /** The keys whose draft comes from a merge that the user has reviewed. */
-    private final Set<TreePath> mergedKeys = new HashSet<>();
-
-    /** The saves of such drafts that are in flight. */
-    private final Map<TreePath, MergedSave> mergedSaves = new HashMap<>();
 
     private Set<TreePath> open = Set.of();
     private KeySource source;
@@ -99,6 +76,9 @@ public final class EditorViewModel {
         /** Called instead of {@link #saved} if the save merged newer changes. */
         default void savedAfterMerging(TreePath key, long modRevision) {}
 
+        /** A save has ended and left a draft, while another key is shown. */
+        default void endedUnseen(TreePath key, EditState.Note outcome) {}
+
         default void discarded(TreePath key, Runnable undo) {}
     }
 
@@ -122,13 +102,17 @@ public final class EditorViewModel {
         this.access = access;
         this.source = new KeySource.Live(access);
         this.background = background;
-        this.clock = clock;
+        saver = new DraftSaver(this, access, background, clock);
         this.knownDirectory = knownDirectory;
         state.subscribe(_ -> publishDrafts());
     }
 
     public void setListener(Listener listener) {
         this.listener = listener;
+    }
+
+    Listener listener() {
+        return listener;
     }
 
     ReadOnlyObjectProperty<Map<TreePath, Draft>> draftsProperty() {
@@ -151,25 +135,15 @@ public final class EditorViewModel {
     void restore(Collection<Draft> before) {
         for (Draft draft : before) {
             TreePath key = draft.key();
-            restoredKeys.add(key);
-            EditState restored = new EditState.Editing(
-                    draft.base(), draft.text(), new EditState.Theirs.Same(), new EditState.Note.None());
+            if (edited(key).draft().isPresent()) {
+                continue;
+            }
+            put(key, EditedKey.restored(draft));
             if (isShown(key)) {
-                if (!isDraft(state.get())) {
-                    draft.merge().ifPresent(merge -> merges.put(key, merge));
-                    state.set(restored);
-                    read(key, true);
-                }
-            } else if (retainedDraft(key).isEmpty()) {
-                draft.merge().ifPresent(merge -> merges.put(key, merge));
-                retained.put(key, restored);
+                reload();
             }
         }
         publishDrafts();
-    }
-
-    private Optional<Bytes> retainedDraft(TreePath key) {
-        return Optional.ofNullable(retained.get(key)).flatMap(EditState::typed);
     }
 
     /** Whether a past revision is shown. While one is shown, drafts are retained and still receive watch events. */
@@ -178,41 +152,28 @@ public final class EditorViewModel {
     }
 
     /** Whether the editor shows this key at the current revision, rather than another key or a past revision. */
-    private boolean isShown(TreePath key) {
+    boolean isShown(TreePath key) {
         return !isPast() && state.get().path().filter(key::equals).isPresent();
     }
 
     private void publishDrafts() {
         Map<TreePath, Draft> now = new HashMap<>();
-        retained.values().forEach(retainedState -> collectDraft(now, retainedState));
-        if (isDraft(state.get())) {
-            collectDraft(now, state.get());
-        }
-        merges.keySet().retainAll(now.keySet());
-        mergedKeys.retainAll(now.keySet());
+        keys.forEach((key, edited) -> edited.draft().ifPresent(draft -> now.put(key, draft)));
         drafts.set(Map.copyOf(now));
         if (!now.keySet().equals(draftKeys.get())) {
             draftKeys.set(Set.copyOf(now.keySet()));
         }
     }
 
-    private void collectDraft(Map<TreePath, Draft> noted, EditState state) {
-        state.typed()
-                .flatMap(text ->
-                        state.edited().map(base -> new Draft(base, text, Optional.ofNullable(merges.get(base.path())))))
-                .ifPresent(draft -> noted.put(draft.key(), draft));
-    }
-
     /** The key's unfinished merge, if any. */
     Optional<UnfinishedMerge> merge(TreePath key) {
-        return Optional.ofNullable(merges.get(key));
+        return edited(key).merge();
     }
 
     /** Stores the merge's progress with the key's draft, or clears it if {@code merge} is empty. */
     void storeMerge(TreePath key, Optional<UnfinishedMerge> merge) {
         if (!merge.equals(merge(key))) {
-            merges.remove(key);
-            merge.ifPresent(stored -> merges.put(key, stored));
+            keys.computeIfPresent(key, (_, edited) -> edited.withMerge(merge));
             publishDrafts();
         }
     }
@@ -230,22 +191,19 @@ public final class EditorViewModel {
         if (key.equals(state.get().path())) {
             return;
         }
-        retainShown();
-        show(key);
-    }
-
-    private void retainShown() {
         finishTyping();
-        EditState left = state.get();
-        left.path()
-                .filter(this::isShown)
-                .ifPresent(path -> stateToRetain(path, left).ifPresent(stored -> retained.put(path, stored)));
+        state.get().path().ifPresent(this::retain);
+        show(key);
     }
 
     private void show(Optional<TreePath> key) {
         editsOnceRead = Optional.empty();
-        Optional<EditState> back = key.filter(_ -> !isPast()).map(retained::remove);
-        state.set(back.orElseGet(() -> EditState.initial().next(new Input.Selected(key))));
+        EditedKey next = new EditedKey(EditState.initial().next(new Input.Selected(key)));
+        if (key.isPresent() && !isPast()) {
+            keys.putIfAbsent(key.get(), next);
+            next = edited(key.get());
+        }
+        state.set(next.state());
         reload();
     }
 
@@ -254,39 +212,40 @@ public final class EditorViewModel {
      */
     public void keepOpen(Collection<TreePath> paths) {
         open = Set.copyOf(paths);
-        retained.entrySet()
-                .removeIf(
-                        entry -> stateToRetain(entry.getKey(), entry.getValue()).isEmpty());
+        List.copyOf(keys.keySet()).stream().filter(key -> !isShown(key)).forEach(this::retain);
     }
 
-    /**
-     * Returns the state to retain while another key is shown. A draft is always retained. An unedited value is retained
-     * only if its key is open in a tab.
-     */
-    private Optional<EditState> stateToRetain(TreePath key, EditState left) {
-        if (isDraft(left)) {
-            return Optional.of(left);
+    /** Keeps what is needed of a key that is not shown: its draft, or else its value if it is open in a tab. */
+    private void retain(TreePath key) {
+        EditedKey edited = edited(key);
+        if (edited.draft().isPresent()) {
+            return;
         }
-        return left.shown().filter(_ -> open.contains(key)).map(EditState.Viewing::new);
-    }
-
-    private static boolean isDraft(EditState state) {
-        return state.typed().isPresent() && !(state instanceof EditState.Editing editing && !editing.isChanged());
+        keys.remove(key);
+        if (open.contains(key)) {
+            edited.state().shown().ifPresent(node -> keys.put(key, edited.withState(new EditState.Viewing(node))));
+        }
     }
 
     /**
      * Switches the source of the displayed values, for example to a past revision. Drafts are not affected: they are
      * always checked against the live cluster and saved there.
      */
-    public void readFrom(KeySource keys) {
-        retainShown();
-        retained.values().removeIf(retainedState -> !isDraft(retainedState));
-        source = keys;
+    public void readFrom(KeySource next) {
+        finishTyping();
+        keys.values().removeIf(edited -> edited.draft().isEmpty());
+        source = next;
         show(state.get().path());
     }
 
     public void reload() {
-        state.get().path().ifPresent(key -> read(key, !isPast() && draftKeys().contains(key)));
+        state.get().path().ifPresent(key -> {
+            if (!isPast() && edited(key).draft().isPresent()) {
+                readUnderDraft(key, () -> {});
+            } else {
+                read(key);
+            }
+        });
     }
 
     /** Starts editing the displayed key, unless another page has a draft of it or the draft limit has been reached. */
@@ -362,7 +321,7 @@ public final class EditorViewModel {
 
     /** Keeps the draft; the next save overwrites the server's current value. */
     public void keepMine() {
-        state.get().path().ifPresent(mergedKeys::remove);
+
         handleShown(new Input.KeepMine());
     }
 
@@ -371,7 +330,7 @@ public final class EditorViewModel {
      * was merged in.
      */
     public void useMerged(Bytes draft, KeyNode theirs) {
-        state.get().path().ifPresent(mergedKeys::add);
+
         handleShown(new Input.Merged(draft, theirs));
     }
 
@@ -387,6 +346,10 @@ public final class EditorViewModel {
     /** Blocks saving while the typed text cannot be converted to a value. */
     void setSavingBlocked(boolean isBlocked) {
         isSavingBlocked = isBlocked;
+    }
+
+    boolean isSavingBlocked(TreePath key) {
+        return isSavingBlocked && isShown(key);
     }
 
     /** Sets the charset in which the displayed value is edited. */
@@ -409,84 +372,18 @@ public final class EditorViewModel {
         write(new Input.Recreate(charset));
     }
 
-    /**
-     * Passes the input to the editor's state machine, and sends the write if that starts a save. Does nothing if a save
-     * is already in flight.
-     */
+    /** Does nothing if a save is already in flight. */
     private void write(Input input) {
         finishTyping();
-        if (isSavingBlocked || !(state.get() instanceof EditState.Editing editing)) {
-            return;
+        if (!isSavingBlocked && state.get() instanceof EditState.Editing editing) {
+            saver.save(editing, input, charset);
         }
-        // A save over a known change only confirms the conflict, unless it can merge again.
-        boolean onlyConfirms = editing.theirs() instanceof EditState.Theirs.Changed
-                && !mergedKeys.contains(editing.base().path());
-        if (onlyConfirms || !(editing.next(input) instanceof EditState.Saving)) {
-            send(input, 0);
-            return;
-        }
-        boolean isRemoved = editing.theirs() instanceof EditState.Theirs.Removed;
-        Bytes before = editing.base().value().filter(_ -> !isRemoved).orElse(Bytes.EMPTY);
-        TreePath key = editing.base().path();
-        listener.review(key, EncodedText.toUtf8(before, charset), EncodedText.toUtf8(editing.draft(), charset), () -> {
-            if (isShown(key) && state.get().typed().equals(editing.typed())) {
-                send(input, 0);
-            }
-        });
-    }
-
-    private void send(Input input, int repeats) {
-        if (isSavingBlocked || !(state.get() instanceof EditState.Editing editing)) {
-            return;
-        }
-        handleShown(input);
-        if (!(state.get() instanceof EditState.Saving saving)) {
-            return;
-        }
-        KeyRow base = saving.base();
-        TreePath key = base.path();
-        Bytes draft = saving.draft();
-        Consumer<EtcdException> failed = failure -> saved(key, new Input.Written(WriteOutcome.of(failure)));
-        if (editing.theirs() instanceof EditState.Theirs.Removed) {
-            background.change(
-                    () -> written(Guard.ABSENT, access.restore(key.key(), draft, base.lease())),
-                    written -> saved(key, written),
-                    failed);
-        } else {
-            if (mergedKeys.contains(key)) {
-                mergedSaves.put(key, new MergedSave(draft, repeats));
-            }
-            Ttl ttl = remainingTtl(base);
-            boolean isRestored = restoredKeys.contains(key);
-            background.change(
-                    () -> (isRestored ? mismatch(base) : Optional.<WriteOutcome>empty())
-                            .map(Input.Written::new)
-                            .orElseGet(() ->
-                                    written(Guard.PRESENT, access.save(key.key(), draft, ttl, base.modRevision()))),
-                    written -> saved(key, written),
-                    failed);
-        }
-    }
-
-    private Input.Written written(Guard guard, WriteOutcome outcome) {
-        return new Input.Written(outcome, ConflictText.of(access, guard, outcome));
-    }
-
-    /** Returns a conflict if the key's mod revision or value on the server differs from the draft's base. Blocks. */
-    private Optional<WriteOutcome> mismatch(KeyRow base) throws EtcdException, InterruptedException {
-        Optional<Stored> current = access.getAt(base.path()).map(KeyNode::stored);
-        boolean isSame = current.filter(now ->
-                        now.modRevision() == base.modRevision() && now.value().equals(base.value()))
-                .isPresent();
-        return isSame
-                ? Optional.empty()
-                : Optional.of(new WriteOutcome.Conflict(base.path().key(), current));
     }
 
     /** Clears the errors of an outage that has ended, and repeats a failed read. It never repeats a save. */
     public void recover() {
-        retained.replaceAll((_, left) -> left.next(new Input.Recovered()));
-        state.set(state.get().next(new Input.Recovered()));
+        keys.replaceAll((_, edited) -> edited.next(new Input.Recovered()));
+        handleShown(new Input.Recovered());
         if (state.get() instanceof EditState.Unreadable) {
             reload();
         }
@@ -531,9 +428,7 @@ public final class EditorViewModel {
 
     private void accept(Event event) {
         KeyNode node = event.node();
-        Set<TreePath> watched = new HashSet<>(retained.keySet());
-        state.get().path().ifPresent(watched::add);
-        for (TreePath key : watched) {
+        for (TreePath key : List.copyOf(keys.keySet())) {
             if (!concerns(event, key)) {
                 continue;
             }
@@ -569,100 +464,88 @@ public final class EditorViewModel {
     /**
      * Reads the key. A directory is taken from the tree if possible, because a request would fetch all its children.
      */
-    private void read(TreePath key, boolean hasDraft) {
+    private void read(TreePath key) {
         KeySource from = source;
         Consumer<Input> done = input -> {
-            if (hasDraft || (from.equals(source) && !isPast())) {
-                handle(key, input);
-            } else if (from.equals(source) && state.get().path().equals(Optional.of(key))) {
+            if (!from.equals(source)) {
+                return;
+            }
+            if (isPast()) {
                 handleShown(input);
+            } else {
+                handle(key, input);
             }
         };
-        var known = knownDirectory.apply(key);
-        if (known.isPresent() && !hasDraft) {
-            done.accept(new Input.Read(known.get()));
-            return;
-        }
+        knownDirectory
+                .apply(key)
+                .ifPresentOrElse(
+                        directory -> done.accept(new Input.Read(directory)),
+                        () -> request(key, () -> from.keys().findInTree(key), done));
+    }
+
+    /** Reads the live version of a key that has a draft, and then runs {@code then}, also after a failure. */
+    void readUnderDraft(TreePath key, Runnable then) {
+        request(key, () -> access.getAt(key), input -> {
+            handle(key, input);
+            then.run();
+        });
+    }
+
+    private void request(TreePath key, Retries.Call<Optional<KeyNode>> read, Consumer<Input> done) {
         var _ = background.request(
-                () -> hasDraft ? access.getAt(key) : from.keys().findInTree(key),
+                read,
                 current -> done.accept(
-                        current.map(node -> found(node.withPath(key))).orElseGet(() -> new Input.NotFound(key))),
+                        current.isPresent() ? new Input.Read(current.get().withPath(key)) : new Input.NotFound(key)),
                 failure -> done.accept(new Input.NotRead(key, failure)));
-    }
-
-    private Input found(KeyNode node) {
-        return restoredKeys.contains(node.path()) ? new Input.Reread(node) : new Input.Read(node);
-    }
-
-    private void saved(TreePath key, Input.Written written) {
-        if (written.outcome() instanceof WriteOutcome.Applied(var event)) {
-            restoredKeys.remove(key);
-            mergedKeys.remove(key);
-            MergedSave attempt = mergedSaves.remove(key);
-            if (attempt != null && attempt.repeats() > 0) {
-                listener.savedAfterMerging(key, event.node().modRevision());
-            } else {
-                listener.saved(key, event.node().modRevision());
-            }
-        }
-        handle(key, written);
-        EditState next = isShown(key) ? state.get() : retained.get(key);
-        if (next instanceof EditState.Comparing || next instanceof EditState.Resolving) {
-            read(key, true);
-        }
-    }
-
-    /** Returns the TTL to save with, so that editing the value preserves the key's TTL or lease. */
-    private Ttl remainingTtl(KeyRow base) {
-        return new Ttl.Unchanged(base.expiration()
-                .map(expiration -> Duration.between(clock.instant(), expiration))
-                .flatMap(left ->
-                        Ttl.of(left.compareTo(MIN_TTL) < 0 ? MIN_TTL : left).toSeconds()));
     }
 
     /**
      * Applies the input to the key's edit state, whether the key is displayed or only retained for later. Does nothing
      * if the editor has no state for the key.
      */
-    private void handle(TreePath key, Input input) {
+    void handle(TreePath key, Input input) {
         if (isShown(key)) {
             handleShown(input);
-        } else if (retained.containsKey(key)) {
-            retained.computeIfPresent(
-                    key,
-                    (_, retainedState) ->
-                            stateToRetain(key, retainedState.next(input)).orElse(null));
+        } else if (keys.containsKey(key)) {
+            keys.put(key, edited(key).next(input));
+            retain(key);
             publishDrafts();
         }
-        EditState next = isShown(key) ? state.get() : retained.get(key);
-        MergedSave ended = next instanceof EditState.Busy ? null : mergedSaves.remove(key);
-        if (ended != null && next instanceof EditState.Editing editing && ended.canRepeat(editing)) {
-            editing.latest().ifPresent(theirs -> mergeAgain(ended, editing.base(), theirs));
+    }
+
+    /** The key's record, which is in the initial state if the editor has none. */
+    EditedKey edited(TreePath key) {
+        return keys.getOrDefault(key, new EditedKey(EditState.initial()));
+    }
+
+    private void put(TreePath key, EditedKey edited) {
+        keys.put(key, edited);
+        if (isShown(key)) {
+            state.set(edited.state());
         }
+    }
+
+    private void setShown(UnaryOperator<EditedKey> change) {
+        state.get()
+                .path()
+                .filter(this::isShown)
+                .ifPresentOrElse(
+                        key -> put(key, change.apply(edited(key))),
+                        () -> state.set(change.apply(new EditedKey(state.get())).state()));
     }
 
     /** Whether the draft of this key comes from a reviewed merge, so that Save tries to merge again. */
     boolean isMerged(TreePath key) {
-        return mergedKeys.contains(key);
-    }
-
-    /** Merges a newer version into the draft and saves it, guarded by that version's revision. */
-    private void mergeAgain(MergedSave lost, KeyRow base, KeyNode theirs) {
-        background.run(() -> lost.mergedWith(base, theirs), merged -> {
-            boolean isStillWanted =
-                    state.get() instanceof EditState.Editing now && now.base().equals(base) && lost.canRepeat(now);
-            if (merged.isPresent() && isStillWanted && !isSavingBlocked) {
-                useMerged(merged.get(), theirs);
-                send(new Input.Save(charset), lost.repeats() + 1);
-            }
-        });
+        return edited(key).isMerged();
     }
 
     private void handleShown(Input input) {
-        state.set(state.get().next(input));
+        setShown(edited -> edited.next(input));
         if (state.get() instanceof EditState.Viewing(KeyRow node, var _)) {
             // If the key became a directory while it was being edited, show that directory now.
-            knownDirectory.apply(node.path()).map(EditState.Viewing::new).ifPresent(state::set);
+            knownDirectory
+                    .apply(node.path())
+                    .ifPresent(directory -> setShown(edited -> edited.withState(new EditState.Viewing(directory))));
         }
         if (state.get() instanceof EditState.Viewing
                 && editsOnceRead.equals(state.get().path())) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.app.keys.editor.EditState.Note;
 import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Texts;
@@ -7,6 +8,7 @@ import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import java.util.Optional;
 
 /** Shows a change before it is saved in production, and reports saves and discarded drafts. Confined to the FX thread. */
 record SaveFeedback(Page page, Runnable focusValue) implements EditorViewModel.Listener {
@@ -33,6 +35,30 @@ record SaveFeedback(Page page, Runnable focusValue) implements EditorViewModel.L
     @Override
     public void savedAfterMerging(TreePath key, long modRevision) {
         page.host().toast(page.text("editor.savedMerged", key, Texts.number(modRevision)));
+    }
+
+    @Override
+    public void endedUnseen(TreePath key, Note outcome) {
+        switch (outcome) {
+            case Note.None _ -> {}
+            case Note.Unknown _ -> offerDraft(key, page.text("editor.unseen.unknown", key));
+            case Note.Conflict _, Note.Renewed _, Note.GuardFailed _ ->
+                offerDraft(key, page.text("editor.unseen.conflict", key));
+            case Note.Failed _, Note.Recovered _, Note.Warned _, Note.LeaseGone _ ->
+                offerDraft(key, page.text("editor.unseen.failed", key));
+        }
+    }
+
+    private void offerDraft(TreePath key, String message) {
+        page.host()
+                .toastWithAction(
+                        message,
+                        page.text("editor.unseen.open"),
+                        () -> page.cluster().keys().reveal(key),
+                        page.cluster()
+                                .editor()
+                                .stateProperty()
+                                .map(state -> state.path().equals(Optional.of(key))));
     }
 
     @Override

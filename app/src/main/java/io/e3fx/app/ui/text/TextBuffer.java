@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -53,10 +54,42 @@ public final class TextBuffer {
                     .flatMap(start -> offsetIn(other, caret).map(end -> new State(other, start, end)));
         }
 
-        /** Moves the selection to the same place in another version of the text. */
+        /** Moves the selection to its text in another version. If that place is in doubt, only the cursor remains. */
         State following(String other) {
             Edit edit = Edit.between(text, other);
-            return new State(other, following(other, edit, anchor), following(other, edit, caret));
+            OptionalInt shift = anchor == caret ? OptionalInt.empty() : selectionShift(other, edit);
+            if (shift.isPresent()) {
+                return new State(other, anchor + shift.getAsInt(), caret + shift.getAsInt());
+            }
+            int cursor = following(other, edit, caret);
+            return new State(other, cursor, cursor);
+        }
+
+        private OptionalInt selectionShift(String other, Edit edit) {
+            int start = text.lastIndexOf('\n', from() - 1) + 1;
+            int feed = text.indexOf('\n', to() - 1);
+            String lines = "\n" + text.substring(start, feed < 0 ? text.length() : feed) + "\n";
+            String otherLines = "\n" + other + "\n";
+            if (count("\n" + text + "\n", lines) == 1 && count(otherLines, lines) == 1) {
+                return OptionalInt.of(otherLines.indexOf(lines) - start);
+            }
+            boolean isBeforeEdit = to() <= edit.at();
+            boolean isUntouched =
+                    isBeforeEdit || from() >= edit.at() + edit.removed().length();
+            if (isUntouched && count(text, selectedText()) == count(other, selectedText())) {
+                return OptionalInt.of(isBeforeEdit ? 0 : other.length() - text.length());
+            }
+            return OptionalInt.empty();
+        }
+
+        /** Consecutive matches may share one character, as lines share a line feed. */
+        private static int count(String text, String part) {
+            int count = 0;
+            int step = Math.max(1, part.length() - 1);
+            for (int at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + step)) {
+                count++;
+            }
+            return count;
         }
 
         private int following(String other, Edit edit, int offset) {

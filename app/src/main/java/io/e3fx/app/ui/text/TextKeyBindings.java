@@ -27,6 +27,7 @@ public final class TextKeyBindings {
     private final TextBuffer buffer;
 
     private Supplier<Format> format;
+    private Runnable loadText = () -> {};
     private boolean isFormField;
 
     /** The latest key or click since the view became the focus owner. */
@@ -54,6 +55,11 @@ public final class TextKeyBindings {
         this.format = format;
     }
 
+    /** Sets what completes a text that is still being prepared, so that no action applies to its placeholder. */
+    public void setTextLoader(Runnable loader) {
+        loadText = loader;
+    }
+
     /** Lets Tab move to the next field of a form while the text has only one line. */
     public void useInForm() {
         isFormField = true;
@@ -66,6 +72,7 @@ public final class TextKeyBindings {
 
     private void perform(TextAction action, boolean extendsSelection) {
         lastInput = LastInput.OTHER;
+        loadText.run();
         switch (action.kind()) {
             case MOVE -> move(action, extendsSelection);
             case READ -> read(action);

@@ -107,7 +107,8 @@ public final class TextView extends Region {
         return isEditable() || onTyping.isPresent();
     }
 
-    boolean requestEditing() {
+    /** Starts editing if the view is read-only, and returns whether it is editable now. */
+    public boolean requestEditing() {
         if (!isEditable()) {
             onTyping.ifPresent(Runnable::run);
         }

@@ -14,6 +14,7 @@ public final class Finder implements AutoCloseable {
     private final FindViewModel model;
     private final FindBar bar;
     private final Subscriptions subscriptions = new Subscriptions();
+    private Runnable requestEditing = () -> {};
     private boolean isEditable;
 
     /**
@@ -40,12 +41,18 @@ public final class Finder implements AutoCloseable {
         bar.setEditable(isEditable);
     }
 
+    /** Sets how Replace starts editing a text that is read-only so far. */
+    void setEditRequest(Runnable request) {
+        requestEditing = request;
+    }
+
     public void find() {
         bar.prompt(false);
     }
 
-    /** Opens the find bar, with the replacement row if the text is editable. */
+    /** Opens the find bar, with the replacement row if the text can be edited. */
     public void replace() {
+        requestEditing.run();
         bar.prompt(isEditable);
     }
 

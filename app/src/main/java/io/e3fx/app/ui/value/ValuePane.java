@@ -40,6 +40,8 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         view.setId("value");
         view.keys().setFormat(() -> model.stateProperty().get().format());
         finder = new Finder(context, model.buffer(), view::highlightMatches, view::requestFocus);
+        finder.setEditRequest(view::requestEditing);
+        view.keys().setTextLoader(model::finishLoading);
         goToBar = new GoToLineBar(view, texts);
         formatBar = new FormatBar(model, context.choices().wrapsProperty(), texts, finder::find);
         ProblemBar problems = new ProblemBar(model, context, this::jump, view::requestFocus);
@@ -163,6 +165,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     }
 
     public void goToLine() {
+        model.finishLoading();
         goToBar.prompt();
     }
 

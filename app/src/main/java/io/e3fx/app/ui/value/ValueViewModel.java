@@ -95,9 +95,14 @@ final class ValueViewModel implements AutoCloseable {
         return layout;
     }
 
-    private void finishPending() {
+    /** Shows the text now, if it is still being decrypted or formatted. */
+    void finishLoading() {
         decryption.finish();
         layout.finishExpanding();
+    }
+
+    private void finishPending() {
+        finishLoading();
         layout.finishTyping();
     }
 

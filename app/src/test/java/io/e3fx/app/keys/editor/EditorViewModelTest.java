@@ -17,14 +17,17 @@ import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EditorViewModelTest {
 
@@ -361,6 +364,37 @@ class EditorViewModelTest {
         editor.save();
         assertThat(attempts).hasSize(1 + MergedSave.MAX_REPEATS);
         assertThat(editing().note()).isEqualTo(new EditState.Note.Conflict());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void saveFinishesOrReportsAfterAnotherKeyIsOpened(boolean conflicts) {
+        Queue<Runnable> work = new ArrayDeque<>();
+        EditorViewModel slow = new EditorViewModel(
+                keys, new Background(work::add, new FxMailbox(kit.clock(), Runnable::run)), kit.clock());
+        List<EditState.Note> reported = new ArrayList<>();
+        slow.setListener(new EditorViewModel.Listener() {
+            @Override
+            public void endedUnseen(TreePath key, EditState.Note outcome) {
+                reported.add(outcome);
+            }
+        });
+        KeyNode merged = keys.put("/k", status(1, 2)).node();
+        slow.select(Optional.of(merged.path()));
+        work.remove().run();
+        slow.edit();
+        slow.useMerged(Bytes.of(status(2, 2)), merged);
+        keys.put("/k", status(conflicts ? 9 : 1, 3));
+
+        slow.save();
+        slow.select(Optional.of(TreePath.of("/other")));
+        while (!work.isEmpty()) {
+            work.remove().run();
+        }
+
+        assertThat(keys.value("/k")).contains(status(conflicts ? 9 : 2, 3));
+        assertThat(reported).isEqualTo(conflicts ? List.of(new EditState.Note.Conflict()) : List.of());
+        assertThat(slow.draftKeys()).hasSize(reported.size());
     }
 
     private void mergeBusyKey() {

@@ -72,6 +72,21 @@ class LargeJsonEditingTest {
     }
 
     @Test
+    void keysPressedDuringLayoutApplyInOrder(FxRobot robot) {
+        keys.put("/next", "[" + REST);
+        robot.interact(() -> {
+            settle();
+            view.value().setOnTyping(model::edit);
+            model.select(Optional.of(TreePath.of("/next")));
+            work.remove().run();
+            view.focus();
+        });
+        robot.push(KeyCode.RIGHT).write("8,");
+        robot.interact(model::save).interact(this::settle);
+        assertThat(keys.value("/next")).contains("[8," + REST);
+    }
+
+    @Test
     void saveHasLastKeystroke(FxRobot robot) {
         robot.interact(model::save).interact(this::settle);
         assertThat(keys.value("/k")).contains("[7," + REST);

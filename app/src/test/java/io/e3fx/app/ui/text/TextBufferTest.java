@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TextBufferTest {
@@ -16,6 +17,21 @@ class TextBufferTest {
 
     private void type(String text) {
         text.chars().forEach(c -> buffer.type(Character.toString(c)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a|port 80|z, b|c|port 80|y, 9",
+        "port 80 up, port 80 down, 5",
+        "a|port 80|z, a|port 91|z, -1",
+        "a|port 80|z, b|size 80|y, -1",
+        "port 80|old, port 80|new|port 80|old, -1"
+    })
+    void selectionFollowsItsTextOrIsDropped(String before, String after, int expectedStart) {
+        int start = before.indexOf("80");
+        TextBuffer.State next =
+                new TextBuffer.State(before.replace('|', '\n'), start, start + 2).following(after.replace('|', '\n'));
+        assertThat(next.selectedText().isEmpty() ? -1 : next.from()).isEqualTo(expectedStart);
     }
 
     @Test

@@ -1,0 +1,172 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.keys.editor.EditState.Input;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.v2.ConflictText;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.Stored;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
+import io.e3fx.client.tree.TreePath;
+import java.nio.charset.Charset;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/**
+ * Saves drafts by compare-and-swap on the mod revision that was read. A save runs to its end whether or not its key is
+ * still shown. Confined to the FX thread.
+ */
+final class DraftSaver {
+
+    private static final Duration MIN_TTL = Duration.ofSeconds(1);
+
+    private final EditorViewModel editor;
+    private final KeyAccess access;
+    private final Background background;
+    private final InstantSource clock;
+
+    /** One write of a save. {@code repeats} counts how often the save has merged again. */
+    private record Attempt(TreePath key, Bytes sent, Charset charset, int repeats) {}
+
+    DraftSaver(EditorViewModel editor, KeyAccess access, Background background, InstantSource clock) {
+        this.editor = editor;
+        this.access = access;
+        this.background = background;
+        this.clock = clock;
+    }
+
+    /** Passes the input to the key's state. If that starts a save, has it reviewed and sends it. */
+    void save(EditState.Editing editing, Input input, Charset charset) {
+        TreePath key = editing.base().path();
+        Runnable send = () -> send(new Attempt(key, editing.draft(), charset, 0), input);
+        // A save over a known change only confirms the conflict, unless it can merge again.
+        boolean onlyConfirms = editing.theirs() instanceof EditState.Theirs.Changed && !editor.isMerged(key);
+        if (onlyConfirms || !(editing.next(input) instanceof EditState.Saving)) {
+            send.run();
+            return;
+        }
+        boolean isRemoved = editing.theirs() instanceof EditState.Theirs.Removed;
+        Bytes before = editing.base().value().filter(_ -> !isRemoved).orElse(Bytes.EMPTY);
+        editor.listener()
+                .review(key, EncodedText.toUtf8(before, charset), EncodedText.toUtf8(editing.draft(), charset), send);
+    }
+
+    private void send(Attempt attempt, Input input) {
+        TreePath key = attempt.key();
+        Bytes draft = attempt.sent();
+        if (editor.isSavingBlocked(key)
+                || !(stateOf(key) instanceof EditState.Editing editing)
+                || !editing.draft().equals(draft)) {
+            return;
+        }
+        editor.handle(key, input);
+        if (!(stateOf(key) instanceof EditState.Saving saving)) {
+            reportIfHidden(key);
+            return;
+        }
+        KeyRow base = saving.base();
+        boolean isRestored = editor.edited(key).isRestored();
+        background.change(
+                () -> editing.theirs() instanceof EditState.Theirs.Removed
+                        ? written(Guard.ABSENT, access.restore(key.key(), draft, base.lease()))
+                        : replace(base, draft, isRestored),
+                written -> responded(attempt, written),
+                failure -> responded(attempt, new Input.Written(WriteOutcome.of(failure))));
+    }
+
+    private Input.Written replace(KeyRow base, Bytes draft, boolean checksValue)
+            throws EtcdException, InterruptedException {
+        Optional<WriteOutcome> conflict = checksValue ? mismatch(base) : Optional.empty();
+        if (conflict.isPresent()) {
+            return new Input.Written(conflict.get());
+        }
+        return written(Guard.PRESENT, access.save(base.path().key(), draft, remainingTtl(base), base.modRevision()));
+    }
+
+    private Input.Written written(Guard guard, WriteOutcome outcome) {
+        return new Input.Written(outcome, ConflictText.of(access, guard, outcome));
+    }
+
+    /** Returns a conflict if the key's mod revision or value on the server differs from the draft's base. Blocks. */
+    private Optional<WriteOutcome> mismatch(KeyRow base) throws EtcdException, InterruptedException {
+        Optional<Stored> current = access.getAt(base.path()).map(KeyNode::stored);
+        boolean isSame = current.filter(now ->
+                        now.modRevision() == base.modRevision() && now.value().equals(base.value()))
+                .isPresent();
+        return isSame
+                ? Optional.empty()
+                : Optional.of(new WriteOutcome.Conflict(base.path().key(), current));
+    }
+
+    /** Returns the TTL to save with, so that editing the value preserves the key's TTL or lease. */
+    private Ttl remainingTtl(KeyRow base) {
+        return new Ttl.Unchanged(base.expiration()
+                .map(expiration -> Duration.between(clock.instant(), expiration))
+                .flatMap(left ->
+                        Ttl.of(left.compareTo(MIN_TTL) < 0 ? MIN_TTL : left).toSeconds()));
+    }
+
+    private void responded(Attempt attempt, Input.Written written) {
+        TreePath key = attempt.key();
+        if (written.outcome() instanceof WriteOutcome.Applied(var event)) {
+            if (attempt.repeats() > 0) {
+                editor.listener().savedAfterMerging(key, event.node().modRevision());
+            } else {
+                editor.listener().saved(key, event.node().modRevision());
+            }
+        }
+        editor.handle(key, written);
+        if (stateOf(key) instanceof EditState.Busy) {
+            editor.readUnderDraft(key, () -> finish(attempt));
+        } else {
+            finish(attempt);
+        }
+    }
+
+    /** If a reviewed merge has lost to a newer version, merges that in and saves again, guarded by its revision. */
+    private void finish(Attempt attempt) {
+        TreePath key = attempt.key();
+        if (!(stateOf(key) instanceof EditState.Editing editing)) {
+            return;
+        }
+        MergedSave lost = new MergedSave(attempt.sent(), attempt.repeats());
+        if (!editor.isMerged(key)
+                || !lost.canRepeat(editing)
+                || editing.latest().isEmpty()) {
+            reportIfHidden(key);
+            return;
+        }
+        KeyNode theirs = editing.latest().orElseThrow();
+        background.run(() -> lost.mergedWith(editing.base(), theirs), merged -> {
+            boolean isStillWanted = stateOf(key) instanceof EditState.Editing now
+                    && now.base().equals(editing.base())
+                    && lost.canRepeat(now);
+            if (merged.isEmpty() || !isStillWanted || editor.isSavingBlocked(key)) {
+                reportIfHidden(key);
+                return;
+            }
+            editor.handle(key, new Input.Merged(merged.get(), theirs));
+            send(
+                    new Attempt(key, merged.get(), attempt.charset(), attempt.repeats() + 1),
+                    new Input.Save(attempt.charset()));
+        });
+    }
+
+    /** The editor shows why a save has failed only while it shows that key. */
+    private void reportIfHidden(TreePath key) {
+        if (!editor.isShown(key) && stateOf(key) instanceof EditState.Editing editing) {
+            editor.listener().endedUnseen(key, editing.note());
+        }
+    }
+
+    private EditState stateOf(TreePath key) {
+        return editor.edited(key).state();
+    }
+}

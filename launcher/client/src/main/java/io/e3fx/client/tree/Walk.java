@@ -18,6 +18,9 @@ public record Walk(List<TreePath> paths, Mode mode, boolean wantsValues) {
         /**
          * The key at the path and all keys below it. Fails with {@code NOT_FOUND} if there are none. If the revision
          * being read is compacted during the walk, the remaining keys come from a newer revision.
+         *
+         * <p>A permission for the prefix {@code /a/} does not cover the key {@code /a}. For a user who may not read that
+         * key, it is not part of the directory, and is not reported as unreadable.
          */
         SUBTREE,
         /** The same as {@link #SUBTREE}, but fails with {@code COMPACTED} instead of mixing revisions. */

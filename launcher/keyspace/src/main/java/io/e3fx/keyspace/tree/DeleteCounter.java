@@ -126,12 +126,7 @@ public final class DeleteCounter {
                 found.add(row.path().bytes(), index, withoutValue(row.entry()));
             }
         });
-        // A user with a permission on the prefix /a/ may still be unable to read the key /a. Do not report that key as
-        // unreadable, because the delete of /a/ skips it.
-        return scan.read(keys).unreadable().stream()
-                .filter(range -> !range.contains(delete.key()))
-                .findFirst()
-                .map(range -> new PartlyUnreadable(delete, range));
+        return scan.read(keys).unreadable().stream().findFirst().map(range -> new PartlyUnreadable(delete, range));
     }
 
     private static KeyEntry withoutValue(KeyEntry entry) {

@@ -198,12 +198,24 @@ public final class TreePlanner {
             throws EtcdException, InterruptedException {
         return DiskLists.fill(files -> {
             Plan plan = plan(source, new Transfer(kind, List.of(route)), _ -> Map.of(), files);
+            boolean omitsOwnKey = isOwnKeyUnreadable(source, route.source());
             Predicate<TreePath> mayOmit =
                     key -> route.mayComeFrom(key, plan.unreadable().source())
+                            || (omitsOwnKey && key.bytes().equals(route.target().bytes()))
                             || (plan.unreadable().hasHiddenKeys() && HiddenKeys.isUnlisted(route.target(), key));
             Differences found = new Differences(plan, Losses.NONE);
             return scope == Scope.BOTH ? withDestination(found, route.target(), mayOmit, files) : found;
         });
+    }
+
+    /** Whether the user may not read the key with the directory's name, which a walk does not report. */
+    private static boolean isOwnKeyUnreadable(KeyAccess source, TreePath directory)
+            throws EtcdException, InterruptedException {
+        if (directory.isRoot() || source.revisions().isEmpty()) {
+            return false;
+        }
+        return source.revisions().orElseThrow().unreadable().stream()
+                .anyMatch(range -> range.contains(directory.key()));
     }
 
     /** Compares paths of a snapshot with the same paths in this keyspace. */

@@ -1,5 +1,6 @@
 package io.e3fx.client.v3.range;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
@@ -165,6 +166,11 @@ public final class RangeScan {
             leases.prefetch(ids);
             return true;
         });
+    }
+
+    /** Whether the user may read the key. Does not record it as unreadable. */
+    public boolean mayRead(ByteString key) throws EtcdException, InterruptedException {
+        return !retries.read(() -> calls.readableOf(ByteRange.singleKey(key))).isEmpty();
     }
 
     /** Returns the parts of a range that the user may read, and records the remaining parts as unreadable. */

@@ -62,8 +62,7 @@ final class PathRead {
     /** Reads the key at the path and all keys below it, as specified by {@link Walk.Mode#SUBTREE}. */
     void subtree() throws EtcdException, InterruptedException {
         ByteString key = Pairs.bytes(path.bytes());
-        boolean isReadable =
-                !path.isRoot() && !ranges.readable(ByteRange.singleKey(key)).isEmpty();
+        boolean isReadable = !path.isRoot() && ranges.mayRead(key);
         List<KeyValue> own =
                 isReadable ? ranges.send(RangeRequest.newBuilder().setKey(key)).getKvsList() : List.of();
         if (!path.isOwnKey()) {

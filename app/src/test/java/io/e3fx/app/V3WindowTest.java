@@ -274,7 +274,7 @@ class V3WindowTest extends KitWindow {
         driver.expect("another tab", () -> !driver.hasWorkspace());
         put("/app/greeting", "theirs");
         driver.advance(Duration.ofSeconds(1));
-        driver.expect("the notice", () -> driver.showsPartly("/app/greeting to \u201ctheirs\u201d"));
+        driver.expect("the notice", () -> driver.showsPartly("/app/greeting: mine \u2192 theirs"));
         assertThat(driver.showsPartly("earlier change"))
                 .as("own writes cause no notice")
                 .isFalse();

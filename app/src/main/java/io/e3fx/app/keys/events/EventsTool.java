@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.events;
 
-import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.undo.UndoViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
@@ -14,11 +13,14 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.diff.ChangeSummaries;
+import io.e3fx.client.Retries;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.v2.HiddenKeys;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +45,7 @@ public final class EventsTool implements Tool {
     private final EventsView view;
     private final MarkedKeys marked;
     private final WatchedKeysViewModel watched;
+    private final ChangeSummaries<ObservedEvent> summaries;
 
     private final MissedChanges missed;
     private Runnable openPane = () -> {};
@@ -73,6 +76,7 @@ public final class EventsTool implements Tool {
                 ui.button("selected", Icon.KEY, this::followSelected));
         watched = new WatchedKeysViewModel(
                 marked, this::isFromThisApp, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
+        summaries = new ChangeSummaries<>(new NewestUpdate(), Duration.ZERO, context.background(), context.texts());
         cluster.onWatchUpdates(watched::accept);
         missed =
                 new MissedChanges(marked, cluster.keys().top(), cluster.access().revisions(), context.background());
@@ -87,6 +91,7 @@ public final class EventsTool implements Tool {
         page.scope().onChange(this::notifyUser, watched.unseenProperty(), missed.missedProperty());
         page.scope().add(() -> {
             watched.close();
+            summaries.close();
             missed.close();
             model.close();
             page.host().notice(cluster, Optional.empty());
@@ -189,12 +194,38 @@ public final class EventsTool implements Tool {
 
     private String message(ObservedEvent newest, int count) {
         TreePath key = newest.event().node().path();
-        String value = TreeEntry.of(newest.event().node()).valuePreview();
-        String one = newest.kind() == ObservedEvent.Kind.CHANGED && !value.isEmpty()
-                ? page.text("watched.value", key, value)
-                : page.text("watched." + newest.kind(), key);
+        String one = summaries
+                .of(newest)
+                .map(summary -> page.text("watched.value", key, summary))
+                .orElseGet(() -> page.text("watched." + newest.kind(), key));
         String changes = count == 1 ? one : page.text("watched.more", one, count - 1);
         return paused.isEmpty() ? changes : page.text("watched.incomplete", paused.getFirst(), changes);
+    }
+
+    /** The event that the notification names, if it replaced a value. */
+    private final class NewestUpdate implements ChangeSummaries.Source<ObservedEvent> {
+        @Override
+        public List<ObservedEvent> visibleRows() {
+            return watched.unseenProperty().get().stream()
+                    .limit(1)
+                    .filter(seen -> seen.kind() == ObservedEvent.Kind.CHANGED)
+                    .toList();
+        }
+
+        @Override
+        public Object id(ObservedEvent seen) {
+            return List.of(seen.event().node().path(), seen.event().revision());
+        }
+
+        @Override
+        public Retries.Call<Optional<ChangeSummaries.Values>> values(ObservedEvent seen) {
+            return view.valuesOf(seen);
+        }
+
+        @Override
+        public void redraw() {
+            notifyUser();
+        }
     }
 
     /**

@@ -144,16 +144,21 @@ final class EventsView extends BorderPane {
 
         @Override
         public Retries.Call<Optional<ChangeSummaries.Values>> values(ObservedEvent seen) {
-            Retries.Call<Optional<Bytes>> previous = previousValue(seen.event());
-            EncryptionKeys encryption = page.context().choices().encryption();
-            return () -> ChangeSummaries.Values.of(previous.call(), node(seen).value())
-                    .map(both -> both.decrypted(node(seen).path().key(), encryption));
+            return valuesOf(seen);
         }
 
         @Override
         public void redraw() {
             table.redraw();
         }
+    }
+
+    /** Returns a call that gets the values before and after an update. */
+    Retries.Call<Optional<ChangeSummaries.Values>> valuesOf(ObservedEvent seen) {
+        Retries.Call<Optional<Bytes>> previous = previousValue(seen.event());
+        EncryptionKeys encryption = page.context().choices().encryption();
+        return () -> ChangeSummaries.Values.of(previous.call(), node(seen).value())
+                .map(both -> both.decrypted(node(seen).path().key(), encryption));
     }
 
     /** The v3 watch omits the previous value. It is taken from the list if possible, and read at its revision if not. */

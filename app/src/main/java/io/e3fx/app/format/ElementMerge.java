@@ -2,23 +2,34 @@ package io.e3fx.app.format;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The elements of a merged array, in order. */
-record ElementMerge(List<Element> elements, List<JsonNode> myTail, List<JsonNode> theirTail) {
+/** Merges an array of objects by element. Stateless. */
+final class ElementMerge {
+
+    sealed interface Step {}
 
     /** An element's index in each version, or -1. */
-    record Element(int base, int mine, int theirs) {}
+    record Element(int base, int mine, int theirs) implements Step {}
 
-    /** Empty if the result would be a guess. The tails are empty unless both sides have appended. */
-    static Optional<ElementMerge> of(List<JsonNode> base, List<JsonNode> myElements, List<JsonNode> theirElements) {
+    /** The elements that the two sides have inserted at one place. */
+    record Rivals(List<JsonNode> mine, List<JsonNode> theirs) implements Step {}
+
+    private ElementMerge() {}
+
+    /** Returns the merged array in order; empty if that would be a guess. */
+    static Optional<List<Step>> of(List<JsonNode> base, List<JsonNode> myElements, List<JsonNode> theirElements) {
+        // Only an object has an identity. What another element means depends on its position and its neighbours.
+        if (!Stream.of(base, myElements, theirElements).flatMap(List::stream).allMatch(JsonNode::isObject)) {
+            return Optional.empty();
+        }
         Side mine = new Side(base, myElements);
         Side theirs = new Side(base, theirElements);
         boolean hasTwins = hasTwins(base) || hasTwins(myElements) || hasTwins(theirElements);
@@ -26,78 +37,42 @@ record ElementMerge(List<Element> elements, List<JsonNode> myTail, List<JsonNode
         boolean haveAddedSame = Arrays.stream(new ElementPairing(mine.added(), theirs.added()).newPlaces())
                         .anyMatch(place -> place >= 0)
                 && mine.added().stream().anyMatch(node -> !node.children().isEmpty());
-        boolean isOrderDisputed = mine.isReordered() && theirs.isReordered();
+        boolean isOrderDisputed = mine.disputesOrderOf(theirs) || theirs.disputesOrderOf(mine);
         if (mayConfuseTwins || haveAddedSame || isOrderDisputed) {
             return Optional.empty();
         }
         if (mine.hasAddedEqual(theirs) || mine.obscuresChangeOf(theirs, base) || theirs.obscuresChangeOf(mine, base)) {
             return Optional.empty();
         }
-        boolean haveBothAppended = mine.tailStart() < myElements.size() && theirs.tailStart() < theirElements.size();
-        if (haveBothAppended && !(mine.isCertain && theirs.isCertain)) {
-            // A tail may be an edited element, which choosing the other tail would drop.
-            return Optional.empty();
+        return inOrder(base, mine, theirs);
+    }
+
+    private static Optional<List<Step>> inOrder(List<JsonNode> base, Side mine, Side theirs) {
+        Map<Integer, List<Integer>> myRuns = mine.runsMissingFrom(theirs, base);
+        Map<Integer, List<Integer>> theirRuns = theirs.runsMissingFrom(mine, base);
+        List<Step> steps = new ArrayList<>();
+        for (int shared : (mine.isReordered() ? myRuns : theirRuns).keySet()) {
+            List<Integer> myRun = myRuns.getOrDefault(shared, List.of());
+            List<Integer> theirRun = theirRuns.getOrDefault(shared, List.of());
+            if (myRun.isEmpty() || theirRun.isEmpty()) {
+                myRun.forEach(i -> steps.add(new Element(mine.oldPlaces[i], i, -1)));
+                theirRun.forEach(i -> steps.add(new Element(theirs.oldPlaces[i], -1, i)));
+            } else if (mine.hasInserted(myRun) && theirs.hasInserted(theirRun)) {
+                steps.add(new Rivals(
+                        myRun.stream().map(mine.nodes::get).toList(),
+                        theirRun.stream().map(theirs.nodes::get).toList()));
+            } else {
+                return Optional.empty();
+            }
+            if (shared < base.size()) {
+                steps.add(new Element(shared, mine.placeOf(shared), theirs.placeOf(shared)));
+            }
         }
-        int myEnd = haveBothAppended ? mine.tailStart() : myElements.size();
-        int theirEnd = haveBothAppended ? theirs.tailStart() : theirElements.size();
-        List<Element> myOrder = IntStream.range(0, myEnd)
-                .mapToObj(i -> new Element(mine.oldPlaces[i], i, theirs.placeOf(mine.oldPlaces[i])))
-                .toList();
-        List<Element> theirOrder = IntStream.range(0, theirEnd)
-                .mapToObj(i -> new Element(theirs.oldPlaces[i], mine.placeOf(theirs.oldPlaces[i]), i))
-                .toList();
-        double[] myPositions = mine.positionsInBase();
-        double[] theirPositions = theirs.positionsInBase();
-        Comparator<Element> byPosition =
-                Comparator.comparingDouble(at -> at.mine() >= 0 ? myPositions[at.mine()] : theirPositions[at.theirs()]);
-        return Optional.of(new ElementMerge(
-                mine.isReordered()
-                        ? interleave(myOrder, theirOrder, byPosition)
-                        : interleave(theirOrder, myOrder, byPosition),
-                myElements.subList(myEnd, myElements.size()),
-                theirElements.subList(theirEnd, theirElements.size())));
+        return Optional.of(steps);
     }
 
     private static boolean hasTwins(List<JsonNode> nodes) {
         return nodes.stream().map(JsonNode::dataHash).distinct().count() < nodes.size();
-    }
-
-    /** An element that only the other side has stays before the shared element that follows it there. */
-    private static List<Element> interleave(List<Element> leading, List<Element> other, Comparator<Element> order) {
-        Map<Element, List<Element>> preceding = new HashMap<>();
-        int from = 0;
-        for (int i = 0; i < other.size(); i++) {
-            if (other.get(i).mine() >= 0 && other.get(i).theirs() >= 0) {
-                preceding.put(other.get(i), other.subList(from, i));
-                from = i + 1;
-            }
-        }
-        List<Element> all = new ArrayList<>();
-        int start = 0;
-        for (int i = 0; i < leading.size(); i++) {
-            List<Element> others = preceding.get(leading.get(i));
-            if (others != null) {
-                all.addAll(zip(leading.subList(start, i), others, order));
-                all.add(leading.get(i));
-                start = i + 1;
-            }
-        }
-        all.addAll(zip(leading.subList(start, leading.size()), other.subList(from, other.size()), order));
-        return all;
-    }
-
-    /** Joins two runs, each of which keeps its own order. */
-    private static List<Element> zip(List<Element> leading, List<Element> other, Comparator<Element> order) {
-        List<Element> all = new ArrayList<>();
-        int next = 0;
-        for (Element element : leading) {
-            while (next < other.size() && order.compare(other.get(next), element) < 0) {
-                all.add(other.get(next++));
-            }
-            all.add(element);
-        }
-        all.addAll(other.subList(next, other.size()));
-        return all;
     }
 
     private static final class Side {
@@ -118,22 +93,34 @@ record ElementMerge(List<Element> elements, List<JsonNode> myTail, List<JsonNode
             return baseIndex < 0 ? -1 : newPlaces[baseIndex];
         }
 
-        /** Each element's old index. Unpaired elements are spread evenly between their paired neighbours. */
-        double[] positionsInBase() {
-            double[] positions = new double[nodes.size() + 1];
-            int previous = -1;
-            for (int i = 0; i < positions.length; i++) {
-                int high = i < nodes.size() ? oldPlaces[i] : newPlaces.length;
-                if (high < 0) {
-                    continue;
+        /**
+         * The indexes of the new or edited elements that the other side lacks, in order. Each run is stored under the
+         * base index of the shared element that follows it, and the last run under the size of the base.
+         */
+        Map<Integer, List<Integer>> runsMissingFrom(Side other, List<JsonNode> base) {
+            Map<Integer, List<Integer>> runs = new LinkedHashMap<>();
+            List<Integer> run = new ArrayList<>();
+            for (int i = 0; i < nodes.size(); i++) {
+                int old = oldPlaces[i];
+                if (other.placeOf(old) >= 0) {
+                    runs.put(old, List.copyOf(run));
+                    run.clear();
+                } else if (old < 0 || !base.get(old).hasDataOf(nodes.get(i))) {
+                    run.add(i);
                 }
-                double low = previous < 0 ? -1 : positions[previous];
-                for (int step = 1; previous + step <= i; step++) {
-                    positions[previous + step] = low + (high - low) * step / (i - previous);
-                }
-                previous = i;
             }
-            return positions;
+            runs.put(base.size(), run);
+            return runs;
+        }
+
+        /** False if the run may hold an edited element, which choosing the other side's run would drop. */
+        boolean hasInserted(List<Integer> run) {
+            return isCertain && run.stream().allMatch(i -> oldPlaces[i] < 0);
+        }
+
+        /** A new order has no certain place for what the other side has moved or added. */
+        boolean disputesOrderOf(Side other) {
+            return isReordered() && (other.isReordered() || !other.added().isEmpty());
         }
 
         boolean hasShifted() {
@@ -164,14 +151,6 @@ record ElementMerge(List<Element> elements, List<JsonNode> myTail, List<JsonNode
                             .filter(i -> newPlaces[i] < 0)
                             .anyMatch(i ->
                                     other.placeOf(i) < 0 || !base.get(i).hasDataOf(other.nodes.get(other.placeOf(i))));
-        }
-
-        int tailStart() {
-            int start = nodes.size();
-            while (start > 0 && oldPlaces[start - 1] < 0) {
-                start--;
-            }
-            return start;
         }
     }
 }

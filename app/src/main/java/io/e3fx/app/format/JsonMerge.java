@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,19 +24,34 @@ public final class JsonMerge {
          * A field that both sides changed differently. Each version has the comma and the whitespace that it needs, and is
          * empty if that side lacks the field.
          *
-         * @param both the elements of both sides, if both have appended to an array
+         * @param both the elements of both sides, if both have only inserted into an array
          */
         record Conflict(String path, String base, String mine, String theirs, Optional<String> both) implements Piece {}
     }
 
+    /** A part of a merged object or array. */
+    private sealed interface Child {
+        /** Whether the part can be empty, so that it must bring its own comma. */
+        boolean mayVanish();
+    }
+
+    private record Inserted(ElementMerge.Rivals rivals) implements Child {
+        @Override
+        public boolean mayVanish() {
+            return true;
+        }
+    }
+
     /** The three versions of one field or element. At least one is present. */
-    private record Slot(String path, Optional<JsonNode> base, Optional<JsonNode> mine, Optional<JsonNode> theirs) {
+    private record Slot(String path, Optional<JsonNode> base, Optional<JsonNode> mine, Optional<JsonNode> theirs)
+            implements Child {
         boolean isInBoth() {
             return mine.isPresent() && theirs.isPresent();
         }
 
         /** Whether one side lacks the field, and the other side's change contradicts that. */
-        boolean mayVanish() {
+        @Override
+        public boolean mayVanish() {
             return !isInBoth() && base.isPresent() && !same(base, mine.or(() -> theirs));
         }
 
@@ -62,6 +78,21 @@ public final class JsonMerge {
         merge.settled.append(frame.source(), frame.to, frame.source().length());
         merge.flush();
         return Optional.of(List.copyOf(merge.pieces));
+    }
+
+    /** Whether the texts are JSON, and no field or array was changed by both sides. */
+    public static boolean areDisjoint(String base, String mine, String theirs) {
+        Slot root = new Slot("", JsonNode.parse(base), JsonNode.parse(mine), JsonNode.parse(theirs));
+        return root.base().isPresent() && root.isInBoth() && areDisjoint(root);
+    }
+
+    private static boolean areDisjoint(Slot slot) {
+        if (slot.base().isEmpty()) {
+            return !slot.isInBoth();
+        }
+        return same(slot.base(), slot.mine())
+                || same(slot.base(), slot.theirs())
+                || allFields(slot, JsonMerge::areDisjoint);
     }
 
     /** Returns a merged text in the layout of their value, or of mine if I have changed the layout. */
@@ -93,51 +124,55 @@ public final class JsonMerge {
             settled.append(theirs.spelling());
             return;
         }
-        Optional<ElementMerge> array = slot.base()
-                .filter(base -> base.isArray() && mine.isArray() && theirs.isArray())
-                .flatMap(base -> ElementMerge.of(base.children(), mine.children(), theirs.children()));
-        List<Slot> children = children(slot, array);
-        Optional<ElementMerge> tails = array.filter(merge -> !merge.myTail().isEmpty());
-        boolean canSplit = tails.isEmpty()
-                ? !children.isEmpty()
-                : tails.get().elements().isEmpty() || !children.stream().allMatch(Slot::mayVanish);
-        if (canSplit) {
-            mergeChildren(slot.path(), children, tails, theirs.children().isEmpty() ? mine : theirs);
+        List<? extends Child> children = children(slot);
+        if (!children.isEmpty()) {
+            mergeChildren(slot.path(), children, theirs.children().isEmpty() ? mine : theirs);
         } else if (same(slot.base(), slot.theirs())) {
             settled.append(mine.spelling());
-        } else if (areAllRemoved(slot)) {
+        } else if (allFields(slot, Slot::isRemoved)) {
             settled.append("{}");
         } else {
-            conflict(slot, JsonNode::spelling);
+            conflict(slot, JsonNode::spelling, slot.base().flatMap(base -> withAllInsertions(base, mine, theirs)));
         }
     }
 
-    /** Whether the two sides together have removed all fields of an object. */
-    private static boolean areAllRemoved(Slot slot) {
+    private static Optional<String> withAllInsertions(JsonNode base, JsonNode mine, JsonNode theirs) {
+        if (!Stream.of(base, mine, theirs).allMatch(JsonNode::isArray)) {
+            return Optional.empty();
+        }
+        return Insertions.ofBoth(base.children(), mine.children(), theirs.children(), JsonNode::hasDataOf)
+                .map(all ->
+                        theirs.source().substring(theirs.from, theirs.children().getFirst().start)
+                                + joined(all, comma(theirs))
+                                + theirs.source().substring(theirs.children().getLast().to, theirs.to));
+    }
+
+    /** Whether all three versions are objects, and each of their fields passes the test. */
+    private static boolean allFields(Slot slot, Predicate<Slot> test) {
         List<JsonNode> objects = Stream.of(slot.base(), slot.mine(), slot.theirs())
                 .flatMap(Optional::stream)
                 .filter(JsonNode::isObject)
                 .toList();
         return objects.size() == 3
                 && fields("", objects.get(0), objects.get(1), objects.get(2)).stream()
-                        .allMatch(Slot::isRemoved);
+                        .allMatch(test);
     }
 
     /** Returns the children of the result in their order, or none if the value can only be merged as a whole. */
-    private static List<Slot> children(Slot slot, Optional<ElementMerge> array) {
+    private static List<? extends Child> children(Slot slot) {
         JsonNode mine = slot.mine().orElseThrow();
         JsonNode theirs = slot.theirs().orElseThrow();
         Optional<JsonNode> base = slot.base().filter(mine::isContainerLike).filter(theirs::isContainerLike);
         if (base.isEmpty()) {
             return List.of();
         }
-        List<Slot> all = mine.isObject()
-                ? fields(slot.path(), base.get(), mine, theirs)
-                : array.map(merge -> elements(slot.path(), merge, base.get(), mine, theirs))
-                        .orElse(List.of());
-        List<Slot> kept = all.stream().filter(child -> !child.isRemoved()).toList();
+        List<? extends Child> kept = mine.isObject()
+                ? fields(slot.path(), base.get(), mine, theirs).stream()
+                        .filter(field -> !field.isRemoved())
+                        .toList()
+                : elements(slot.path(), base.get(), mine, theirs);
         // Without a child that stays, the commas would depend on how several conflicts are resolved.
-        return kept.size() > 1 && kept.stream().allMatch(Slot::mayVanish) ? List.of() : kept;
+        return kept.size() > 1 && kept.stream().allMatch(Child::mayVanish) ? List.of() : kept;
     }
 
     private static List<Slot> fields(String path, JsonNode base, JsonNode mine, JsonNode theirs) {
@@ -170,13 +205,17 @@ public final class JsonMerge {
         return slots;
     }
 
-    private static List<Slot> elements(String path, ElementMerge merge, JsonNode base, JsonNode mine, JsonNode theirs) {
-        return merge.elements().stream()
-                .map(at -> new Slot(
-                        FieldPath.of(path, base, at.theirs() < 0 ? at.mine() : at.theirs()),
-                        child(base, at.base()),
-                        child(mine, at.mine()),
-                        child(theirs, at.theirs())))
+    private static List<Child> elements(String path, JsonNode base, JsonNode mine, JsonNode theirs) {
+        return ElementMerge.of(base.children(), mine.children(), theirs.children()).orElse(List.of()).stream()
+                .<Child>map(step -> switch (step) {
+                    case ElementMerge.Rivals rivals -> new Inserted(rivals);
+                    case ElementMerge.Element at ->
+                        new Slot(
+                                FieldPath.of(path, base, at.theirs() < 0 ? at.mine() : at.theirs()),
+                                child(base, at.base()),
+                                child(mine, at.mine()),
+                                child(theirs, at.theirs()));
+                })
                 .toList();
     }
 
@@ -187,50 +226,63 @@ public final class JsonMerge {
     }
 
     /** Writes the children with the whitespace of {@code frame}, which must have a child. */
-    private void mergeChildren(String path, List<Slot> children, Optional<ElementMerge> tails, JsonNode frame) {
-        String text = frame.source();
-        List<JsonNode> own = frame.children();
-        String opening = text.substring(frame.from + 1, own.getFirst().start);
-        String comma = own.size() > 1 ? text.substring(own.getFirst().to, own.get(1).start) : "," + opening;
-        settled.append(text, frame.from, own.getFirst().start);
+    private void mergeChildren(String path, List<? extends Child> children, JsonNode frame) {
+        String comma = comma(frame);
+        settled.append(frame.source(), frame.from, frame.children().getFirst().start);
         boolean hasPrevious = false;
-        for (Slot slot : children) {
-            if (slot.mayVanish()) {
-                // The comma goes with the field: before it if a field that stays precedes it, and otherwise after it.
-                String before = hasPrevious ? comma : "";
-                String after = hasPrevious || children.size() == 1 ? "" : comma;
-                conflict(slot, field -> before + field.source().substring(field.start, field.to) + after);
-                continue;
-            }
-            JsonNode field = slot.theirs().or(slot::mine).orElseThrow();
-            settled.append(hasPrevious ? comma : "").append(field.source(), field.start, field.from);
-            hasPrevious = true;
-            if (slot.isInBoth()) {
-                mergeValue(slot);
-            } else {
-                settled.append(field.spelling());
+        for (Child child : children) {
+            // A conflict has its comma before it if a child that stays precedes it, and otherwise after it.
+            String before = hasPrevious ? comma : "";
+            String after = hasPrevious || children.size() == 1 ? "" : comma;
+            switch (child) {
+                case Inserted(ElementMerge.Rivals rivals) -> {
+                    String mine = joined(rivals.mine(), comma);
+                    String theirs = joined(rivals.theirs(), comma);
+                    Optional<String> both = Optional.of(before + mine + comma + theirs + after);
+                    flush();
+                    pieces.add(new Piece.Conflict(path, "", before + mine + after, before + theirs + after, both));
+                }
+                case Slot slot
+                when slot.mayVanish() ->
+                    conflict(
+                            slot,
+                            field -> before + field.source().substring(field.start, field.to) + after,
+                            Optional.empty());
+                case Slot slot -> {
+                    JsonNode field = slot.theirs().or(slot::mine).orElseThrow();
+                    settled.append(before).append(field.source(), field.start, field.from);
+                    hasPrevious = true;
+                    if (slot.isInBoth()) {
+                        mergeValue(slot);
+                    } else {
+                        settled.append(field.spelling());
+                    }
+                }
             }
         }
-        if (tails.isPresent()) {
-            String lead = hasPrevious ? comma : "";
-            String mine = tails.get().myTail().stream().map(JsonNode::spelling).collect(Collectors.joining(comma));
-            String theirs =
-                    tails.get().theirTail().stream().map(JsonNode::spelling).collect(Collectors.joining(comma));
-            flush();
-            pieces.add(new Piece.Conflict(
-                    path, "", lead + mine, lead + theirs, Optional.of(lead + mine + comma + theirs)));
-        }
-        settled.append(text, own.getLast().to, frame.to);
+        settled.append(frame.source(), frame.children().getLast().to, frame.to);
     }
 
-    private void conflict(Slot slot, Function<JsonNode, String> text) {
+    /** The separator of a container that has a child, with its whitespace. */
+    private static String comma(JsonNode frame) {
+        List<JsonNode> own = frame.children();
+        return own.size() > 1
+                ? frame.source().substring(own.getFirst().to, own.get(1).start)
+                : "," + frame.source().substring(frame.from + 1, own.getFirst().start);
+    }
+
+    private static String joined(List<JsonNode> elements, String comma) {
+        return elements.stream().map(JsonNode::spelling).collect(Collectors.joining(comma));
+    }
+
+    private void conflict(Slot slot, Function<JsonNode, String> text, Optional<String> both) {
         flush();
         pieces.add(new Piece.Conflict(
                 slot.path(),
                 slot.base().map(text).orElse(""),
                 slot.mine().map(text).orElse(""),
                 slot.theirs().map(text).orElse(""),
-                Optional.empty()));
+                both));
     }
 
     private void flush() {

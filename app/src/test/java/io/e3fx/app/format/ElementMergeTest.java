@@ -2,7 +2,6 @@ package io.e3fx.app.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.diff.Merge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +40,7 @@ class ElementMergeTest {
                 "{'id':INDEX,'host':'nNAME','m':MINE,'t':THEIRS}",
                 "{'id':INDEX,'kind':'node','metadata':{'name':'nNAME'},'m':MINE,'t':THEIRS}",
                 "{'x':NAME,'m':MINE,'t':THEIRS}",
-                "{'host':'nNAME','ports':[[MINE],[THEIRS]]}",
-                "['nNAME',MINE,THEIRS]",
-                "[NAME,MINE,THEIRS]",
-                "'NAME-MINE-THEIRS'"
+                "{'host':'nNAME','ports':[[MINE],[THEIRS]]}"
             })
     void eachEditEndsOnItsElementOrInConflict(String form) {
         int clean = 0;
@@ -75,17 +71,6 @@ class ElementMergeTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        [[1,2],[3,4]]     | [[1,5],[3,4]]     | [[1,2],[3,6]]     | [[1,5],[3,6]]
-        [[1],[2],[3]]     | [[4],[5],[3]]     | [[1],[9],[2],[3]] | [[4],[9],[5],[3]]
-        [{"a":1},{"a":2}] | [{"a":3},{"a":2}] | [{"a":1},{"a":4}] | [{"a":3},{"a":4}]
-        """)
-    void editedNeighboursKeepTheirOrder(String base, String mine, String theirs, String expected) {
-        assertThat(merged(base, mine, theirs)).contains(expected);
-        assertThat(merged(base, theirs, mine)).contains(expected);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
         [{"id":0,"host":"a","p":80}]              | [{"id":0,"host":"b","p":80},{"id":1,"host":"a","p":80}]
         [{"kind":"k","meta":{"name":"a"},"p":80}] | [{"kind":"k","meta":{"name":"b"},"p":80}]
         [{"kind":"k","nodeId":1,"p":80}]          | [{"kind":"k","nodeId":2,"p":80}]
@@ -101,7 +86,8 @@ class ElementMergeTest {
     @ParameterizedTest
     @CsvSource({"-1, true", "0, true", "1, false"})
     void changedElementsArePairedUpToTheLimit(int excess, boolean isMerged) {
-        String form = "[{\"id\":\"a\",\"m\":%d,\"t\":%d}" + ",0".repeat(ElementPairing.MAX_ELEMENTS + excess - 1) + "]";
+        String form =
+                "[{\"id\":\"a\",\"m\":%d,\"t\":%d}" + ",{}".repeat(ElementPairing.MAX_ELEMENTS + excess - 1) + "]";
         assertThat(merged(form.formatted(0, 0), form.formatted(1, 0), form.formatted(0, 1)))
                 .isEqualTo(isMerged ? Optional.of(form.formatted(1, 1)) : Optional.empty());
     }
@@ -178,6 +164,13 @@ class ElementMergeTest {
     }
 
     private static Optional<String> merged(String base, String mine, String theirs) {
-        return Merge.ofDisjointFields(base, mine, theirs).map(text -> text.replaceAll("\\s", ""));
+        StringBuilder text = new StringBuilder();
+        for (JsonMerge.Piece piece : JsonMerge.of(base, mine, theirs).orElseThrow()) {
+            if (!(piece instanceof JsonMerge.Piece.Settled settled)) {
+                return Optional.empty();
+            }
+            text.append(settled.text());
+        }
+        return Optional.of(text.toString().replaceAll("\\s", ""));
     }
 }

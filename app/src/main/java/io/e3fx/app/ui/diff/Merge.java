@@ -1,14 +1,19 @@
 package io.e3fx.app.ui.diff;
 
+import io.e3fx.app.format.Insertions;
 import io.e3fx.app.format.JsonMerge;
 import io.e3fx.app.format.ValueLines;
+import io.e3fx.app.format.YamlOutline;
+import io.e3fx.app.ui.diff.YamlDisputes.Dispute;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * A three-way merge, by field for JSON and otherwise by line. A change made on one side, or identically on both, is
- * applied once; different changes to the same field or lines are a conflict. Immutable.
+ * applied once; different changes to the same field, YAML list or lines are a conflict. Immutable.
  *
  * @param parts the parts of the merged value, in order
  * @param isByField whether the parts are pieces of JSON rather than whole lines
@@ -27,8 +32,8 @@ public record Merge(List<Part> parts, boolean isByField) {
          * @param base the original lines
          * @param mine the lines in the draft
          * @param theirs the lines on the server
-         * @param field the path of the field, in a merge by field
-         * @param both the elements of both sides, if both have appended to an array
+         * @param field the path of the JSON field, or of the YAML list or key
+         * @param both the elements of both sides, if both have only inserted into a list
          */
         record Conflict(String base, String mine, String theirs, Optional<String> field, Optional<String> both)
                 implements Part {
@@ -56,8 +61,11 @@ public record Merge(List<Part> parts, boolean isByField) {
                 .orElseGet(() -> byLine(base, mine, theirs));
     }
 
-    /** Returns the value to store, if all three are JSON and no field conflicts. */
+    /** Returns the value to store without a review, if all three are JSON and no field or array has changes of both. */
     public static Optional<String> ofDisjointFields(String base, String mine, String theirs) {
+        if (!JsonMerge.areDisjoint(base, mine, theirs)) {
+            return Optional.empty();
+        }
         return JsonMerge.of(base, mine, theirs)
                 .map(pieces ->
                         MergeText.of(new Merge(pieces.stream().map(Merge::part).toList(), true)))
@@ -74,7 +82,13 @@ public record Merge(List<Part> parts, boolean isByField) {
     }
 
     static Merge byLine(String base, String mine, String theirs) {
-        return new Merger(ValueLines.of(base), ValueLines.of(mine), ValueLines.of(theirs)).merge();
+        YamlDisputes yaml = new YamlDisputes(YamlOutline.of(base), YamlOutline.of(mine), YamlOutline.of(theirs));
+        Merge merge = new Merger(ValueLines.of(base), ValueLines.of(mine), ValueLines.of(theirs), yaml).merge();
+        MergeText result = MergeText.of(merge);
+        if (result.ranges().isEmpty() && yaml.isWrong(result.text())) {
+            return new Merge(List.of(new Part.Conflict(base, mine, theirs, Optional.of(""), Optional.empty())), false);
+        }
+        return merge;
     }
 
     /** Merges the hunks of both sides in one pass. Not thread-safe. */
@@ -85,21 +99,26 @@ public record Merge(List<Part> parts, boolean isByField) {
         private final List<ValueLines.Hunk> myHunks;
         private final List<ValueLines.Hunk> theirHunks;
         private final List<Part> parts = new ArrayList<>();
+        private final Deque<Dispute> disputes;
         private int myNext;
         private int theirNext;
 
-        Merger(List<String> base, List<String> mine, List<String> theirs) {
+        Merger(List<String> base, List<String> mine, List<String> theirs, YamlDisputes yaml) {
             this.base = base;
             this.mine = mine;
             this.theirs = theirs;
             this.myHunks = ValueLines.hunks(base, mine);
             this.theirHunks = ValueLines.hunks(base, theirs);
+            this.disputes = new ArrayDeque<>(yaml.find(myHunks, theirHunks));
         }
 
         Merge merge() {
             int done = 0;
             while (myNext < myHunks.size() || theirNext < theirHunks.size()) {
                 int start = Math.min(start(myHunks, myNext), start(theirHunks, theirNext));
+                if (!disputes.isEmpty()) {
+                    start = Math.min(start, disputes.getFirst().from());
+                }
                 settle(Origin.BASE, base.subList(done, start));
                 done = takeRegion(start);
             }
@@ -112,24 +131,27 @@ public record Merge(List<Part> parts, boolean isByField) {
         }
 
         /**
-         * Merges one region: a chain of overlapping or adjacent hunks that begins at line {@code start} of the base
-         * text. Returns the base line at which the region ends.
+         * Merges one region: a chain of overlapping or adjacent hunks and disputes that begins at line {@code start} of
+         * the base text. Returns the base line at which the region ends.
          */
         private int takeRegion(int start) {
             int myFirst = myNext;
             int theirFirst = theirNext;
             int end = start;
-            boolean isGrowing = true;
-            while (isGrowing) {
-                isGrowing = false;
-                if (start(myHunks, myNext) <= end && touches(start, end, myHunks.get(myNext))) {
-                    end = Math.max(end, myHunks.get(myNext++).to());
-                    isGrowing = true;
+            int changeEnd = start;
+            List<Dispute> covered = new ArrayList<>();
+            while (true) {
+                if (myNext < myHunks.size() && touches(myHunks.get(myNext), end, changeEnd)) {
+                    changeEnd = Math.max(changeEnd, myHunks.get(myNext++).to());
+                } else if (theirNext < theirHunks.size() && touches(theirHunks.get(theirNext), end, changeEnd)) {
+                    changeEnd = Math.max(changeEnd, theirHunks.get(theirNext++).to());
+                } else if (!disputes.isEmpty() && disputes.getFirst().from() <= end) {
+                    covered.add(disputes.removeFirst());
+                    end = Math.clamp(covered.getLast().to(), end, base.size());
+                } else {
+                    break;
                 }
-                if (start(theirHunks, theirNext) <= end && touches(start, end, theirHunks.get(theirNext))) {
-                    end = Math.max(end, theirHunks.get(theirNext++).to());
-                    isGrowing = true;
-                }
+                end = Math.max(end, changeEnd);
             }
             List<String> myLines = side(mine, myHunks, myFirst, myNext, start, end);
             List<String> theirLines = side(theirs, theirHunks, theirFirst, theirNext, start, end);
@@ -140,20 +162,32 @@ public record Merge(List<Part> parts, boolean isByField) {
             } else if (myFirst == myNext) {
                 settle(Origin.THEIRS, theirLines);
             } else {
-                parts.add(new Part.Conflict(
+                parts.add(conflict(
                         ValueLines.join(base.subList(start, end)),
                         ValueLines.join(myLines),
-                        ValueLines.join(theirLines)));
+                        ValueLines.join(theirLines),
+                        covered));
             }
             return end;
         }
 
+        private static Part conflict(String base, String mine, String theirs, List<Dispute> covered) {
+            if (covered.isEmpty()) {
+                return new Part.Conflict(base, mine, theirs);
+            }
+            Optional<String> both = covered.stream().allMatch(Dispute::isList)
+                    ? Insertions.ofBoth(base, mine, theirs)
+                    : Optional.empty();
+            return new Part.Conflict(
+                    base, mine, theirs, Optional.of(covered.getFirst().path()), both);
+        }
+
         /**
-         * Whether the hunk overlaps the range. As in other merge tools, changes to adjacent lines count as overlapping,
-         * because they are often related.
+         * Whether the hunk belongs to the region that ends at {@code end}. As in other merge tools, so does a change
+         * next to the region's last change, because they are often related.
          */
-        private static boolean touches(int start, int end, ValueLines.Hunk hunk) {
-            return hunk.from() <= end && hunk.to() >= start;
+        private static boolean touches(ValueLines.Hunk hunk, int end, int changeEnd) {
+            return hunk.from() < end || hunk.to() == end || hunk.from() == changeEnd;
         }
 
         /** Returns the lines that one side of the merge has in place of the base lines {@code [start, end)}. */

@@ -167,8 +167,10 @@ public record MergeText(String text, List<ConflictRange> ranges) {
      * resolutions do not fit. The saved text is then applied as a manual edit, so that it is not lost.
      */
     MergeText resumed(MergeProgress saved) {
-        // Releases pair array elements differently, so the same number of conflicts proves nothing.
-        boolean mayHaveArrays = saved.isByField() && text.contains("[");
+        // Releases merge arrays and YAML differently, so the same number of conflicts proves nothing.
+        boolean mayHaveArrays = saved.isByField()
+                ? text.contains("[")
+                : ranges.stream().anyMatch(place -> place.conflict().field().isPresent());
         if (mayHaveArrays
                 && !saved.settledTexts().equals(MergeProgress.of(this, true).settledTexts())) {
             Merge.Part.Conflict whole = new Merge.Part.Conflict(

@@ -14,7 +14,6 @@ import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.ui.diff.MergeText.Resolution;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -28,18 +27,19 @@ class FieldMergeTest {
     void mergeOfDisjointEditsHasBoth() {
         for (int seed = 0; seed < 500; seed++) {
             RandomJson json = new RandomJson(seed);
+            String line = "{\"value\":" + json.text().strip() + ",\"other\":\"old\"}";
             String base = seed % 2 == 0
-                    ? json.text()
-                    : JsonLayout.of(json.text()).orElseThrow().formatted().replace("\n", "\r\n\t");
+                    ? line
+                    : JsonLayout.of(line).orElseThrow().formatted().replace("\n", "\r\n\t");
             String mine =
                     base.replace(json.leaves().get(1 + seed % (json.leaves().size() - 1)), "1");
-            String theirs = base.replace(json.leaves().getFirst(), "2");
+            String theirs = base.replace("\"old\"", "2");
             assertThat(MergeText.of(Merge.of(base, mine, theirs)).ranges())
                     .as("seed %d", seed)
                     .isEmpty();
             assertThat(merged(base, mine, theirs, Resolution.MINE))
                     .as("seed %d", seed)
-                    .isEqualTo(mine.replace(json.leaves().getFirst(), "2"));
+                    .isEqualTo(mine.replace("\"old\"", "2"));
         }
     }
 
@@ -48,12 +48,12 @@ class FieldMergeTest {
         {"t":6,"u":1}       | {"t":30,"u":1}      | {"u":2,"t":6}       | {"u":2,"t":30}       | {"u":2,"t":30}
         {"a":1}             | {"a":1,"m":1}       | {"a":1,"t":1}       | {"a":1,"m":1,"t":1}  | {"a":1,"m":1,"t":1}
         {"a":1,"b":2}       | {"a":1}             | {"b":2}             | {}                   | {}
-        {"l":[1,2]}         | {"l":[5,2]}         | {"l":[1,2,3]}       | {"l":[5,2,3]}        | {"l":[5,2,3]}
+        {"l":[1,2]}         | {"l":[5,2]}         | {"l":[1,2,3]}       | {"l":[5,2]}          | {"l":[1,2,3]}
         {"a":1,"b":1}       | {"a":2,"b":1}       | {"a":3,"b":4}       | {"a":2,"b":4}        | {"a":3,"b":4}
         {"o":{"x":1},"b":1} | {"o":{"x":2},"b":1} | {"b":5}             | {"o":{"x":2},"b":5}  | {"b":5}
         {"b":1,"o":{"x":1}} | {"b":1}             | {"b":5,"o":{"x":2}} | {"b":5}              | {"b":5,"o":{"x":2}}
         {"a":1,"b":1}       | {"a":2}             | {"b":2}             | {"a":2}              | {"b":2}
-        {"l":[1,2,3]}       | {"l":[1,2,4]}       | {"l":[2,3]}         | {"l":[2,4]}          | {"l":[2,4]}
+        {"l":[1,2,3]}       | {"l":[1,2,4]}       | {"l":[2,3]}         | {"l":[1,2,4]}        | {"l":[2,3]}
         {"a":1}             | {"a":1,"n":1}       | {"a":1,"n":2}       | {"a":1,"n":1}        | {"a":1,"n":2}
         """)
     void eitherResolutionGivesValidJson(String base, String mine, String theirs, String ifMine, String ifTheirs) {
@@ -70,7 +70,7 @@ class FieldMergeTest {
     @Test
     void progressOfAnotherPairingOpensWholeAndUnresolved() {
         MergeText back =
-                MergeText.of(Merge.of("[1]", "[1,2]", "[1,3]")).resumed(MergeProgress.parse("[1,2]", "0-5-MINE", true));
+                MergeText.of(Merge.of("[1]", "[1,2]", "[1,3]")).resumed(MergeProgress.parse("[1,2]", "2-4-MINE", true));
         assertThat(back.text()).isEqualTo("[1,2]");
         assertThat(back.unresolvedCount()).isOne();
     }
@@ -106,31 +106,23 @@ class FieldMergeTest {
             List<String> base =
                     IntStream.range(0, 8).mapToObj(id -> form.formatted(id, 80)).toList();
             List<String> sides = new ArrayList<>();
-            int shuffles = 0;
             for (int side = 0; side < 2; side++) {
                 List<String> nodes = new ArrayList<>(base);
                 nodes.set(side, form.formatted(side, 90 + side));
                 nodes.remove(2 + 3 * side + random.nextInt(3));
-                if (random.nextBoolean()) {
-                    Collections.shuffle(nodes, random);
-                    shuffles++;
-                }
-                nodes.add(random.nextInt(nodes.size()), form.formatted(10 + side, 80));
+                nodes.add(side, form.formatted(10 + side, 80));
                 sides.add(nodes.toString());
             }
             MergeText merge = MergeText.of(Merge.of(base.toString(), sides.get(0), sides.get(1)));
-            if (shuffles == 2 && merge.unresolvedCount() > 0) {
-                continue;
-            }
             assertThat(merge.ranges()).as("seed %d", seed).isEmpty();
             assertThat(merge.text().replaceAll("\\s", ""))
                     .as("seed %d", seed)
                     .hasSize(String.join(",", base).length() + 4)
-                    .contains(
-                            form.formatted(0, 90),
-                            form.formatted(1, 91),
+                    .containsSubsequence(
                             form.formatted(10, 80),
-                            form.formatted(11, 80));
+                            form.formatted(0, 90),
+                            form.formatted(11, 80),
+                            form.formatted(1, 91));
         }
     }
 

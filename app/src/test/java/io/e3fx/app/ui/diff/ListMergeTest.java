@@ -1,0 +1,171 @@
+package io.e3fx.app.ui.diff;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.format.JsonMerge;
+import io.e3fx.app.ui.diff.MergeText.Resolution;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ListMergeTest {
+
+    private record Item(int name, int value) {}
+
+    enum Form {
+        FLAGS("{\"v\":%d,\"l\":[%s],\"z\":%d}", "\"--f%d\",\"%d\"", ","),
+        NUMBERS("{\"v\":%d,\"l\":[%s],\"z\":%d}", "%d,%d", ","),
+        TUPLES("{\"v\":%d,\"l\":[%s],\"z\":%d}", "[%d,%d]", ","),
+        YAML("v: %d\nl:\n%s\n\nz: %d\n", "  - id: n%d\n    timeout: 5\n    retries: %d", "\n"),
+        YAML_FLAGS("v: %d\r\n参数:\r\n%s\r\n\r\nz: %d", "- --f%d\r\n- %d", "\r\n");
+
+        private final String document;
+        private final String item;
+        private final String separator;
+
+        Form(String document, String item, String separator) {
+            this.document = document;
+            this.item = item;
+            this.separator = separator;
+        }
+
+        String text(int first, List<Item> items, int last) {
+            String list = items.stream()
+                    .map(at -> item.formatted(at.name(), at.value()))
+                    .collect(Collectors.joining(separator));
+            return document.formatted(first, list, last);
+        }
+    }
+
+    private static final List<Item> BASE = List.of(new Item(10, 3), new Item(11, 3), new Item(12, 3), new Item(13, 3));
+
+    @ParameterizedTest
+    @EnumSource
+    void resultHasTheListOfOneSideInItsOrder(Form form) {
+        for (int seed = 0; seed < 300; seed++) {
+            Random random = new Random(seed);
+            List<Item> myItems = changed(random, 100);
+            List<Item> theirItems = changed(random, 200);
+            String base = form.text(1, BASE, 1);
+            String mine = form.text(1, myItems, 2);
+            String theirs = form.text(2, theirItems, 1);
+            assertThat(merged(base, mine, theirs, Resolution.MINE))
+                    .as("seed %d", seed)
+                    .isEqualTo(form.text(2, myItems.equals(BASE) ? theirItems : myItems, 2));
+            assertThat(merged(base, mine, theirs, Resolution.THEIRS))
+                    .as("seed %d", seed)
+                    .isEqualTo(form.text(2, theirItems.equals(BASE) ? myItems : theirItems, 2));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void bothKeepsEachInsertionTogether(Form form) {
+        Item my = new Item(100, 3);
+        Item their = new Item(200, 3);
+        for (int i = 0; i <= BASE.size(); i++) {
+            for (int j = i; j <= BASE.size(); j++) {
+                assertThat(merged(
+                                form.text(1, BASE, 1),
+                                form.text(1, with(BASE, i, my), 1),
+                                form.text(2, with(BASE, j, their), 1),
+                                Resolution.BOTH))
+                        .isEqualTo(form.text(2, with(with(BASE, j, their), i, my), 1));
+            }
+        }
+    }
+
+    /** A semicolon stands for a line break. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [2,5]            | [5,10]                | [2,20]
+        [{"id":"a"}]     | [{"id":"m"},{"id":"a"}] | [{"id":"t"},{"id":"a"}]
+        a: 1;b: 1;       | n: 1;a: 1;b: 1;       | a: 1;b: 1;n: 2;
+        o:; a: 1; b: 1;  | o:; n: 1; a: 1; b: 1; | o:; a: 1; b: 1; "n": 1;
+        l: [; 1,; 2,; 3] | l: [; 0,; 2,; 3]      | l: [; 1,; 2,; 4]
+        - a;- b;- c      | - A;- b;- c           | - a;- b;- c;- d
+        """)
+    void eachChoiceGivesThatSide(String base, String mine, String theirs) {
+        assertThat(merged(base, mine, theirs, Resolution.MINE)).isEqualTo(lines(mine));
+        assertThat(merged(base, mine, theirs, Resolution.THEIRS)).isEqualTo(lines(theirs));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        a:;- 1;b:;- 1;  | a:;- 2;b:;- 1;  | a:;- 1;b:;- 3;  | a:;- 2;b:;- 3;
+        - a             | - a;- m         | - a;- t         | - a;- m;- t
+        [{"id":"a"}] | [{"id":"m"},{"id":"n"},{"id":"a"}] | [{"id":"t"},{"id":"a","x":1}] | [{"id":"m"},{"id":"n"},{"id":"t"},{"id":"a","x":1}]
+        """)
+    void bothHasAllChanges(String base, String mine, String theirs, String expected) {
+        assertThat(merged(base, mine, theirs, Resolution.BOTH)).isEqualTo(lines(expected));
+    }
+
+    @Test
+    void editDoesNotMoveToSimilarMapping() {
+        String base = "v: 1;orders:; t: 5; r: 3;pay:; t: 5; r: 3;";
+        String theirs = base.replace("v: 1", "v: 2") + "search:; t: 5; r: 3;";
+        assertThat(merged(base, base.replaceAll("3;$", "0;"), theirs, Resolution.MINE))
+                .contains(lines("pay:; t: 5; r: 0;"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ["s","/"]                 | ["s","--log","d","/"]           | ["s","--port","9","/"]
+        [{"id":"a"},{"id":"b"}]   | [{"id":"a","x":1},{"id":"b"}]   | [{"id":"a"},{"id":"b","x":1}]
+        - a;- b;- c               | - A;- b;- c                     | - a;- b;- C
+        a;b;c                     | A;b;c                           | a;b;C
+        """)
+    void listThatBothEditedIsNotMergedWithoutReview(String base, String mine, String theirs) {
+        assertThat(Merge.ofDisjointFields(lines(base), lines(mine), lines(theirs)))
+                .isEmpty();
+    }
+
+    /** Release 1.4.0 had a conflict on only a part of these lists. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        - a;- b;- c; | - m;- b;- c; | - t;- b;- C; | - m;- b;- C; | 0-4-MINE | false
+        [;1;]        | [;1,;2;]     | [;1,;3;]     | [;1,;2;]     | 3-6-MINE | true
+        """)
+    void earlierProgressOpensWhole(
+            String base, String mine, String theirs, String saved, String ranges, boolean isByField) {
+        MergeText back = MergeText.of(Merge.of(lines(base), lines(mine), lines(theirs)))
+                .resumed(MergeProgress.parse(lines(saved), ranges, isByField));
+        assertThat(back.text()).isEqualTo(lines(saved));
+        assertThat(back.resolve(0, Resolution.THEIRS).text()).isEqualTo(lines(theirs));
+    }
+
+    private static List<Item> with(List<Item> items, int index, Item item) {
+        List<Item> all = new ArrayList<>(items);
+        all.add(index, item);
+        return all;
+    }
+
+    private static List<Item> changed(Random random, int fresh) {
+        List<Item> items = new ArrayList<>(BASE);
+        for (int step = random.nextInt(3); step >= 0; step--) {
+            int at = random.nextInt(items.size());
+            switch (random.nextInt(4)) {
+                case 0 -> items.add(random.nextInt(items.size() + 1), new Item(fresh + step, 3));
+                case 1 -> items.remove(at);
+                case 2 -> items.add(random.nextInt(items.size()), items.remove(at));
+                default -> items.set(at, new Item(items.get(at).name(), fresh));
+            }
+        }
+        return items;
+    }
+
+    private static String lines(String text) {
+        return text.replace(';', '\n');
+    }
+
+    private static String merged(String base, String mine, String theirs, Resolution resolution) {
+        Merge merge = Merge.of(lines(base), lines(mine), lines(theirs));
+        String text = MergeText.of(merge).resolveRemaining(resolution).text();
+        return merge.isByField() ? JsonMerge.stored(text, base, mine, theirs) : text;
+    }
+}

@@ -22,11 +22,31 @@ class ModifiedKeysWindowTest extends KitWindow {
     void deleteSparesResultsThatNoLongerMatch(ApiVersion version) {
         selectFailedJobs(version);
         write("/jobs/1", "running");
-        write("/jobs/2", "failed again");
         driver.advance(Duration.ofSeconds(1));
         driver.choose(AppCommand.DELETE);
         confirm();
         assertThat(stored()).contains("running").doesNotContain("failed");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void deleteSparesAResultThatChangedAfterItWasSelected(ApiVersion version) {
+        selectFailedJobs(version);
+        write("/jobs/2", "failed again");
+        driver.advance(Duration.ofSeconds(1));
+        driver.choose(AppCommand.DELETE);
+        confirm();
+        assertThat(stored()).contains("/jobs/2").doesNotContain("/jobs/1", "/jobs/3");
+    }
+
+    @Test
+    void openResultStaysOpenWhenItNoLongerMatches() {
+        selectFailedJobs(api);
+        write(driver.workspace().keys().shownProperty().get().orElseThrow().text(), "running");
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect(
+                "the same key",
+                () -> driver.shows("2 selected") && driver.value().equals("running"));
     }
 
     @Test
@@ -34,7 +54,7 @@ class ModifiedKeysWindowTest extends KitWindow {
         selectFailedJobs(api);
         writeJobs("running");
         driver.advance(Duration.ofSeconds(1));
-        assertThat(driver.menuItem(AppCommand.DELETE).isDisable()).isTrue();
+        driver.expect("no selected row", () -> driver.shows("0 selected"));
     }
 
     @ParameterizedTest

@@ -164,7 +164,8 @@ class SelectionModelTest extends KitWindow {
                 .distinct()
                 .sorted()
                 .toList();
-        assertThat(targets()).as("the targets after %s", trace).isEqualTo(highlighted);
+        List<String> expected = highlighted.isEmpty() ? keyInEditor() : highlighted;
+        assertThat(targets()).as("the targets after %s", trace).isEqualTo(expected);
         assertThat(highlighted)
                 .as("the directories after %s", trace)
                 .filteredOn(name -> name.startsWith("dir"))
@@ -172,11 +173,25 @@ class SelectionModelTest extends KitWindow {
         if (!isSearching()) {
             chosen.retainAll(highlighted);
         }
-        if (highlighted.isEmpty()) {
+        if (expected.isEmpty()) {
             assertThat(WRITES).as("%s", trace).noneMatch(this::isEnabled);
-        } else if (highlighted.stream().allMatch(name -> name.startsWith("key"))) {
-            checkNextDialog(highlighted);
+        } else if (expected.stream().allMatch(name -> name.startsWith("key"))) {
+            checkNextDialog(expected);
         }
+    }
+
+    private List<String> keyInEditor() {
+        return FxExtension.onFx(() -> driver
+                .workspace()
+                .cluster()
+                .editor()
+                .stateProperty()
+                .get()
+                .shown()
+                .filter(node -> node.value().isPresent())
+                .map(node -> name(node.path().toString()))
+                .stream()
+                .toList());
     }
 
     /** Opens one of the dialogs in turn, because opening all of them after each step is slow. */

@@ -10,10 +10,13 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.cluster.KnownCluster;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -116,11 +119,27 @@ public interface ShownCluster {
                         .isPresent();
     }
 
-    /** What the user has selected now. It may be empty. */
+    /** What commands act on: the selected rows, or else the {@linkplain #openKey open key}. It may be empty. */
     default SelectedKeys selection() {
-        return new SelectedKeys(
-                this, source(), keys().selectedKeys(), keys().selection().modRevisions());
+        List<TreePath> paths = keys().selectedKeys();
+        Map<TreePath, Long> revisions = keys().selection().modRevisions(this::isOwn);
+        Optional<KeyNode> open = openKey();
+        open.ifPresent(key -> revisions.put(key.path().asPlainPath(), key.modRevision()));
+        if (paths.isEmpty() && open.isPresent()) {
+            // A v3 key can have keys below it, which the editor does not show.
+            TreePath path = open.get().path();
+            paths = List.of(access().revisions().isPresent() ? path.asOwnKey() : path);
+        }
+        return new SelectedKeys(this, source(), paths, revisions);
     }
+
+    /** The current version of the key in the editor; absent for a directory, and for a key that no longer exists. */
+    default Optional<KeyNode> openKey() {
+        return editor().stateProperty().get().latest().filter(KeyRow.class::isInstance);
+    }
+
+    /** Shows a path in place of the shown one, whose tab stays open only if it has a draft. */
+    void replaceShown(TreePath path);
 
     /** The directory whose table is displayed, or that of the displayed key. It need not be selected. */
     default TreePath displayedDirectory() {

@@ -201,10 +201,12 @@ final class EditorBanner {
     }
 
     private void showRemoved(KeyNode base, Theirs.Removed removed) {
-        Optional<String> changeSource = own.changeSource(base.path(), removed.modRevision());
+        boolean isMove = own.isMove(base.path(), removed.modRevision());
+        Optional<String> changeSource =
+                own.changeSource(base.path(), removed.modRevision()).filter(_ -> !isMove);
         String causeText = switch (removed.how()) {
             case UNKNOWN -> "banner.gone";
-            case DELETED -> "banner.removed";
+            case DELETED -> isMove || own.mayHaveMoved(base.path()) ? "banner.gone" : "banner.removed";
             case EXPIRED -> "banner.expired";
         };
         banner.display(

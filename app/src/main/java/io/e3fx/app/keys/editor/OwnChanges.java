@@ -16,6 +16,12 @@ public interface OwnChanges {
      */
     Optional<String> changeSource(TreePath key, long modRevision);
 
+    /** Whether this app removed the key at this revision by renaming or moving it. */
+    boolean isMove(TreePath key, long modRevision);
+
+    /** Whether a missing key may have been moved by this app, so that it must not be called deleted. */
+    boolean mayHaveMoved(TreePath key);
+
     /** An observable that fires whenever this app records another change. */
     ObservableValue<?> recordedChanges();
 }

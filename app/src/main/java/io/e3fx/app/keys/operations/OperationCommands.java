@@ -54,6 +54,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private final Page page;
     private final ShownCluster cluster;
     private final JournaledKeys access;
+    private final UndoViewModel changes;
     private final TasksViewModel tasks;
     private final PageContext context;
     private final PageHost host;
@@ -68,6 +69,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         this.page = page;
         this.cluster = page.cluster();
         this.access = changes.keys();
+        this.changes = changes;
         this.tasks = tasks;
         this.context = page.context();
         this.host = page.host();
@@ -406,19 +408,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         + (request.isDestinationFullPath() ? " \u2192 " : ", \u2026 \u2192 ")
                         + request.targetCluster().map(title -> title + " ").orElse("")
                         + (request.isDestinationFullPath() ? target : target.parent()));
-        run(label, plan, () -> {
-            if (request.activity() == Activity.MOVE && request.sources().size() == 1) {
-                followMove(request.sources().getFirst(), target);
-            }
-        });
-    }
-
-    /** If the user is still viewing the path that has moved, shows it under its new name. */
-    private void followMove(TreePath source, TreePath target) {
-        boolean isEditing = cluster.editor().stateProperty().get().typed().isPresent();
-        if (cluster.keys().selection().isOnlyInTree(source) && !isEditing) {
-            cluster.keys().display(target);
+        if (request.activity() == Activity.MOVE) {
+            changes.noteMove(request.sources(), target);
         }
+        TransferResult result = new TransferResult(cluster, request);
+        run(label, plan, () -> result.open(target));
     }
 
     private ConnectionSettings connection() {

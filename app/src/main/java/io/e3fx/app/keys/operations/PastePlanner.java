@@ -93,7 +93,7 @@ final class PastePlanner implements TransferDialog.PlanSource {
     private boolean isNewer(KeyEntry key, char separator) {
         OptionalLong shown =
                 copied.selection().modRevision(TreePath.of(key.key().bytes(), separator));
-        return key.modRevision() > shown.orElse(copied.revision().orElse(Long.MAX_VALUE));
+        return key.modRevision() > copied.revision().orElse(shown.orElse(Long.MAX_VALUE));
     }
 
     @Override

@@ -172,7 +172,10 @@ final class SearchView extends BorderPane {
                     .forEach(selection::select);
         }
         if (!before.equals(selectedRows()) || before.isEmpty()) {
-            publishSelection();
+            keys.selection()
+                    .updateFound(selection.getSelectedItems().stream()
+                            .map(Hit::entry)
+                            .toList());
         }
     }
 
@@ -186,11 +189,11 @@ final class SearchView extends BorderPane {
                             hits.stream().map(Hit::entry).toList(),
                             (lead != null && hits.contains(lead) ? lead : hits.getLast()).key());
         } else {
-            keys.selection().clearFound();
+            keys.selection().updateFound(List.of());
         }
     }
 
-    /** The selected hits with their mod revisions, which guard the commands. */
+    /** The selected hits with their mod revisions. */
     private Map<TreePath, Long> selectedRows() {
         return selection.getSelectedItems().stream().collect(Collectors.toMap(Hit::key, Hit::modRevision, Math::min));
     }

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.tabs;
 
 import io.e3fx.client.tree.TreePath;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -42,6 +43,16 @@ public final class KeyTabsViewModel {
     public void open(TreePath path) {
         show(path);
         pin(path);
+    }
+
+    /** Shows a path in place of the shown one, whose tab stays open only if it has a draft. */
+    public void replaceShown(TreePath path) {
+        Optional<KeyTabs.Tab> old = tabs.get().shown().flatMap(tabs.get()::tab);
+        show(path);
+        if (old.isPresent() && old.get().isPinned()) {
+            pin(path);
+            close(other -> other.equals(old.get().path()) && !drafts.get().contains(other));
+        }
     }
 
     /** Pins the key's tab, if it has one. */

@@ -70,6 +70,8 @@ public final class KeyTreeViewModel {
 
     private boolean isNarrowed;
 
+    private boolean isCovered;
+
     private boolean isHidden;
 
     private ChangeMarks marks = new ChangeMarks(0);
@@ -90,7 +92,7 @@ public final class KeyTreeViewModel {
         this.top = top;
 
         source = new AtomicReference<>(access);
-        selection = new TreeSelection(top, access.revisions().isPresent(), tree::get, lines::get);
+        selection = new TreeSelection(top, access.revisions().isPresent(), tree::get, lines::get, () -> isCovered);
         tree.subscribe(selection::treeChanged);
         valueListeners.add(new ValueListener(selection::accept, () -> {}));
         loader = new TreeLoader(
@@ -207,7 +209,8 @@ public final class KeyTreeViewModel {
         if (!isCovered) {
             selection.shownResult().ifPresent(this::reveal);
         }
-        selection.setTreeCovered(isCovered);
+        this.isCovered = isCovered;
+        selection.publish();
     }
 
     private void openAncestors(TreePath key) {

@@ -1,17 +1,18 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
-import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -33,47 +34,45 @@ public final class TreeSelection {
         EXTEND
     }
 
+    /** Where the user is: the shown path, and the row with the cursor if that is in a table. */
+    public record Place(Optional<TreePath> shown, Optional<TreePath> row) {}
+
+    private record EarlierRows(Selection rows, Map<TreePath, Long> seen) {}
+
     private final TreePath top;
     private final boolean isFlat;
     private final Supplier<KeyTree> tree;
     private final Supplier<TreeLines> lines;
+    private final BooleanSupplier isTreeCovered;
 
     private final ReadOnlyObjectWrapper<Selection> selection = new ReadOnlyObjectWrapper<>(Selection.none());
     private final ReadOnlyObjectWrapper<Optional<TreePath>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
 
     private final ReadOnlyObjectWrapper<Optional<TreePath>> shown = new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    /** Whether the selection consists of rows of the shown directory's table. */
-    private boolean isInTable;
-
-    /** The selected search results; empty if the selection was made in the tree. */
-    private Map<TreePath, TreeEntry> found = Map.of();
-
-    /** The selected search results that have been deleted since. The tree may not have loaded them. */
-    private final Set<TreePath> deleted = new HashSet<>();
-
     /** What the user has chosen. It is not the selection while search results cover its rows in the tree. */
-    private Selection chosen = Selection.none();
+    private Chosen chosen = new Chosen.Tree(Selection.none());
 
-    private boolean isTreeCovered;
+    /** The mod revision that the user has seen of each chosen key. Directories have none. */
+    private final Map<TreePath, Long> seen = new HashMap<>();
 
     /** Caches {@link #count}, which looks up every row, until the selection or the tree changes. */
     private OptionalInt rowCount = OptionalInt.empty();
 
-    /** The chosen paths that have been keys. One that becomes a directory leaves the selection. */
-    private final Set<TreePath> chosenAsKeys = new HashSet<>();
-
-    /** Whether the shown path will be selected if its row turns out to be a key. */
-    private boolean awaitsShownKey;
-
     /** The rows that were selected when the user left a directory's table. */
-    private final SequencedMap<TreePath, Selection> earlierRows = new LinkedHashMap<>();
+    private final SequencedMap<TreePath, EarlierRows> earlierRows = new LinkedHashMap<>();
 
-    TreeSelection(TreePath top, boolean isFlat, Supplier<KeyTree> tree, Supplier<TreeLines> lines) {
+    TreeSelection(
+            TreePath top,
+            boolean isFlat,
+            Supplier<KeyTree> tree,
+            Supplier<TreeLines> lines,
+            BooleanSupplier isTreeCovered) {
         this.top = top;
         this.isFlat = isFlat;
         this.tree = tree;
         this.lines = lines;
+        this.isTreeCovered = isTreeCovered;
     }
 
     /**
@@ -84,11 +83,10 @@ public final class TreeSelection {
      * {@linkplain TreePath#asOwnKey restricted to that one key}.
      */
     List<TreePath> targets() {
-        if (found.isEmpty()) {
+        if (!(chosen instanceof Chosen.Results results)) {
             return tree.get().present(selection.get().keys());
         }
-        return found.keySet().stream()
-                .filter(path -> !deleted.contains(path))
+        return results.entries().keySet().stream()
                 .map(path -> isFlat && isFoundKey(path) ? path.asOwnKey() : path)
                 .sorted()
                 .toList();
@@ -104,28 +102,71 @@ public final class TreeSelection {
                 .isPresent();
     }
 
-    /** The mod revisions that the rows of the selected keys show. */
-    public Map<TreePath, Long> modRevisions() {
+    /** The mod revisions that the keys had when they were selected, or that the user has since seen or written. */
+    public Map<TreePath, Long> modRevisions(BiPredicate<TreePath, Long> isOwnWrite) {
         Map<TreePath, Long> revisions = new HashMap<>();
-        for (TreePath path : selection.get().keys()) {
-            found(path)
-                    .or(() -> tree.get().entry(path))
-                    .filter(entry -> !entry.isDirectory() && entry.modRevision() > 0)
-                    .ifPresent(entry -> revisions.put(path.asPlainPath(), entry.modRevision()));
-        }
+        seen.forEach((path, revision) -> {
+            long current = revision(path).orElse(revision);
+            boolean isOwn = current > revision && isOwnWrite.test(path, current);
+            revisions.put(path.asPlainPath(), isOwn ? current : revision);
+        });
         return revisions;
     }
 
+    /** Records that the editor shows this version of a key. */
+    public void noteSeen(KeyNode key) {
+        seen.replace(key.path(), key.modRevision());
+        EarlierRows earlier = earlierRows.get(key.path().parent());
+        if (earlier != null) {
+            earlier.seen().replace(key.path(), key.modRevision());
+        }
+    }
+
+    private Optional<Long> revision(TreePath path) {
+        return found(path)
+                .or(() -> tree.get().entry(path))
+                .filter(entry -> !entry.isDirectory() && entry.modRevision() > 0)
+                .map(TreeEntry::modRevision);
+    }
+
     Optional<TreeEntry> found(TreePath path) {
-        return Optional.ofNullable(found.get(path));
+        return chosen instanceof Chosen.Results results
+                ? Optional.ofNullable(results.entries().get(path))
+                : Optional.empty();
     }
 
     /** Selects search results without loading their directories, and shows one of them beside the tree. */
     public void selectFound(List<TreeEntry> entries, TreePath current) {
-        deleted.clear();
-        found = entries.stream().collect(Collectors.toMap(TreeEntry::key, entry -> entry));
-        show(Optional.of(current));
-        choose(new Selection(Optional.of(LineId.of(current)), Optional.empty(), found.keySet(), 0, false));
+        rememberRows();
+        if (entries.size() == 1 || !(chosen instanceof Chosen.Results)) {
+            seen.clear();
+        }
+        show(Optional.of(current), results(entries, current));
+    }
+
+    /** Takes over the results that are still selected after the list has changed. The shown key stays. */
+    public void updateFound(List<TreeEntry> entries) {
+        if (!(chosen instanceof Chosen.Results)) {
+            return;
+        }
+        if (entries.isEmpty()) {
+            clear();
+            return;
+        }
+        // A key gets another path when a directory of its name appears.
+        TreePath before = shown.get().orElseThrow();
+        List<TreePath> paths = entries.stream().map(TreeEntry::key).toList();
+        TreePath current = !paths.contains(before) && paths.contains(before.asOwnKey()) ? before.asOwnKey() : before;
+        for (TreePath path : paths) {
+            Optional.ofNullable(seen.get(path.asPlainPath())).ifPresent(revision -> seen.putIfAbsent(path, revision));
+        }
+        show(Optional.of(current), results(entries, current));
+    }
+
+    private static Chosen results(List<TreeEntry> entries, TreePath current) {
+        Map<TreePath, TreeEntry> found = entries.stream().collect(Collectors.toMap(TreeEntry::key, entry -> entry));
+        return new Chosen.Results(
+                new Selection(Optional.of(LineId.of(current)), Optional.empty(), found.keySet(), 0, false), found);
     }
 
     ReadOnlyObjectProperty<Optional<TreePath>> selectedProperty() {
@@ -138,86 +179,68 @@ public final class TreeSelection {
 
     /** Selects only this path. */
     void select(Optional<TreePath> key) {
-        found = Map.of();
-        show(key);
-        choose(key.map(Selection::only).orElse(Selection.none()));
+        rememberRows();
+        seen.clear();
+        show(key, new Chosen.Tree(key.map(Selection::only).orElse(Selection.none())));
     }
 
     /** Shows a path without ever selecting a directory. A key is selected, and a table gets its selected keys back. */
     void display(TreePath path) {
-        found = Map.of();
-        show(Optional.of(path));
-        Selection rows = earlierRows.get(path);
-        if (rows != null) {
-            isInTable = true;
-            Selection remaining = rows.retaining(this::isKey);
-            followRemaining(remaining);
-            choose(remaining);
-        } else if (isKey(path)) {
-            choose(Selection.only(path));
+        rememberRows();
+        seen.clear();
+        EarlierRows earlier = earlierRows.get(path);
+        if (earlier == null || isKey(path)) {
+            show(Optional.of(path), new Chosen.Tree(Selection.only(path).retaining(this::isKey)));
         } else {
-            clear();
-            awaitsShownKey = tree.get().entry(path).isEmpty();
+            seen.putAll(earlier.seen());
+            show(Optional.of(path), new Chosen.Table(earlier.rows().retaining(this::isKey)));
         }
     }
 
     /** Selects nothing. The shown path stays, and has the cursor. */
     public void clear() {
-        found = Map.of();
-        isInTable = false;
-        selected.set(shown.get());
-        choose(shown.get().map(Selection::only).orElse(Selection.none()).retaining(_ -> false));
+        choose(new Chosen.Tree(
+                shown.get().map(Selection::only).orElse(Selection.none()).retaining(_ -> false)));
     }
 
-    /** Clears the selection if it consists of search results. */
-    public void clearFound() {
-        if (!found.isEmpty()) {
-            clear();
-        }
-    }
-
-    /** Sets whether search results are displayed in place of the tree. */
-    void setTreeCovered(boolean isCovered) {
-        isTreeCovered = isCovered;
-        publish(chosen);
-    }
-
-    /** Whether this path, and no other, is selected in the tree. */
-    public boolean isOnlyInTree(TreePath path) {
-        return !isInTable && found.isEmpty() && selection.get().keys().equals(Set.of(path));
+    public Place place() {
+        return new Place(
+                shown.get(), chosen.rows().cursor().filter(_ -> isInTable()).map(LineId::key));
     }
 
     /** The search result that is shown, if it is selected. */
     Optional<TreePath> shownResult() {
-        return shown.get().filter(found::containsKey);
+        return shown.get().flatMap(this::found).map(TreeEntry::key);
     }
 
     /** Deselects the rows that have disappeared, and the keys that have become directories. */
     void treeChanged(KeyTree before, KeyTree now) {
         rowCount = OptionalInt.empty();
-        if (awaitsShownKey) {
-            shown.get().filter(this::isKey).map(Selection::only).ifPresent(this::choose);
-        } else if (found.isEmpty()) {
+        if (chosen instanceof Chosen.Tree(Selection rows) && rows.keys().isEmpty()) {
+            // A key can be shown before its row is loaded.
+            shown.get()
+                    .filter(path -> before.entry(path).isEmpty() && isKey(path))
+                    .ifPresent(path -> choose(new Chosen.Tree(Selection.only(path))));
+        } else if (!(chosen instanceof Chosen.Results)) {
             retain(path -> stays(path, before, now));
+            recordRevisions();
         }
     }
 
     private boolean stays(TreePath path, KeyTree before, KeyTree now) {
         Optional<TreeEntry> row = now.entry(path);
-        if (row.isPresent() && !row.get().isDirectory()) {
-            return true;
-        }
-        Optional<TreeEntry> earlier = before.entry(path);
-        if (earlier.isPresent() && !earlier.get().isDirectory()) {
-            chosenAsKeys.add(path);
-        }
         if (row.isPresent()) {
-            return !chosenAsKeys.contains(path);
+            return !row.get().isDirectory() || !seen.containsKey(path);
         }
-        // The shown path may be ahead of the watch, and a time travel empties the tree before it loads the rows again.
-        boolean isAwaited =
-                shown.get().equals(Optional.of(path)) || now.loadedDirectories().isEmpty();
-        boolean isGone = earlier.isPresent() || now.directory(path.parent()).isPresent();
+        // A path may be ahead of the watch, and a time travel empties the tree before it loads the rows again.
+        boolean isNewRow = selected.get().equals(Optional.of(path))
+                && !seen.containsKey(path)
+                && before.entry(path).isEmpty();
+        boolean isAwaited = isNewRow
+                || shown.get().equals(Optional.of(path))
+                || now.loadedDirectories().isEmpty();
+        boolean isGone =
+                before.entry(path).isPresent() || now.directory(path.parent()).isPresent();
         return path.equals(top) || isAwaited || !isGone;
     }
 
@@ -226,32 +249,54 @@ public final class TreeSelection {
     }
 
     private void retain(Predicate<TreePath> stays) {
-        if (!chosen.keys().stream().allMatch(stays)) {
-            Selection next = chosen.retaining(stays);
-            if (isInTable) {
-                followRemaining(next);
-            }
-            publish(next);
+        if (!chosen.rows().keys().stream().allMatch(stays)) {
+            choose(chosen.with(chosen.rows().retaining(stays)));
         }
     }
 
-    private void choose(Selection next) {
-        awaitsShownKey = false;
-        chosenAsKeys.clear();
-        publish(next);
+    private void choose(Chosen next) {
+        show(shown.get(), next);
     }
 
-    private void publish(Selection next) {
+    private void show(Optional<TreePath> path, Chosen next) {
         chosen = next;
-        rowCount = OptionalInt.empty();
-        boolean isCovered = isTreeCovered && !isInTable && found.isEmpty();
-        selection.set(isCovered ? next.retaining(_ -> false) : next);
+        seen.keySet().retainAll(next.rows().keys());
+        recordRevisions();
+        shown.set(path);
+        selected.set(isInTable() ? lead(next.rows()) : path);
+        publish();
     }
 
-    private void rememberRows(TreePath directory) {
-        earlierRows.remove(directory);
-        if (isInTable) {
-            earlierRows.putLast(directory, chosen);
+    /** The row for the commands that take one key. It is never a deselected row. */
+    private Optional<TreePath> lead(Selection rows) {
+        return rows.cursor()
+                .filter(line -> !line.isPlaceholder())
+                .map(LineId::key)
+                .filter(rows::contains)
+                .or(() -> selected.get().filter(rows::contains))
+                .or(() -> rows.keys().stream().min(Comparator.naturalOrder()));
+    }
+
+    private void recordRevisions() {
+        for (TreePath path : chosen.rows().keys()) {
+            if (!seen.containsKey(path)) {
+                revision(path).ifPresent(revision -> seen.put(path, revision));
+            }
+        }
+    }
+
+    /** Updates the selection property, which omits the rows of a covered tree. */
+    void publish() {
+        rowCount = OptionalInt.empty();
+        boolean isCovered = chosen instanceof Chosen.Tree && isTreeCovered.getAsBoolean();
+        selection.set(isCovered ? chosen.rows().retaining(_ -> false) : chosen.rows());
+    }
+
+    private void rememberRows() {
+        shown.get().ifPresent(earlierRows::remove);
+        if (chosen instanceof Chosen.Table(Selection rows)) {
+            shown.get()
+                    .ifPresent(directory -> earlierRows.putLast(directory, new EarlierRows(rows, new HashMap<>(seen))));
         }
         if (earlierRows.size() > Browsing.MAX_DIRECTORIES) {
             earlierRows.pollFirstEntry();
@@ -260,71 +305,61 @@ public final class TreeSelection {
 
     /** Selects a visible line. For a placeholder row, only moves the cursor. */
     public void selectLine(LineId id, SelectMode how) {
-        found = Map.of();
         // The table is about to be replaced, so only those of its rows stay that the tree shows too.
-        Selection before = isInTable && how == SelectMode.TOGGLE
-                ? chosen.retaining(path -> lines.get().indexOf(LineId.of(path)) >= 0)
-                : chosen;
+        Selection before = isInTable() && how == SelectMode.TOGGLE
+                ? chosen.rows().retaining(path -> lines.get().indexOf(LineId.of(path)) >= 0)
+                : chosen.rows();
         Selection next = switch (how) {
             case EXTEND -> before.extendedTo(id, lines.get());
             case ONLY -> id.isPlaceholder() ? before.withCursor(id) : Selection.only(id.key());
             case TOGGLE -> id.isPlaceholder() ? before.withCursor(id) : before.toggled(id.key());
         };
-        if (!id.isPlaceholder() && next.contains(id.key())) {
-            show(Optional.of(id.key()));
-        } else if (!id.isPlaceholder()) {
-            followRemaining(next);
+        if (id.isPlaceholder()) {
+            choose(chosen.with(next));
+            return;
         }
-        choose(next);
+        rememberRows();
+        if (how == SelectMode.ONLY) {
+            seen.clear();
+        }
+        show(lead(next).or(shown::get), new Chosen.Tree(next));
     }
 
     /** Selects a row of the shown directory's table, which stays shown. */
     public void selectRow(TreePath key, SelectMode how, EntryList rows) {
-        Selection before = isInTable ? selection.get() : Selection.none();
+        Selection before = isInTable() ? selection.get() : Selection.none();
         Selection next = switch (how) {
             case ONLY -> Selection.only(key);
             case TOGGLE -> before.toggled(key);
             case EXTEND -> before.extendedTo(key, rows);
         };
-        found = Map.of();
-        isInTable = true;
-        if (next.contains(key)) {
-            selected.set(Optional.of(key));
-        } else {
-            followRemaining(next);
+        if (how == SelectMode.ONLY) {
+            seen.clear();
         }
-        choose(next);
+        choose(new Chosen.Table(next));
+    }
+
+    /** Selects a key in the shown directory's table, which the watch may not have added yet. */
+    public void selectNewRow(TreePath key) {
+        choose(new Chosen.Table(Selection.only(key)));
     }
 
     /** Selects all rows of the shown directory's table. */
     public void selectAllRows(EntryList rows) {
         shown.get().flatMap(tree.get()::listed).filter(_ -> rows.size() > 0).ifPresent(directory -> {
             selectRow(rows.get(0).key(), SelectMode.ONLY, rows);
-            choose(selection.get().allOf(directory));
+            choose(chosen.with(chosen.rows().allOf(directory)));
         });
     }
 
-    /** After a row was deselected, the commands for one key must not act on it. */
-    private void followRemaining(Selection next) {
-        if (selected.get().filter(next::contains).isPresent()) {
-            return;
-        }
-        Optional<TreePath> remaining = next.keys().stream().min(Comparator.naturalOrder());
-        if (isInTable) {
-            selected.set(remaining);
-        } else if (remaining.isPresent()) {
-            show(remaining);
-        }
-    }
-
     public boolean isInTable() {
-        return isInTable;
+        return chosen instanceof Chosen.Table;
     }
 
     /** The number of selected paths that still exist. */
     public int count() {
-        if (!found.isEmpty()) {
-            return found.size() - deleted.size();
+        if (chosen instanceof Chosen.Results results) {
+            return results.entries().size();
         }
         if (rowCount.isEmpty()) {
             rowCount = OptionalInt.of((int)
@@ -334,25 +369,20 @@ public final class TreeSelection {
     }
 
     void accept(List<Event> events) {
-        for (Event event : events) {
-            TreePath path = event.node().path();
-            if (event.isDelete() && isFoundKey(path)) {
-                deleted.add(path);
-            } else {
-                deleted.remove(path);
-            }
+        List<TreePath> deleted = events.stream()
+                .filter(Event::isDelete)
+                .map(event -> event.node().path())
+                .filter(this::isFoundKey)
+                .toList();
+        if (chosen instanceof Chosen.Results results && !deleted.isEmpty()) {
+            Map<TreePath, TreeEntry> remaining = new HashMap<>(results.entries());
+            deleted.forEach(remaining::remove);
+            chosen = new Chosen.Results(results.rows(), remaining);
         }
     }
 
     ReadOnlyObjectProperty<Optional<TreePath>> shownProperty() {
         return shown.getReadOnlyProperty();
-    }
-
-    private void show(Optional<TreePath> key) {
-        shown.get().ifPresent(this::rememberRows);
-        isInTable = false;
-        shown.set(key);
-        selected.set(key);
     }
 
     /** Selects all entries of the directory that contains the cursor. */
@@ -363,12 +393,12 @@ public final class TreeSelection {
                 .filter(cursor -> !cursor.isPlaceholder() && !cursor.key().equals(top))
                 .map(cursor -> cursor.key().parent())
                 .flatMap(tree.get()::listed)
-                .ifPresent(children -> choose(selection.get().allOf(children)));
+                .ifPresent(children -> choose(chosen.with(chosen.rows().allOf(children))));
     }
 
     /** Deselects the lines that a collapsed directory hides. If the cursor was on one, shows that directory. */
     void closed(TreePath directory) {
-        if (isInTable || !found.isEmpty()) {
+        if (!(chosen instanceof Chosen.Tree)) {
             return;
         }
         retain(path -> path.equals(directory) || !path.isAtOrBelow(directory));
@@ -379,9 +409,8 @@ public final class TreeSelection {
                         !cursor.equals(LineId.of(directory)) && cursor.key().isAtOrBelow(directory))
                 .isPresent();
         if (isCursorBelow) {
-            show(Optional.of(directory));
-            followRemaining(chosen);
-            choose(chosen.withCursor(LineId.of(directory)));
+            Selection next = chosen.rows().withCursor(LineId.of(directory));
+            show(lead(next).or(() -> Optional.of(directory)), new Chosen.Tree(next));
         }
     }
 }

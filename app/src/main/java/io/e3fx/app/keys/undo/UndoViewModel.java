@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -69,6 +70,7 @@ public final class UndoViewModel implements AutoCloseable {
     private final JournalHolder journalHolder;
     private final JournaledKeys keys;
     private final OwnWrites own = new OwnWrites();
+    private List<TreePath> lastMove = List.of();
     private final AtomicBoolean isPosted = new AtomicBoolean();
     private final ReadOnlyObjectWrapper<Journal> journal;
     private boolean isRunning;
@@ -122,6 +124,18 @@ public final class UndoViewModel implements AutoCloseable {
      */
     public Optional<TaskLabel.Activity> ownActivity(TreePath key, long modRevision) {
         return own.activity(key.key(), modRevision);
+    }
+
+    /** Records a move before it starts, because its watch events can arrive before its responses. */
+    public void noteMove(List<TreePath> sources, TreePath target) {
+        lastMove = Stream.concat(sources.stream(), Stream.of(target))
+                .map(TreePath::asPlainPath)
+                .toList();
+    }
+
+    /** Whether the latest move, or its undo, may be what has removed this key. */
+    boolean mayHaveMoved(TreePath key) {
+        return lastMove.stream().anyMatch(key::isAtOrBelow);
     }
 
     /** Undoes the latest change, or redoes the most recently undone one. */

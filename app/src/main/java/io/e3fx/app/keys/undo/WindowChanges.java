@@ -3,6 +3,7 @@ package io.e3fx.app.keys.undo;
 import io.e3fx.app.keys.editor.OwnChanges;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 
@@ -12,6 +13,16 @@ public record WindowChanges(UndoViewModel changes, Texts texts) implements OwnCh
     @Override
     public Optional<String> changeSource(TreePath key, long modRevision) {
         return changes.ownActivity(key, modRevision).map(activity -> texts.get("activity." + activity + ".way"));
+    }
+
+    @Override
+    public boolean isMove(TreePath key, long modRevision) {
+        return changes.ownActivity(key, modRevision).equals(Optional.of(Activity.MOVE));
+    }
+
+    @Override
+    public boolean mayHaveMoved(TreePath key) {
+        return changes.mayHaveMoved(key);
     }
 
     @Override

@@ -137,6 +137,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         onRecovery(keys.loader()::retryFailed);
         tabs = new KeyTabsViewModel(editor::draftKeys);
         subscriptions.add(new TabsSync(keys, tabs, editor).follow());
+        subscriptions.add(editor.stateProperty().subscribe((_, _) -> openKey().ifPresent(keys.selection()::noteSeen)));
         subscriptions.add(members.clusterProperty()
                 .map(cluster -> cluster.leader().map(ObservedMember::raftTerm))
                 .subscribe((_, term) -> {
@@ -215,6 +216,11 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     @Override
     public EditorViewModel editor() {
         return editor;
+    }
+
+    @Override
+    public void replaceShown(TreePath path) {
+        tabs.replaceShown(path);
     }
 
     public KeyTabsViewModel tabs() {

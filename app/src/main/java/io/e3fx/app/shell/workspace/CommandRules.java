@@ -181,6 +181,7 @@ final class CommandRules {
                                 || cluster.selection().paths().stream().anyMatch(key -> !key.isRoot()),
                         keys.selectionProperty(),
                         keys.selectedProperty(),
+                        cluster.editor().stateProperty(),
                         keys.treeProperty()),
                 AppCommand.RENAME,
                 AppCommand.MOVE_TO,
@@ -191,7 +192,10 @@ final class CommandRules {
         require(
                 computed(
                         () -> keys.selectionProperty().get().keys().stream()
-                                .anyMatch(path -> TtlCommands.canExpire(cluster, path)),
+                                        .anyMatch(path -> TtlCommands.canExpire(cluster, path))
+                                || (cluster.openKey().isPresent()
+                                        && keys.selection().count() == 0),
+                        cluster.editor().stateProperty(),
                         keys.selectionProperty(),
                         keys.treeProperty()),
                 AppCommand.TTL);

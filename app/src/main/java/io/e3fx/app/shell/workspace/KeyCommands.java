@@ -7,6 +7,7 @@ import io.e3fx.app.keys.operations.NewNodeDialog;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.operations.SampleKeys;
 import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.keys.tree.TreeSelection;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
@@ -159,6 +160,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         if (!page.safeguard().mayWrite()) {
             return;
         }
+        TreeSelection.Place place = cluster.keys().selection().place();
         new NewNodeDialog(
                         page.host().window(),
                         kind,
@@ -167,7 +169,9 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                         page.context(),
                         path -> {
                             page.host().toast(page.text("new.done", path.toString()));
-                            open(path);
+                            if (place.equals(cluster.keys().selection().place())) {
+                                open(path);
+                            }
                         })
                 .show();
     }

@@ -26,6 +26,16 @@ final class FakeOwnChanges implements OwnChanges {
     }
 
     @Override
+    public boolean isMove(TreePath key, long modRevision) {
+        return false;
+    }
+
+    @Override
+    public boolean mayHaveMoved(TreePath key) {
+        return false;
+    }
+
+    @Override
     public ObservableValue<?> recordedChanges() {
         return known;
     }

@@ -1,0 +1,70 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.TreeSelection;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import java.util.Optional;
+
+/** Opens the result of Duplicate or Rename, unless the user has moved on meanwhile. Confined to the FX thread. */
+final class TransferResult {
+    private final ShownCluster cluster;
+    private final KeyTreeViewModel keys;
+    private final TransferDialog.Request request;
+    private final TreePath source;
+    private final boolean isKey;
+    private final TreeSelection.Place place;
+    private final Optional<Bytes> draft;
+
+    /** Notes where the user is when the task starts. */
+    TransferResult(ShownCluster cluster, TransferDialog.Request request) {
+        this.cluster = cluster;
+        this.request = request;
+        keys = cluster.keys();
+        source = request.sources().getFirst();
+        isKey = !cluster.isDirectory(source);
+        place = keys.selection().place();
+        draft = draft();
+    }
+
+    /** Call it with the new path of the first source, when the task has succeeded. */
+    void open(TreePath target) {
+        boolean hasMovedOn = !place.equals(keys.selection().place())
+                || !draft.equals(draft())
+                || cluster.source().isPast();
+        if (hasMovedOn) {
+            return;
+        }
+        TreePath result = isKey ? cluster.access().locate(target.key()) : target;
+        if (request.isDuplicate()) {
+            keys.display(
+                    request.isDestinationFullPath()
+                            ? result
+                            : target.asPlainPath().parent());
+        } else if (request.activity() == Activity.MOVE && request.isDestinationFullPath()) {
+            followRename(result);
+        }
+    }
+
+    private void followRename(TreePath result) {
+        if (isSource(place.row())) {
+            if (isKey && place.shown().equals(Optional.of(result.parent()))) {
+                keys.selection().selectNewRow(result);
+            }
+        } else if (isSource(place.shown())) {
+            cluster.replaceShown(result);
+        }
+    }
+
+    private boolean isSource(Optional<TreePath> path) {
+        return path.map(TreePath::asPlainPath).equals(Optional.of(source.asPlainPath()));
+    }
+
+    private Optional<Bytes> draft() {
+        boolean hasDraft =
+                place.shown().filter(cluster.editor().draftKeys()::contains).isPresent();
+        return hasDraft ? cluster.editor().stateProperty().get().typed() : Optional.empty();
+    }
+}

@@ -315,6 +315,12 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                         Icon.HISTORY,
                         texts.get("past.value.missing"),
                         gone.key().toString());
+            case EditState.Gone gone
+            when gone.how() == Theirs.Removal.DELETED && own.mayHaveMoved(gone.key()) ->
+                empty.display(
+                        Icon.INFO,
+                        texts.get("editor.gone.title.DELETED"),
+                        texts.get("editor.gone.UNKNOWN", gone.key()));
             case EditState.Gone gone ->
                 empty.display(
                         Icon.DELETE,

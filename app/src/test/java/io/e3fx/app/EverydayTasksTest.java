@@ -76,6 +76,27 @@ class EverydayTasksTest extends EditorWindow {
     }
 
     @Test
+    void renameKeepsTheDraftAndALaterDeleteOffersRestore() {
+        put("/app/host", "db");
+        put("/app/port", "80");
+        connect();
+        goTo("/app/host");
+        focusEndOfValue();
+        driver.type("1");
+
+        driver.choose(AppCommand.RENAME);
+        enterNewName("server");
+        appendAndSave("2");
+
+        assertStored(Map.of("/app/server", "db12", "/app/port", "80"));
+        assertThat(FxExtension.onFx(() -> driver.workspace().editor().draftKeys()))
+                .isEmpty();
+
+        cluster.delete("/app/server");
+        driver.expect("Restore", () -> driver.isUsable("#bring-back"));
+    }
+
+    @Test
     void changesAJsonFieldWhileAProgramChangesAnother() {
         put("/routes/orders", "{\"updated\":1,\"timeout\":6}");
         connect();

@@ -58,13 +58,13 @@ class OpenKeyWindowTest extends KitWindow {
     }
 
     @Test
-    void draftOfARenamedKeyIsKeptAndNotCalledDeleted() {
+    void draftOfARenamedKeyMovesToTheNewName() {
         driver.choose(AppCommand.EDIT);
         driver.type("x");
         transfer(AppCommand.RENAME, "/d/new");
+        driver.expect("the draft", () -> driver.isUsable("#save") && !driver.showsPartly("Your draft is unchanged"));
         driver.choose(AppCommand.BACK);
-        driver.expect(
-                "the draft", () -> driver.showsPartly("Your draft is unchanged") && !driver.showsPartly("Deleted"));
+        driver.expect("the old name", () -> driver.shows("/d/a does not exist.") && !driver.showsPartly("Deleted"));
     }
 
     @Test

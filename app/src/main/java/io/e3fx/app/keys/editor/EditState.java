@@ -27,8 +27,9 @@ public sealed interface EditState {
      * The key or directory does not exist.
      *
      * @param how the cause of the removal, or {@code UNKNOWN} if a read rather than a watch event revealed the removal
+     * @param modRevision the revision of the removal, or 0 if it is unknown
      */
-    record Gone(TreePath key, Theirs.Removal how) implements EditState {}
+    record Gone(TreePath key, Theirs.Removal how, long modRevision) implements EditState {}
 
     record Unreadable(TreePath key, EtcdException failure) implements EditState {}
 

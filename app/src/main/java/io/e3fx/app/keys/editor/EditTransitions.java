@@ -168,7 +168,7 @@ final class EditTransitions {
     private static EditState notFound(EditState state, TreePath key) {
         return switch (state) {
             case Gone gone -> gone;
-            case Loading _, Unreadable _, Viewing _, Nothing _ -> new Gone(key, Theirs.Removal.UNKNOWN);
+            case Loading _, Unreadable _, Viewing _, Nothing _ -> new Gone(key, Theirs.Removal.UNKNOWN, 0);
             case Editing editing ->
                 new Editing(
                         editing.base(),
@@ -371,7 +371,9 @@ final class EditTransitions {
         }
         return switch (state) {
             case Viewing viewing ->
-                removed.modRevision() > viewing.node().modRevision() ? new Gone(removed.key(), removed.how()) : state;
+                removed.modRevision() > viewing.node().modRevision()
+                        ? new Gone(removed.key(), removed.how(), removed.modRevision())
+                        : state;
             case Editing editing ->
                 new Editing(
                         editing.base(),
@@ -391,7 +393,7 @@ final class EditTransitions {
         return switch (editing.theirs()) {
             case Theirs.Same same -> new Viewing(same.directory().orElse(editing.base()));
             case Theirs.Changed changed -> new Viewing(changed.node());
-            case Theirs.Removed removed -> new Gone(editing.base().path(), removed.how());
+            case Theirs.Removed removed -> new Gone(editing.base().path(), removed.how(), removed.modRevision());
         };
     }
 

@@ -206,7 +206,7 @@ final class EditorBanner {
                 own.changeSource(base.path(), removed.modRevision()).filter(_ -> !isMove);
         String causeText = switch (removed.how()) {
             case UNKNOWN -> "banner.gone";
-            case DELETED -> isMove || own.mayHaveMoved(base.path()) ? "banner.gone" : "banner.removed";
+            case DELETED -> own.mayHaveMoved(base.path(), removed.modRevision()) ? "banner.gone" : "banner.removed";
             case EXPIRED -> "banner.expired";
         };
         banner.display(

@@ -316,7 +316,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                         texts.get("past.value.missing"),
                         gone.key().toString());
             case EditState.Gone gone
-            when gone.how() == Theirs.Removal.DELETED && own.mayHaveMoved(gone.key()) ->
+            when gone.how() == Theirs.Removal.DELETED && own.mayHaveMoved(gone.key(), gone.modRevision()) ->
                 empty.display(
                         Icon.INFO,
                         texts.get("editor.gone.title.DELETED"),

@@ -146,6 +146,25 @@ public final class EditorViewModel {
         publishDrafts();
     }
 
+    /**
+     * Moves a renamed key's draft to the new name, and then runs {@code then}. The draft stays where it is if the new key
+     * has a draft, or does not have the value that was edited.
+     */
+    public void moveDraft(TreePath from, TreePath to, Runnable then) {
+        request(to, () -> access.getAt(to), input -> {
+            finishTyping();
+            boolean isFree = edited(to).draft().isEmpty() && !hasDraftInOtherPage.test(to);
+            if (isFree
+                    && input instanceof Input.Read(KeyRow renamed)
+                    && edited(from).state() instanceof EditState.Editing editing
+                    && editing.base().value().equals(renamed.value())) {
+                restore(List.of(new Draft(renamed, editing.draft(), Optional.empty())));
+                handle(from, new Input.Revert());
+            }
+            then.run();
+        });
+    }
+
     /** Whether a past revision is shown. While one is shown, drafts are retained and still receive watch events. */
     boolean isPast() {
         return source.isPast();

@@ -19,8 +19,8 @@ public interface OwnChanges {
     /** Whether this app removed the key at this revision by renaming or moving it. */
     boolean isMove(TreePath key, long modRevision);
 
-    /** Whether a missing key may have been moved by this app, so that it must not be called deleted. */
-    boolean mayHaveMoved(TreePath key);
+    /** Whether the removal at this revision may be a move by this app, so that the key must not be called deleted. */
+    boolean mayHaveMoved(TreePath key, long modRevision);
 
     /** An observable that fires whenever this app records another change. */
     ObservableValue<?> recordedChanges();

@@ -233,6 +233,9 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 label,
                 monitor -> work.apply(keys.withRetries(monitor::isCancelled)).run(monitor),
                 report -> {
+                    if (label.activity() == Activity.MOVE) {
+                        changes.setMoving(false);
+                    }
                     showResult(label, report, keys.entryNumber());
                     if (report.isAllDone()) {
                         whenAllDone.run();
@@ -240,6 +243,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 });
         if (!isStarted) {
             host.warn(text("tasks.busy"));
+        } else if (label.activity() == Activity.MOVE) {
+            changes.setMoving(true);
         }
     }
 

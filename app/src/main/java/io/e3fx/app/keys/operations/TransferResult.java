@@ -44,11 +44,19 @@ final class TransferResult {
                             ? result
                             : target.asPlainPath().parent());
         } else if (request.activity() == Activity.MOVE && request.isDestinationFullPath()) {
-            followRename(result);
+            cluster.editor().draftKeys().stream()
+                    .filter(key -> isKey && isSource(Optional.of(key)))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            key -> cluster.editor().moveDraft(key, result, () -> followRename(result)),
+                            () -> followRename(result));
         }
     }
 
     private void followRename(TreePath result) {
+        if (!place.equals(keys.selection().place())) {
+            return;
+        }
         if (isSource(place.row())) {
             if (isKey && place.shown().equals(Optional.of(result.parent()))) {
                 keys.selection().selectNewRow(result);

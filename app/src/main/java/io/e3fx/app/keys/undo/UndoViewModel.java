@@ -74,6 +74,7 @@ public final class UndoViewModel implements AutoCloseable {
     private final AtomicBoolean isPosted = new AtomicBoolean();
     private final ReadOnlyObjectWrapper<Journal> journal;
     private boolean isRunning;
+    private boolean isMoving;
 
     /**
      * Creates a model with an empty journal.
@@ -133,9 +134,23 @@ public final class UndoViewModel implements AutoCloseable {
                 .toList();
     }
 
-    /** Whether the latest move, or its undo, may be what has removed this key. */
-    boolean mayHaveMoved(TreePath key) {
-        return lastMove.stream().anyMatch(key::isAtOrBelow);
+    /** Records whether a move is running, so that some of its revisions may not be known yet. */
+    public void setMoving(boolean isMoving) {
+        this.isMoving = isMoving;
+    }
+
+    /** Whether a move, or the undo or redo of the latest one, may be what removed this key at this revision. */
+    boolean mayHaveMoved(TreePath key, long modRevision) {
+        boolean isInLastMove = lastMove.stream().anyMatch(key::isAtOrBelow);
+        Optional<TaskLabel.Activity> activity = ownActivity(key, modRevision);
+        if (activity.isEmpty()) {
+            return isInLastMove && (isMoving || isRunning);
+        }
+        return switch (activity.get()) {
+            case MOVE -> true;
+            case UNDO, REDO -> isInLastMove;
+            default -> false;
+        };
     }
 
     /** Undoes the latest change, or redoes the most recently undone one. */

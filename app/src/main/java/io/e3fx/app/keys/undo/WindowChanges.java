@@ -21,8 +21,8 @@ public record WindowChanges(UndoViewModel changes, Texts texts) implements OwnCh
     }
 
     @Override
-    public boolean mayHaveMoved(TreePath key) {
-        return changes.mayHaveMoved(key);
+    public boolean mayHaveMoved(TreePath key, long modRevision) {
+        return changes.mayHaveMoved(key, modRevision);
     }
 
     @Override

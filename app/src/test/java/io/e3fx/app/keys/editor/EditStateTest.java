@@ -187,7 +187,8 @@ class EditStateTest {
         assertThat(removed)
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Removed(9, Removal.DELETED), NONE));
         assertThat(removed.next(new Input.Save(UTF_8))).isEqualTo(removed);
-        assertThat(removed.next(new Input.Revert())).isEqualTo(new EditState.Gone(TreePath.of("/k"), Removal.DELETED));
+        assertThat(removed.next(new Input.Revert()))
+                .isEqualTo(new EditState.Gone(TreePath.of("/k"), Removal.DELETED, 9));
     }
 
     @Test
@@ -195,7 +196,7 @@ class EditStateTest {
         assertThat(viewing.next(new Input.ServerChanged(NEWER))).isEqualTo(new EditState.Viewing(NEWER));
         assertThat(viewing.next(new Input.ServerChanged(key("/k", "older", 4)))).isEqualTo(viewing);
         assertThat(viewing.next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED)))
-                .isEqualTo(new EditState.Gone(TreePath.of("/k"), Removal.DELETED));
+                .isEqualTo(new EditState.Gone(TreePath.of("/k"), Removal.DELETED, 9));
     }
 
     @Test
@@ -255,7 +256,7 @@ class EditStateTest {
 
     @Test
     void showsRecreatedKey() {
-        assertThat(new EditState.Gone(TreePath.of("/k"), Removal.UNKNOWN).next(new Input.ServerChanged(NEWER)))
+        assertThat(new EditState.Gone(TreePath.of("/k"), Removal.UNKNOWN, 0).next(new Input.ServerChanged(NEWER)))
                 .isEqualTo(new EditState.Viewing(NEWER));
     }
 

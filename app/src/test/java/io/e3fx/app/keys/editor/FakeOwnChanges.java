@@ -31,7 +31,7 @@ final class FakeOwnChanges implements OwnChanges {
     }
 
     @Override
-    public boolean mayHaveMoved(TreePath key) {
+    public boolean mayHaveMoved(TreePath key, long modRevision) {
         return false;
     }
 

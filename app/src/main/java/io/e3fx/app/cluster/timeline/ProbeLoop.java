@@ -60,6 +60,10 @@ final class ProbeLoop implements AutoCloseable {
         notifyAll();
     }
 
+    synchronized void endAlert() {
+        schedule.endAlert();
+    }
+
     /** Removes and returns the events since the last call. */
     synchronized List<ProbeEvent> drain() {
         List<ProbeEvent> events = List.copyOf(buffer);

@@ -34,6 +34,12 @@ final class ProbeSchedule {
         fastUntil = now.plus(ALERT);
     }
 
+    /** Stops following an outage, because the user has stopped the cluster. */
+    void endAlert() {
+        fastUntil = Instant.MIN;
+        isWaiting = false;
+    }
+
     void sent(Instant now) {
         lastSent = now;
         if (!isWaiting) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.timeline;
 
+import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.client.EtcdException;
@@ -27,6 +28,7 @@ public final class TimelineViewModel implements AutoCloseable {
 
     private final Scheduler clock;
     private final History history = new History();
+    private final RestartDetector restarts = new RestartDetector();
     private final BooleanProperty probing = new SimpleBooleanProperty();
     private final ObjectProperty<Instant> updated;
     private final ObjectProperty<Optional<EtcdException>> rejection = new SimpleObjectProperty<>(Optional.empty());
@@ -134,14 +136,19 @@ public final class TimelineViewModel implements AutoCloseable {
                     .ifPresent(window -> windows.put(member.name(), window));
         }
         history.record(now, windows);
+        boolean isRestarting = restarts.accept(
+                members.cardsProperty().get(),
+                members.actions().faults().stream().anyMatch(InjectedFault::hasDuration));
         loop.ifPresent(probes -> {
             probes.drain().forEach(history::record);
             rejection.set(probes.rejection());
             ObservedCluster cluster = members.clusterProperty().get();
-            if (cluster.upCount() > 0 && !cluster.hasQuorum()) {
+            if (!isRestarting && cluster.upCount() > 0 && !cluster.hasQuorum()) {
                 history.record(new ProbeEvent.NoQuorum(now));
             }
-            if (hasChanged) {
+            if (isRestarting) {
+                probes.endAlert();
+            } else if (hasChanged) {
                 probes.clusterChanged();
             }
         });

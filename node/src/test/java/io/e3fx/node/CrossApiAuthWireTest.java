@@ -163,6 +163,66 @@ class CrossApiAuthWireTest {
         assertThat(send("GET", "/e3fx/v1/admin/raft", "", basic(user)).status()).isEqualTo(status);
     }
 
+    @ParameterizedTest
+    @CsvSource({"v2", "v3"})
+    void sharedRootChangesInBothApis(String api) throws IOException {
+        shareRoot();
+        assertThat(changePassword(api, "root:wrong")).isNotEqualTo(200);
+        assertThat(changePassword(api, "root:first")).isEqualTo(200);
+        assertThat(acceptingApis("root:first")).isEmpty();
+        assertThat(acceptingApis("root:second")).isEqualTo("v2v3");
+
+        var disabled = api.equals("v2")
+                ? send("DELETE", "/v2/auth/enable", "", basic("root:second"))
+                : send("POST", "/v3/auth/disable", "{}", login("root:second"));
+        assertThat(disabled.status()).isEqualTo(200);
+        assertThat(node.consensus().applied().state().v2().auth().isEnabled()).isFalse();
+        assertThat(node.consensus().applied().state().v3Auth().isEnabled()).isFalse();
+
+        assertThat(send(api.equals("v2") ? "PUT" : "POST", "/" + api + "/auth/enable", "{}", "")
+                        .status())
+                .isEqualTo(200);
+        assertThat(node.consensus().applied().state().v2().auth().isEnabled()).isTrue();
+        assertThat(node.consensus().applied().state().v3Auth().isEnabled()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v2", "v3"})
+    void separateRootsStayIndependent(String api) throws IOException {
+        enable("v2 v3");
+
+        assertThat(changePassword(api, "root:" + api)).isEqualTo(200);
+        assertThat(acceptingApis("root:second")).isEqualTo(api);
+    }
+
+    @Test
+    void reportsChangeThatOnlyOneApiHasApplied() throws IOException {
+        shareRoot();
+        apply(new V2AuthChange.Disable());
+        apply(new V3AuthChange.Disable());
+        apply(new V3AuthChange.RevokeRole("root", "root"));
+
+        assertThat(send("PUT", "/v2/auth/enable", "", "").body()).contains("applied in v2, but is not confirmed in v3");
+    }
+
+    private void shareRoot() throws IOException {
+        assertThat(send("PUT", "/e3fx/v1/admin/root", "{\"password\":\"first\"}", "Bearer " + InMemoryNode.TOKEN)
+                        .status())
+                .isEqualTo(200);
+    }
+
+    private int changePassword(String api, String user) throws IOException {
+        var response = api.equals("v2")
+                ? send("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"second\"}", basic(user))
+                : send("POST", "/v3/auth/user/changepw", "{\"name\":\"root\",\"password\":\"second\"}", login(user));
+        return response.status();
+    }
+
+    private String acceptingApis(String user) throws IOException {
+        return (send("GET", "/v2/keys/", "", basic(user)).status() == 200 ? "v2" : "")
+                + (login(user).isEmpty() ? "" : "v3");
+    }
+
     private void enable(String apis) {
         if (apis.contains("v2")) {
             apply(new V2AuthChange.Enable());

@@ -67,14 +67,51 @@ public final class ClusterAccounts {
         }
     }
 
-    /** Disables authentication in the keyspace that the connection does not use, unless it is disabled already. */
-    public static void disableInOtherKeyspace(ConnectionSettings own) throws EtcdException, InterruptedException {
-        ConnectionSettings access = own.current().with(own.api().other());
+    /** Returns the name of the connection's keyspace. */
+    public static String keyspace(ConnectionSettings access) {
+        return access.api().toString();
+    }
+
+    /** Whether the keyspace that the connection does not use accepts the login, or needs none. */
+    public static boolean otherKeyspaceAccepts(ConnectionSettings own, Credentials login) throws InterruptedException {
+        try {
+            checkLogin(otherKeyspace(own).withCredentials(login, Accounts.UNKNOWN));
+            return true;
+        } catch (EtcdException _) {
+            return false;
+        }
+    }
+
+    /**
+     * Repeats a password change or a Disable in the keyspace that the connection does not use, unless it is in effect
+     * there. The members repeat it themselves only for a root that was set up for both keyspaces at once.
+     */
+    public static void completeInOtherKeyspace(ConnectionSettings own, AccountChange change)
+            throws EtcdException, InterruptedException {
+        ConnectionSettings access = otherKeyspace(own);
         try (ClusterClient client = Clients.open(access, access.options())) {
-            if (client.accounts().read().isEnabled()) {
-                client.accounts().apply(new AccountChange.Disable());
+            try {
+                if (!isInEffect(own, client, change)) {
+                    client.accounts().apply(change);
+                }
+            } catch (EtcdException failure) {
+                // The response may have been lost, or the first check may have reached a lagging member.
+                if (!isInEffect(own, client, change)) {
+                    throw failure;
+                }
             }
         }
+    }
+
+    private static boolean isInEffect(ConnectionSettings own, ClusterClient other, AccountChange change)
+            throws EtcdException, InterruptedException {
+        return change instanceof AccountChange.SetPassword(Credentials login)
+                ? otherKeyspaceAccepts(own, login)
+                : !other.accounts().read().isEnabled();
+    }
+
+    private static ConnectionSettings otherKeyspace(ConnectionSettings own) {
+        return own.current().with(own.api().other());
     }
 
     public Accounts read() throws EtcdException, InterruptedException {

@@ -37,6 +37,9 @@ public final class AuthSetup {
         long end = System.nanoTime() + DEADLINE.toNanos();
         while (true) {
             try {
+                if (access.credentials().isEmpty()) {
+                    new ClusterSecrets(access).generatePassword();
+                }
                 enable(serving(cluster), access.credentials().orElseThrow().password());
                 AtomicFile.write(
                         new ClusterSecrets(access).authMarker(), "Without this file, the next start enables auth.\n");

@@ -1,6 +1,8 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientLimits;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.admin.SpaceQuota;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.files.AtomicFile;
@@ -282,6 +284,21 @@ public final class KnownCluster {
             }
         }
         throw problem;
+    }
+
+    /** Returns root's stored login, after trying it in these APIs if the cluster has a quorum. Updates curl's copy of it. */
+    public RootLogin login(ClusterStatus observed, ApiVersion... apis) throws IOException, InterruptedException {
+        return StoredPassword.login(observed, apis);
+    }
+
+    /**
+     * Takes note of a root login that the cluster has accepted. A different stored password is replaced if {@code stores}
+     * is set, and erased otherwise.
+     *
+     * @return the login, with its file if it is stored
+     */
+    public Credentials updateLogin(Credentials root, boolean stores) throws IOException {
+        return StoredPassword.update(folder, root, stores);
     }
 
     /** Reads the quota and alarms from the first member that responds in time, and checks whether the disk is full. */

@@ -3,18 +3,22 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +40,7 @@ public final class StoredPassword {
      */
     public static Optional<String> check(ClusterStatus cluster, ApiVersion... apis) throws InterruptedException {
         LocalAccess access = cluster.layout().access();
-        if (!access.security().auth() || !cluster.quorum().hasMajority()) {
+        if (!Files.exists(access.passwordFile()) || !cluster.quorum().hasMajority()) {
             return Optional.empty();
         }
         List<Endpoint> member = cluster.members().stream()
@@ -50,6 +54,29 @@ public final class StoredPassword {
             }
         }
         return Optional.empty();
+    }
+
+    static RootLogin login(ClusterStatus cluster, ApiVersion... apis) throws IOException, InterruptedException {
+        Optional<String> advice = check(cluster, apis);
+        if (advice.isPresent()) {
+            return new RootLogin(Optional.empty(), advice);
+        }
+        LocalAccess access = cluster.layout().access();
+        try {
+            new ClusterSecrets(access).updateCurlConfig();
+        } catch (IOException _) {
+            // The login is valid without that file, and the next start reports the failure.
+        }
+        return new RootLogin(access.credentials(), Optional.empty());
+    }
+
+    static Credentials update(Path folder, Credentials root, boolean stores) throws IOException {
+        LocalAccess access = new LocalAccess(folder, Security.NONE);
+        Optional<String> password = Optional.of(root.password());
+        if (!access.credentials().map(Credentials::password).equals(password)) {
+            new ClusterSecrets(access).storePassword(stores ? password : Optional.empty());
+        }
+        return access.credentials().orElse(root);
     }
 
     /** Whether a cluster without a stored password rejects guests, as the copy of a backup with auth does. Blocks. */
@@ -84,8 +111,7 @@ public final class StoredPassword {
         }
         return cause
                 + (access.security().auth()
-                        ? "; if root's password was changed, set it in both APIs and write it to "
-                                + access.passwordFile()
+                        ? "; if root's password was changed, write it to " + access.passwordFile()
                         : "; auth is enabled, so start the cluster with --auth, which gives e3fx root's password");
     }
 

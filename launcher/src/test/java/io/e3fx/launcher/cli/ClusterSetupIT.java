@@ -100,7 +100,7 @@ class ClusterSetupIT {
     private void repairsStoredPassword(LocalAccess access) throws Exception {
         String stored = Files.readString(access.passwordFile());
         assertThat(expect(0, "env").err()).isEmpty();
-        Map<String, String> variables = new HashMap<>(access.variables(3));
+        Map<String, String> variables = new HashMap<>(access.variables(3, access.credentials()));
         variables.put("ETCDCTL_API", "3");
         String url = new KnownCluster(access.folder()).endpoints().getFirst().toString();
         CommandRun change = CommandRun.onTerminal(
@@ -114,12 +114,14 @@ class ClusterSetupIT {
                             "v3 API", "'e3fx up --auth'", access.passwordFile().toString());
         }
 
+        assertThat(expect(0, "env").out()).doesNotContain("ETCDCTL_USER");
         assertThat(expect(0, "up", "-d").out()).contains("v3 API");
 
         Files.writeString(access.passwordFile(), "new\n");
         assertThat(expect(0, "du").err()).isEmpty();
-        assertThat(expect(0, "env").err()).contains("v2 API");
-        assertThat(expect(0, "ps").err()).contains("v2 API");
+        assertThat(expect(0, "env").out()).contains("root:new");
+        assertThat(access.curlConfig()).content().contains("root:new");
+        assertThat(expect(0, "ps").err()).isEmpty();
 
         Files.writeString(access.passwordFile(), stored);
         assertThat(expect(0, "up", "-d", "--auth").out()).doesNotContain("warning");

@@ -4,6 +4,7 @@ import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.cluster.auth.AccountSelection.Line;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
@@ -54,6 +55,7 @@ final class AccountFields {
     private final TextField end;
     private final CheckBox replaces;
     private final CheckBox bothKeyspaces;
+    private final CheckBox storesPassword;
 
     /** Adds the fields that the action needs to the form. */
     AccountFields(Page page, Form form, Action action, AccountSelection selection) {
@@ -68,6 +70,7 @@ final class AccountFields {
         end = Nodes.grow(ui.input("end", ui.text("end")));
         replaces = ui.id("replaces", new CheckBox(ui.text("replaces")));
         bothKeyspaces = ui.checkBox("both", false);
+        storesPassword = ui.checkBox("store", false);
         ui.id("name", name);
         switch (action) {
             case ENABLE -> {
@@ -79,6 +82,11 @@ final class AccountFields {
             case SET_PASSWORD -> addNewPassword();
             case SIGN_IN -> addSignIn();
             case ADD_USER -> {
+                if (otherKeyspace().isPresent()) {
+                    form.paragraph(ui.text(
+                            "ADD_USER.keyspace",
+                            ClusterAccounts.keyspace(page.session().access())));
+                }
                 form.input(ui.text("name.user"), name);
                 addNewPassword();
                 addPrefix();
@@ -104,19 +112,37 @@ final class AccountFields {
             case DISABLE -> addKeyspaces(action);
             case REMOVE_USER -> {}
         }
+        name.textProperty()
+                .subscribe(typed -> Nodes.show(
+                        storesPassword,
+                        page.cluster().localCluster().isPresent()
+                                && action.takesRootPassword(selection, typed.strip())));
+        form.add(storesPassword)
+                .require(
+                        password,
+                        () -> !storesPassword()
+                                || password.getText().equals(password.getText().strip()),
+                        ui.text("store.spaces"));
         form.check(() ->
                 read().validate(action, selection.accountsOrUnknown()).map(violation -> ui.text("wrong." + violation)));
     }
 
-    /** Whether the change is for both keyspaces, which only a local cluster offers. */
+    boolean storesPassword() {
+        return storesPassword.isVisible() && storesPassword.isSelected();
+    }
+
+    private Optional<String> otherKeyspace() {
+        return page.counts().getValue().otherKeyspace(page.session().access());
+    }
+
+    /** Whether to enable authentication in both keyspaces, which only a local cluster offers. */
     boolean coversBothKeyspaces() {
         return bothKeyspaces.isSelected();
     }
 
     /** Says what happens to the other keyspace, which has its own authentication. */
     private void addKeyspaces(Action action) {
-        Optional<String> other =
-                page.counts().getValue().otherKeyspace(page.session().access());
+        Optional<String> other = otherKeyspace();
         boolean isLocal = page.cluster().localCluster().isPresent();
 
         String alone = ui.texts()
@@ -124,8 +150,9 @@ final class AccountFields {
                         action == Action.ENABLE ? ui.text("ENABLE.anonymous") : "",
                         other.map(keyspace -> ui.text(action + ".other", keyspace))
                                 .orElse(""));
-        // Enabling needs no request to the other API, so it need not have responded yet.
-        if (isLocal && (other.isPresent() || action == Action.ENABLE)) {
+        if (isLocal && action == Action.DISABLE) {
+            form.paragraph(ui.text("DISABLE.both"));
+        } else if (isLocal) {
             Label effect = Nodes.paragraph("", "dialog-sentence");
             bothKeyspaces.setSelected(true);
             bothKeyspaces

@@ -79,6 +79,15 @@ record AccountSelection(
             return this == REMOVE_USER || this == REVOKE || this == REMOVE_ROLE;
         }
 
+        /** Whether the action's dialog asks for root's password, given the name that is entered there. */
+        boolean takesRootPassword(AccountSelection selection, String enteredName) {
+            if (this == SIGN_IN) {
+                return enteredName.equals(Role.ROOT);
+            }
+            return this == ENABLE
+                    || (this == SET_PASSWORD && targetName(selection).equals(Role.ROOT));
+        }
+
         /** The name of the user or role that this action applies to. */
         String targetName(AccountSelection selection) {
             boolean targetsUser = this == SET_PASSWORD || this == SET_ROLES || this == REMOVE_USER;

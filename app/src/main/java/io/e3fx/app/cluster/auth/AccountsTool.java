@@ -27,7 +27,6 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -107,27 +106,22 @@ public final class AccountsTool implements Tool {
         Background background = page.context().background();
         form.submit(result -> {
             AccountForm input = fields.read();
-            boolean coversBoth = fields.coversBothKeyspaces();
-            if (coversBoth && action == Action.ENABLE) {
-                enableBoth(new Credentials(Role.ROOT, input.password()), selection, result);
-                return;
-            }
+            Optional<KnownCluster> enablesBoth =
+                    page.cluster().localCluster().filter(_ -> fields.coversBothKeyspaces());
+            LocalRoot local = new LocalRoot(page, fields.storesPassword());
             background.change(
-                    () -> {
-                        if (coversBoth) {
-                            ClusterAccounts.disableInOtherKeyspace(
-                                    page.session().access());
+                    () -> apply(action, selection, input, enablesBoth, local),
+                    outcome -> {
+                        switch (outcome) {
+                            case Outcome.Failed(String problem) -> {
+                                result.accept(Optional.of(problem));
+                                poll.refresh();
+                            }
+                            case Outcome.Applied applied -> {
+                                result.accept(Optional.empty());
+                                done(action, selection, input, applied);
+                            }
                         }
-                        return send(action, selection, input);
-                    },
-                    password -> {
-                        if (password.equals(Optional.of(PasswordCheck.IGNORED))) {
-                            result.accept(Optional.of(
-                                    page.text("accounts.SET_PASSWORD.ignored", action.targetName(selection))));
-                            return;
-                        }
-                        result.accept(Optional.empty());
-                        done(action, selection, input, password.equals(Optional.of(PasswordCheck.UNVERIFIED)));
                     },
                     failure -> {
                         boolean isRejected =
@@ -144,30 +138,34 @@ public final class AccountsTool implements Tool {
         });
     }
 
-    private void enableBoth(Credentials root, AccountSelection selection, Consumer<Optional<String>> result) {
-        KnownCluster local = page.cluster().localCluster().orElseThrow();
-        page.context()
-                .background()
-                .<Optional<String>>change(
-                        () -> {
-                            try {
-                                AuthSetup.enable(local, root.password());
-                                return Optional.empty();
-                            } catch (ClusterException e) {
-                                return Optional.of(
-                                        page.text("accounts.ENABLE.unconfirmed", String.valueOf(e.getMessage())));
-                            }
-                        },
-                        problem -> {
-                            result.accept(problem);
-                            if (problem.isEmpty()) {
-                                page.host().reopen(connectionAs(root, selection), OPEN);
-                                page.host().signInToOtherApi(root);
-                            } else {
-                                poll.refresh();
-                            }
-                        },
-                        failure -> result.accept(Optional.of(page.describe(failure))));
+    private sealed interface Outcome {
+        record Applied(boolean isUnverified, LocalRoot.Result local) implements Outcome {}
+
+        record Failed(String problem) implements Outcome {}
+    }
+
+    private Outcome apply(
+            Action action,
+            AccountSelection selection,
+            AccountForm input,
+            Optional<KnownCluster> enablesBoth,
+            LocalRoot local)
+            throws EtcdException, InterruptedException {
+        Optional<PasswordCheck> password = Optional.empty();
+        if (enablesBoth.isPresent()) {
+            try {
+                AuthSetup.enable(enablesBoth.get(), input.password());
+            } catch (ClusterException e) {
+                return new Outcome.Failed(page.text("accounts.ENABLE.unconfirmed", String.valueOf(e.getMessage())));
+            }
+        } else {
+            password = send(action, selection, input);
+        }
+        if (password.equals(Optional.of(PasswordCheck.IGNORED))) {
+            return new Outcome.Failed(page.text("accounts.SET_PASSWORD.ignored", action.targetName(selection)));
+        }
+        return new Outcome.Applied(
+                password.equals(Optional.of(PasswordCheck.UNVERIFIED)), local.complete(action, selection, input));
     }
 
     /** Applies the action. If it changes a password, returns whether that works. */
@@ -185,21 +183,40 @@ public final class AccountsTool implements Tool {
                 : Optional.empty();
     }
 
-    private void done(Action action, AccountSelection selection, AccountForm form, boolean isUnverified) {
+    private void done(Action action, AccountSelection selection, AccountForm form, Outcome.Applied applied) {
+        LocalRoot.Result local = applied.local();
+        local.otherFailure()
+                .ifPresent(failure -> page.host()
+                        .warn(page.text(
+                                "accounts.partial",
+                                ClusterAccounts.keyspace(page.session().access()),
+                                page.describe(failure))));
+        local.storeFailure().ifPresent(reason -> page.host().warn(page.text("accounts.store.failed", reason)));
         String name = form.name().isEmpty() ? action.targetName(selection) : form.name();
         Optional<String> passwordUser = page.session().access().credentials().map(Credentials::user);
         boolean isOwnPassword = action == Action.SET_PASSWORD && passwordUser.equals(Optional.of(name));
         if (action == Action.SIGN_IN && page.cluster().statusProperty().get().needsLogin()) {
-            page.host().reopen(connectionAs(form.credentials(), selection), AppCommand.REFRESH);
+            reopen(form.credentials(), local, selection, AppCommand.REFRESH);
         } else if (action == Action.SIGN_IN) {
             page.host().open(connectionAs(form.credentials(), selection));
         } else if (action == Action.ENABLE || isOwnPassword) {
             // Reconnect with the new password, because the cluster now rejects the page's previous credentials.
             String user = isOwnPassword ? name : Role.ROOT;
-            page.host().reopen(connectionAs(new Credentials(user, form.password()), selection), OPEN);
+            reopen(new Credentials(user, form.password()), local, selection, OPEN);
+        } else if (local.otherFailure().isPresent()) {
+            poll.refresh();
         } else {
-            page.host().toast(page.text("accounts." + action + (isUnverified ? ".unverified" : ".done"), name));
+            page.host()
+                    .toast(page.text("accounts." + action + (applied.isUnverified() ? ".unverified" : ".done"), name));
             poll.refresh(() -> view.orElseThrow().showCreated(action, name));
+        }
+    }
+
+    private void reopen(Credentials entered, LocalRoot.Result local, AccountSelection selection, AppCommand then) {
+        Credentials login = local.root().orElse(entered);
+        page.host().reopen(connectionAs(login, selection), then);
+        if (local.isShared()) {
+            page.host().signInToOtherApi(login);
         }
     }
 

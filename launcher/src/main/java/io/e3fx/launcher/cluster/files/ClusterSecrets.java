@@ -24,6 +24,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,17 +52,38 @@ public record ClusterSecrets(LocalAccess access) {
     /** Creates any missing secrets, and renews the certificates. Only the cluster's owner may call this. */
     public void prepare(Instant now) throws IOException {
         renew(now);
-        if (!access.security().auth()) {
+        if (access.security().auth() && !Files.exists(access.passwordFile())) {
+            Files.deleteIfExists(authMarker());
+            generatePassword();
+        } else if (isAuthPending() && access.credentials().isEmpty()) {
+            generatePassword();
+        }
+        updateCurlConfig();
+    }
+
+    /** Stores a random password, which the caller must give to root. */
+    public void generatePassword() throws IOException {
+        byte[] random = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(random);
+        storePassword(Optional.of(HexFormat.of().formatHex(random)));
+    }
+
+    /** Replaces or erases the stored password. The file stays, because without it the next start would reset root's. */
+    public void storePassword(Optional<String> password) throws IOException {
+        Folders.createPrivate(access.secrets());
+        AtomicFile.writeSecret(
+                access.passwordFile(), password.map(text -> text + "\n").orElse(""));
+        updateCurlConfig();
+    }
+
+    /** Makes curl's config file match the password file, which the user may have edited. */
+    public void updateCurlConfig() throws IOException {
+        Optional<String> stored = access.login();
+        if (stored.isEmpty()) {
+            Files.deleteIfExists(access.curlConfig());
             return;
         }
-        if (!Files.exists(access.passwordFile())) {
-            byte[] random = new byte[PASSWORD_BYTES];
-            new SecureRandom().nextBytes(random);
-            Folders.createPrivate(access.secrets());
-            Files.deleteIfExists(authMarker());
-            AtomicFile.writeSecret(access.passwordFile(), HexFormat.of().formatHex(random) + "\n");
-        }
-        String login = access.login().orElseThrow().replaceAll("[\\\\\"]", "\\\\$0");
+        String login = stored.get().replaceAll("[\\\\\"]", "\\\\$0");
         String config = "user = \"" + login + "\"\n";
         if (!Files.exists(access.curlConfig())
                 || !Files.readString(access.curlConfig()).equals(config)) {

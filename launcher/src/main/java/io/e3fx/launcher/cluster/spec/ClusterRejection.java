@@ -18,11 +18,11 @@ public record ClusterRejection(Reason reason, List<String> values) {
         BEING_STARTED("this cluster is being started by another process"),
         NOT_READY("this cluster is not ready, because its seed or auth is not in place yet: wait until it has started,"
                 + " or repeat '%s' with the same options if its start was interrupted"),
-        STORED_PASSWORD(
-                "the %s API rejects root's stored password: write the new one to %s (v2 and v3 each have a root user,"
-                        + " and both need it), or restore the stored one with '%s' and '%s'"),
-        NO_PASSWORD("auth is enabled, with the users and passwords of the backup: add --user NAME to etcdctl to log in."
-                + " If you have no password, start another copy with --auth, which gives its root a new one"),
+        STORED_PASSWORD("root's current password for the %s API is not stored: pass --user root, write it to %s,"
+                + " or reset it with '%s' and '%s'"),
+        NO_PASSWORD(
+                "auth is enabled: add --user NAME to etcdctl to log in. A copy of a backup has its users and passwords;"
+                        + " if you have none, start another copy with --auth, which gives its root a new one"),
         FOLDER("cannot use the directory %s: %s"),
         PEER_PORT("peer port %s is in use by %s, and a member cannot change its peer port: stop that program"),
         PEER_PORT_OF_OTHER("peer port %1$s is also assigned to cluster '%2$s', which is using it, and a member"

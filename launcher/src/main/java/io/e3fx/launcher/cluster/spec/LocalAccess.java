@@ -77,12 +77,15 @@ public record LocalAccess(
         };
     }
 
-    /** Reads root's credentials; empty if the cluster was created without auth. */
+    /** Reads root's stored credentials, which may be outdated. An empty file means that the user did not store them. */
     public Optional<Credentials> credentials() throws IOException {
-        return security.auth()
-                ? Optional.of(
-                        new Credentials(ROOT, Files.readString(passwordFile()).strip(), Optional.of(passwordFile())))
-                : Optional.empty();
+        if (!security.auth() && !Files.exists(passwordFile())) {
+            return Optional.empty();
+        }
+        String password = Files.readString(passwordFile()).strip();
+        return password.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Credentials(ROOT, password, Optional.of(passwordFile())));
     }
 
     /** Reads root's credentials as {@code USER:PASSWORD}. */
@@ -95,7 +98,7 @@ public record LocalAccess(
      *
      * @param api 2 or 3; the variable names differ between etcdctl's API versions
      */
-    public Map<String, String> variables(int api) throws IOException {
+    public Map<String, String> variables(int api, Optional<Credentials> login) {
         Map<String, String> values = new LinkedHashMap<>();
         if (security.tls()) {
             values.put(
@@ -109,8 +112,13 @@ public record LocalAccess(
             values.put(
                     api == 2 ? "ETCDCTL_KEY_FILE" : "ETCDCTL_KEY", key("client").toString());
         }
-        login().ifPresent(login -> values.put(api == 2 ? "ETCDCTL_USERNAME" : "ETCDCTL_USER", login));
+        login.ifPresent(root ->
+                values.put(api == 2 ? "ETCDCTL_USERNAME" : "ETCDCTL_USER", root.user() + ":" + root.password()));
         return values;
+    }
+
+    public Map<String, String> variables(int api) throws IOException {
+        return variables(api, credentials());
     }
 
     /**
@@ -134,7 +142,7 @@ public record LocalAccess(
             options.addAll(List.of("--cert", certificate("client"), "--key", key("client")));
         }
         if (security.auth()) {
-            options.addAll(List.of("--config", curlConfig()));
+            options.addAll(Files.exists(curlConfig()) ? List.of("--config", curlConfig()) : List.of("-u", ROOT));
         }
         return options.stream().map(Object::toString).toList();
     }

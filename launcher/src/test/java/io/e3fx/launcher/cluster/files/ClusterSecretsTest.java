@@ -83,6 +83,20 @@ class ClusterSecretsTest {
     }
 
     @Test
+    void erasedPasswordStaysErasedUntilTheDataIsDeleted() throws IOException {
+        Files.createFile(secrets.authMarker());
+        secrets.storePassword(Optional.empty());
+        secrets.prepare(NOW);
+        assertThat(secrets.isAuthPending()).isFalse();
+        assertThat(access.credentials()).isEmpty();
+        assertThat(access.curlOptions()).endsWith("-u", "root");
+
+        Files.delete(secrets.authMarker());
+        secrets.prepare(NOW);
+        assertThat(access.curlConfig()).content().contains(access.login().orElseThrow());
+    }
+
+    @Test
     void regeneratesDeletedPasswordAndMarksAuthAsPending() throws IOException {
         Files.createFile(secrets.authMarker());
         secrets.prepare(NOW);

@@ -3,6 +3,7 @@ package io.e3fx.node.api.v2;
 import io.e3fx.node.api.http.ContentType;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.SharedRoot;
 import io.e3fx.node.v2.AuthOutcome;
 import io.e3fx.node.v2.AuthRejection;
 import io.e3fx.node.v2.V2AuthChange;
@@ -28,9 +29,15 @@ final class AuthChanges {
         Command<AuthOutcome> command =
                 new Command.ChangeAuth(change, context.clock().instant());
         exchange.whenDone(
-                context.consensus().propose(command),
+                SharedRoot.propose(context.consensus(), command),
                 committed -> respond(exchange, change, committed.outcome()),
-                failure -> ConsensusFailure.respondMessage(exchange, failure));
+                failure -> {
+                    if (failure.getCause() instanceof SharedRoot.PartialChangeException partial) {
+                        exchange.respondMessage(500, String.valueOf(partial.getMessage()));
+                    } else {
+                        ConsensusFailure.respondMessage(exchange, failure);
+                    }
+                });
     }
 
     private static void respond(ServerExchange exchange, V2AuthChange change, AuthOutcome outcome) {

@@ -14,6 +14,7 @@ import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.Consensus.Committed;
 import io.e3fx.node.machine.EtcdApi;
+import io.e3fx.node.machine.SharedRoot;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.v3.Caller;
 import io.e3fx.node.v3.RequiredPermission;
@@ -130,8 +131,9 @@ record ServiceContext(ServedMember member, Readiness storeReadiness, Callers cal
             BiFunction<? super R, Committed<?>, ? extends M> toMessage) {
         whenDone(
                 responder,
-                member.consensus()
-                        .propose(proposal.toCommand(caller, member.clock().instant())),
+                SharedRoot.propose(
+                        member.consensus(),
+                        proposal.toCommand(caller, member.clock().instant())),
                 committed -> {
                     switch (committed.outcome()) {
                         case V3Outcome.Succeeded<R>(R response) -> responder.send(toMessage.apply(response, committed));

@@ -4,6 +4,7 @@ import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.machine.CommitUnknownException;
 import io.e3fx.node.machine.NotCommittedException;
+import io.e3fx.node.machine.SharedRoot;
 import io.e3fx.node.v3.V3Rejection;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -84,6 +85,9 @@ final class Statuses {
                 return BUSY;
             }
             case NotCommittedException e -> LOG.debug("not committed: {}", e.getMessage());
+            case SharedRoot.PartialChangeException _ -> {
+                return new CallStatus(StatusCode.UNKNOWN, message);
+            }
             case RejectedExecutionException _ -> {
                 return BUSY;
             }

@@ -1,0 +1,86 @@
+package io.e3fx.app.cluster.auth;
+
+import io.e3fx.app.cluster.auth.AccountSelection.Action;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.session.ClusterAccounts;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Role;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * What remains to be done in a local cluster after an action has succeeded in the page's keyspace. Create it on the FX
+ * thread; {@link #complete} blocks.
+ */
+final class LocalRoot {
+
+    /**
+     * The result of completing an action.
+     *
+     * @param root the login, if the user has entered root's password
+     * @param isShared whether the other keyspace accepts that login
+     * @param otherFailure why the other keyspace may lack the change
+     * @param storeFailure why the stored password was not updated
+     */
+    record Result(
+            Optional<Credentials> root,
+            boolean isShared,
+            Optional<EtcdException> otherFailure,
+            Optional<String> storeFailure) {
+        static final Result NONE = new Result(Optional.empty(), false, Optional.empty(), Optional.empty());
+    }
+
+    private final Optional<KnownCluster> cluster;
+    private final ConnectionSettings access;
+    private final boolean hasOtherKeyspace;
+    private final boolean storesPassword;
+
+    LocalRoot(Page page, boolean storesPassword) {
+        this.storesPassword = storesPassword;
+        cluster = page.cluster().localCluster();
+        access = page.session().access();
+        hasOtherKeyspace = page.counts().getValue().otherKeyspace(access).isPresent();
+    }
+
+    Result complete(Action action, AccountSelection selection, AccountForm input) throws InterruptedException {
+        if (cluster.isEmpty()) {
+            return Result.NONE;
+        }
+        if (action == Action.DISABLE) {
+            return new Result(Optional.empty(), false, repeat(new AccountChange.Disable()), Optional.empty());
+        }
+        if (!action.takesRootPassword(selection, input.name())) {
+            return Result.NONE;
+        }
+        Credentials root = new Credentials(Role.ROOT, input.password());
+        Optional<EtcdException> otherFailure =
+                action == Action.SET_PASSWORD ? repeat(new AccountChange.SetPassword(root)) : Optional.empty();
+        boolean isShared = ClusterAccounts.otherKeyspaceAccepts(access, root);
+        boolean otherMayNeedStored = hasOtherKeyspace && !isShared;
+        Optional<String> storeFailure = Optional.empty();
+        try {
+            if (storesPassword || !otherMayNeedStored) {
+                root = cluster.get().updateLogin(root, storesPassword);
+            }
+        } catch (IOException e) {
+            storeFailure = Optional.of(ClusterException.reason(e));
+        }
+        return new Result(Optional.of(root), isShared, otherFailure, storeFailure);
+    }
+
+    private Optional<EtcdException> repeat(AccountChange change) throws InterruptedException {
+        try {
+            if (hasOtherKeyspace) {
+                ClusterAccounts.completeInOtherKeyspace(access, change);
+            }
+            return Optional.empty();
+        } catch (EtcdException failure) {
+            return Optional.of(failure);
+        }
+    }
+}

@@ -6,6 +6,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -13,6 +14,7 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.OmittedKeys;
+import io.e3fx.launcher.cluster.RootLogin;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.testkit.DefaultPorts;
@@ -209,6 +211,13 @@ class AppLocalClusterIT {
         driver.type("pw\tpw\n");
         driver.await("root's view", START, () -> driver.showsPartly("signed in as root"));
         assertThat(driver.get(key)).contains("Insufficient credentials");
+        assertThat(login().credentials()).isEmpty();
+        assertThat(login().advice()).isPresent();
+
+        changePassword("second", true);
+        assertThat(login().credentials().map(Credentials::password)).contains("second");
+        changePassword("third", false);
+        assertThat(known().readStatus().layout().access().credentials()).isEmpty();
         driver.switchTo(ApiVersion.V2);
         driver.await(
                 "root's view of v2",
@@ -218,6 +227,24 @@ class AppLocalClusterIT {
         driver.await("v2 is open", () -> driver.showsPartly("Authentication is disabled"));
         driver.switchTo(ApiVersion.V3);
         driver.await("v3 is open", START, () -> driver.showsPartly("Authentication is disabled"));
+    }
+
+    private void changePassword(String password, boolean stores) {
+        driver.await("root is selected", () -> driver.isUsable("#accounts-SET_PASSWORD"));
+        driver.click("#accounts-SET_PASSWORD");
+        driver.type(password + "\t" + password);
+        if (stores) {
+            driver.click("#accounts-store");
+        }
+        driver.click("#dialog-action");
+        driver.await(
+                "signed in again",
+                START,
+                () -> driver.count("#accounts-password") == 0 && driver.showsPartly("signed in as root"));
+    }
+
+    private RootLogin login() throws Exception {
+        return known().login(known().readStatus(), ApiVersion.values());
     }
 
     private void send(ClusterCommand command) throws Exception {

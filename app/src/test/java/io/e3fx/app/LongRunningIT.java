@@ -18,6 +18,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.launcher.cli.etcdctl.v3.CtlV3;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.messages.TxnRequest;
@@ -169,8 +170,8 @@ class LongRunningIT {
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         Console console = new Console(InputStream.nullInputStream(), out, out);
         var variables = Map.of("ETCDCTL_ENDPOINTS", String.join(",", urls), "ETCDCTL_USER", "root:pw");
-        commands.add(
-                Scheduler.SYSTEM.start(line, () -> CtlV3.run("etcdctl", console, variables, List.of(line.split(" ")))));
+        commands.add(Scheduler.SYSTEM.start(
+                line, () -> CtlV3.run("etcdctl", console, variables, List.of(line.split(" ")), LocalChecks.NONE)));
         return () -> bytes.toString(StandardCharsets.UTF_8);
     }
 

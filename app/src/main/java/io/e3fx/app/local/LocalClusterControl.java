@@ -3,6 +3,7 @@ package io.e3fx.app.local;
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.keyspace.formats.SpooledFile;
+import io.e3fx.launcher.cluster.AppCluster;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
@@ -120,6 +121,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
         lastOpened = request;
         owned = Optional.of(opened);
         opened.reportFirstLeaderOnly();
+        new AppCluster(cluster).markOwned();
         Thread.ofPlatform().daemon().name("cluster-down").start(() -> releaseWhenDown(opened));
         return opened;
     }

@@ -2,6 +2,7 @@ package io.e3fx.app.local;
 
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterSummary;
@@ -23,12 +24,17 @@ import java.util.Optional;
 /** Reads a local cluster's state, and repeats the expensive steps only if their input has changed. Thread-safe. */
 final class LocalStateReader {
 
+    private static final int READS_PER_PROBE = 5;
+
     private final KnownCluster cluster;
     private final ClusterTexts texts;
     private Map<Path, FileTime> certificateTimes = Map.of();
     private Optional<ConnectionSettings.Tls> tls = Optional.empty();
     private Optional<ClusterLayout> runningLayout = Optional.empty();
     private List<ClusterEvent.PortShifted> movedPorts = List.of();
+    private List<ClusterStatus.ObservedMember> probedMembers = List.of();
+    private List<Endpoint> ownEndpoints = List.of();
+    private int readsSinceProbe;
 
     LocalStateReader(KnownCluster cluster, ClusterTexts texts) {
         this.cluster = cluster;
@@ -48,8 +54,8 @@ final class LocalStateReader {
         Optional<String> obstacle = Optional.empty();
         try {
             LocalAccess access = status.layout().access();
-            connection = Optional.of(new ConnectionSettings(
-                    status.layout().endpoints(), access.credentials(), tls(access), AddressMap.NONE));
+            connection = Optional.of(
+                    new ConnectionSettings(ownEndpoints(status), access.credentials(), tls(access), AddressMap.NONE));
             new ClusterSetup(cluster.folder()).requireFinished();
         } catch (ClusterException failure) {
             obstacle = Optional.of(texts.message(failure));
@@ -64,6 +70,19 @@ final class LocalStateReader {
                 cluster.keepsRunning(),
                 Files.exists(new ClusterFiles(cluster.folder()).seedingMarker()),
                 movedPorts(status));
+    }
+
+    /** A stopped cluster is not probed, because the app offers none of its addresses. */
+    private List<Endpoint> ownEndpoints(ClusterStatus status) {
+        if (!status.isRunning()) {
+            return status.layout().endpoints();
+        }
+        if (!status.members().equals(probedMembers) || ++readsSinceProbe >= READS_PER_PROBE) {
+            probedMembers = status.members();
+            readsSinceProbe = 0;
+            ownEndpoints = cluster.addresses(status).endpoints();
+        }
+        return ownEndpoints;
     }
 
     private Optional<ConnectionSettings.Tls> tls(LocalAccess access) throws IOException {

@@ -55,7 +55,13 @@ final class LocalConnection {
                 .filter(observed -> observed.state().processId().isPresent())
                 .map(observed -> observed.member().endpoint())
                 .toList();
-        return ports.update(state.endpoints(), running);
+        // The connection omits the addresses that other programs have, but the member list still advertises them.
+        List<Endpoint> own =
+                state.connection().map(ConnectionSettings::endpoints).orElseGet(state::endpoints);
+        ports.vacate(state.endpoints().stream()
+                .filter(address -> !own.contains(address))
+                .toList());
+        return ports.update(own, running);
     }
 
     /** Returns settings that follow the cluster. Requires an {@link #update} with an existing cluster. */

@@ -14,6 +14,7 @@ import io.e3fx.launcher.cli.cluster.UpCommand;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.LocalClusterChecks;
 import io.e3fx.launcher.cli.diagnostics.BenchCommand;
 import io.e3fx.launcher.cli.diagnostics.DoctorCommand;
 import io.e3fx.launcher.cli.diagnostics.DuCommand;
@@ -90,7 +91,7 @@ public final class Main {
         boolean isCtl = name.equals(CTL) || name.equals(ETCDCTL);
         String api = environment.getOrDefault("ETCDCTL_API", "");
         if (isCtl && (api.equals("3") || (name.equals(ETCDCTL) && !api.equals("2")))) {
-            return CtlV3.run(name, console, environment, rest);
+            return CtlV3.run(name, console, environment, rest, new LocalClusterChecks(console, environment));
         }
         Optional<String> notText = NativeText.checkText(List.of(args));
         if (notText.isPresent()) {
@@ -183,7 +184,10 @@ public final class Main {
         commands.put(COMPLETION, () -> new CompletionCommand(context));
         commands.put(
                 CTL,
-                () -> Ctl.commandLine(context.console(), context.environment())
+                () -> Ctl.commandLine(
+                                context.console(),
+                                context.environment(),
+                                new LocalClusterChecks(context.console(), context.environment()))
                         .addSubcommand(new HelpCommand(context.console())));
         commands.put(HELP, () -> new HelpCommand(context.console()));
         commands.put("version", () -> new VersionCommand(context.console()));
@@ -210,7 +214,11 @@ public final class Main {
                 console.err().println(V3Fallback.NOTE);
             }
             return CtlV3.run(
-                    name, console, fallback.get().environment(), fallback.get().arguments());
+                    name,
+                    console,
+                    fallback.get().environment(),
+                    fallback.get().arguments(),
+                    new LocalClusterChecks(console, environment));
         }
         List<String> canonical = new ArrayList<>(List.of(CTL));
         canonical.addAll(Ctl.canonical(v2, args));

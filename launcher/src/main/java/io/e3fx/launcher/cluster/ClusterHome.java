@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
@@ -88,6 +89,17 @@ public record ClusterHome(Path root) {
      */
     public List<KnownCluster> clusters() throws IOException {
         return clustersIn(root.resolve("clusters"));
+    }
+
+    /** Returns the cluster that has a member process at one of the addresses, if any can be read. Sends nothing. */
+    public Optional<KnownCluster> clusterAt(List<Endpoint> addresses) {
+        try {
+            return clusters().stream()
+                    .filter(cluster -> addresses.stream().anyMatch(cluster::runsAt))
+                    .findFirst();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the clusters in the given directory, sorted by name. */

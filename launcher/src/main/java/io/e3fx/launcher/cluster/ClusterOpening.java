@@ -211,7 +211,7 @@ record ClusterOpening(
         }
     }
 
-    private static void requireCompatible(ClusterRecord stored, ClusterSpec spec) throws ClusterException {
+    static void requireCompatible(ClusterRecord stored, ClusterSpec spec) throws ClusterException {
         if (spec.snapshot().isPresent()) {
             throw new ClusterException(
                     "this cluster already exists: restore the file under another name, or recreate this"

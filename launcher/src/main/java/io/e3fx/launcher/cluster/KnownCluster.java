@@ -4,6 +4,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.admin.SpaceQuota;
+import io.e3fx.client.members.Hosts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Folders;
@@ -398,14 +399,36 @@ public final class KnownCluster {
         }
     }
 
-    /** Returns the members' client endpoints, or the default endpoints if the cluster record is missing or corrupt. */
+    /**
+     * Returns the addresses that may be given to clients: all but those that another program has. That of a stopped member
+     * stays while its port is free, because failover tests need it. Probes only the ports of members without a process.
+     */
+    public ClusterAddresses addresses(ClusterStatus observed) {
+        return ClusterAddresses.probe(observed);
+    }
+
+    /** Whether a member that has a process is at this address. Sends nothing. */
+    public boolean runsAt(Endpoint address) {
+        if (ports().stream().noneMatch(ports -> ports.clientPort() == address.port())) {
+            return false;
+        }
+        try {
+            return readStatus().members().stream()
+                    .filter(observed -> observed.state().processId().isPresent())
+                    .map(ClusterStatus.ObservedMember::member)
+                    .flatMap(member -> Stream.of(member.endpoint(), new Endpoint(member.advertisedClientUrl())))
+                    .anyMatch(own -> Hosts.isSame(own, address));
+        } catch (ClusterException _) {
+            return false;
+        }
+    }
+
+    /** Returns the endpoints of {@link #addresses}, or an empty list if the cluster record is missing or corrupt. */
     public List<Endpoint> endpoints() {
         try {
-            return readStatus().layout().endpoints();
+            return addresses(readStatus()).endpoints();
         } catch (ClusterException _) {
-            return ClusterSpec.defaultPorts().values().stream()
-                    .map(MemberPorts::endpoint)
-                    .toList();
+            return List.of();
         }
     }
 

@@ -1,10 +1,12 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -14,7 +16,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /** The file lock that makes a process the owner of a cluster. */
 final class OwnerLock {
@@ -45,7 +49,7 @@ final class OwnerLock {
                     endNanos = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
                 }
                 if (release == OwnerLink.Release.REJECTED || System.nanoTime() - endNanos > 0) {
-                    throw e;
+                    throw withOwnAddresses(e, files);
                 }
             }
             Thread.sleep(PAUSE);
@@ -68,6 +72,18 @@ final class OwnerLock {
             Files.createDirectories(files.folder());
             return lockFile(files);
         }
+    }
+
+    /** The owner file lists the addresses of all members, even those that another program has. */
+    private static ClusterInUseException withOwnAddresses(ClusterInUseException e, ClusterFiles files) {
+        List<Endpoint> own = new KnownCluster(files.folder()).endpoints();
+        OptionalLong pid = files.ownerPid();
+        if (own.isEmpty() || pid.isEmpty()) {
+            return e;
+        }
+        String urls = String.join(",", own.stream().map(Endpoint::toString).toList());
+        return new ClusterInUseException(
+                ClusterRejection.of(ClusterRejection.Reason.IN_USE, Long.toString(pid.getAsLong()), urls), own);
     }
 
     private static FileChannel lockFile(ClusterFiles files) throws IOException, ClusterException {

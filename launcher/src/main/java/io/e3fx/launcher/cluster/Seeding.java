@@ -126,7 +126,7 @@ public final class Seeding {
         List<TaskFailure> failures = new ArrayList<>();
         try (seed;
                 V3Client client = new V3Client(
-                        layout.endpoints(),
+                        new KnownCluster(layout.folder()).endpoints(),
                         new ClusterSetup(layout.folder())
                                 .admitted(layout.access().options()));
                 FileImport run = new FileImport(seed, Plan.Kind.FROM_FILE, client, isCancelled)) {

@@ -19,6 +19,7 @@ import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.OmittedKeys;
 import io.e3fx.launcher.health.Finding;
 import java.io.File;
 import java.time.LocalDateTime;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 
 /** Offers the maintenance operations, and explains and confirms each before it runs. Confined to the FX thread. */
@@ -187,15 +189,20 @@ public final class MaintenanceTool {
                 .onClosed(prompt::close);
         Optional<KnownCluster> local = page.cluster().localCluster();
         CheckBox withV2 = ui.checkBox("withV2", false);
-        if (page.counts().getValue().snapshotOmitsKeys(page.session().access())) {
-            form.paragraph(ui.text(local.isPresent() ? "SNAPSHOT.omitsLocal" : "SNAPSHOT.omits"));
-        }
         if (local.isPresent()) {
+            Label omits = Nodes.paragraph(ui.text("SNAPSHOT.omitsLocal"), "dialog-sentence");
+            omits.setVisible(false);
+            form.add(omits);
+            var _ = page.context()
+                    .background()
+                    .runInterruptibly(() -> OmittedKeys.mayHaveV2Keys(local.get()), omits::setVisible);
             form.add(Nodes.column("field", withV2, Nodes.paragraph(ui.text("withV2.remark"), "remark")));
             TextField path = file.textField();
             withV2.selectedProperty()
                     .subscribe((_, isSelected) ->
                             path.setText(path.getText().replaceFirst("\\.(db|e3fx)$", isSelected ? ".e3fx" : ".db")));
+        } else if (page.counts().getValue().snapshotOmitsKeys(page.session().access())) {
+            form.paragraph(ui.text("SNAPSHOT.omits"));
         }
         return () -> form.submit(done -> prompt.confirm(
                 file.path().orElseThrow(),

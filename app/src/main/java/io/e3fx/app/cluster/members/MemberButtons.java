@@ -3,7 +3,9 @@ package io.e3fx.app.cluster.members;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.process.ProcessState;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
@@ -35,7 +37,7 @@ final class MemberButtons extends HBox {
         getChildren().addAll(copy, start, stop, kill, menu);
     }
 
-    void show(MembersViewModel.Card card, boolean hasFault) {
+    void show(MembersViewModel.Card card, boolean hasFault, List<Endpoint> ownAddresses) {
         url = card.member().clientUrl().map(Object::toString).orElse("");
         List<MemberCommand> possible =
                 MemberCommand.possible(card.process(), card.member().observedState(), hasFault);
@@ -43,7 +45,8 @@ final class MemberButtons extends HBox {
         menu.setDisable(card.process().isEmpty());
         // Disable unavailable buttons instead of hiding them. Hiding one would shift the rest, and a second click could
         // land on a different button.
-        enable(copy, !url.isEmpty());
+        boolean hasProcess = card.process().flatMap(ProcessState::processId).isPresent();
+        enable(copy, !url.isEmpty() && (hasProcess || ownAddresses.contains(Endpoint.parse(url))));
         enable(start, possible.contains(MemberCommand.START));
         enable(stop, possible.contains(MemberCommand.STOP));
         enable(kill, possible.contains(MemberCommand.KILL));

@@ -197,7 +197,11 @@ public final class MembersView extends VBox {
             List<InjectedFault> faults = model.faultsProperty().get().stream()
                     .filter(fault -> fault.member().equals(controls.member()))
                     .toList();
-            controls.buttons().show(cards.get(i), !faults.isEmpty());
+            controls.buttons()
+                    .show(
+                            cards.get(i),
+                            !faults.isEmpty(),
+                            page.session().access().endpoints());
             controls.trouble().show(cards.get(i), faults, members, now);
         }
         Nodes.show(troubles, troubles.getChildren().stream().anyMatch(Node::isVisible));

@@ -64,7 +64,8 @@ class MemberButtonsTest {
                         Optional.of(process),
                         Optional.empty(),
                         Map.of()),
-                false);
+                false,
+                List.of());
         buttons.applyCss();
         buttons.layout();
     }

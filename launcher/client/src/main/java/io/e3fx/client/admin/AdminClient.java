@@ -114,6 +114,11 @@ public final class AdminClient implements AutoCloseable {
         return execute(Request.get(PATH + "auth"), json -> json.get("unprotectedKeyspace", String.class));
     }
 
+    /** Whether this member has v2 keys, including hidden ones; empty if its release does not report that. */
+    public Optional<Boolean> hasV2Keys() throws EtcdException, InterruptedException {
+        return execute(Request.get(PATH + "quota"), json -> json.get("hasV2Keys", Boolean.class));
+    }
+
     /** Returns the v3 store's size, quota and alarms from this member's local state. */
     public SpaceQuota quota() throws EtcdException, InterruptedException {
         return execute(

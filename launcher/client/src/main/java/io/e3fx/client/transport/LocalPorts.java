@@ -47,6 +47,11 @@ public final class LocalPorts {
         return hasMoved || !vacated.equals(before);
     }
 
+    /** Vacates addresses that need not be among the {@link #endpoints}. */
+    public synchronized void vacate(Collection<Endpoint> addresses) {
+        vacated.addAll(addresses);
+    }
+
     public synchronized void vacateAll() {
         vacated.addAll(endpoints);
     }

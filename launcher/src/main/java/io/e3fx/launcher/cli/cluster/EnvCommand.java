@@ -7,6 +7,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.eject.Shell;
+import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ControlRelay;
@@ -132,12 +133,14 @@ public final class EnvCommand implements Callable<Integer> {
             // Renew the certificates here, because a detached cluster has no owner process to do it.
             new ClusterSecrets(status.layout().access()).renew(Instant.now());
         }
+        ClusterAddresses addresses = known.addresses(status);
+        addresses.warnings().forEach(context::warn);
         Security security = status.layout().settings().security();
         staleVariables(context.environment(), security)
                 .forEach(name -> context.console().rawOut().println(language.unset(name)));
         // If the cluster uses TLS or auth, default to API version 3, so that the v2 variables are not exported. A v3
         // etcdctl would warn about them and print their values, including the password.
-        variables(known.name(), api.orElse(security.equals(Security.NONE) ? 2 : 3), status.layout(), control(known))
+        variables(known.name(), api.orElse(security.equals(Security.NONE) ? 2 : 3), addresses, control(known))
                 .forEach((name, value) -> context.console().rawOut().println(language.set(name, value)));
         if (api.isEmpty() && security.equals(Security.NONE)) {
             context.console()
@@ -161,7 +164,8 @@ public final class EnvCommand implements Callable<Integer> {
 
     /** Returns the environment variables that point clients at the cluster. */
     static SequencedMap<String, String> variables(
-            String cluster, int api, ClusterLayout layout, Optional<OwnerLink> control) throws IOException {
+            String cluster, int api, ClusterAddresses addresses, Optional<OwnerLink> control) throws IOException {
+        ClusterLayout layout = addresses.own();
         SequencedMap<String, String> values = new LinkedHashMap<>();
         values.put(VARIABLES.get(0), cluster);
         values.put(VARIABLES.get(1), Integer.toString(api));

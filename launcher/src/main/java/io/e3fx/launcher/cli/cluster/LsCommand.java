@@ -8,6 +8,7 @@ import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cli.terminal.Table.Cell;
+import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterSummary;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -75,8 +76,7 @@ public final class LsCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure {
         List<Line> lines = context.clusters().stream().map(LsCommand::line).toList();
         if (json.isEnabled()) {
-            context.print(
-                    List.of(JsonOption.text(lines.stream().map(LsCommand::json).toList())));
+            context.print(List.of(JsonOption.text(lines.stream().map(this::json).toList())));
         } else if (lines.isEmpty()) {
             context.console().out().println("No clusters yet. Start one with 'e3fx up'.");
         } else {
@@ -134,14 +134,16 @@ public final class LsCommand implements Callable<Integer> {
         };
     }
 
-    private static JsonObject json(Line line) {
+    private JsonObject json(Line line) {
+        Optional<ClusterAddresses> addresses = line.status().map(line.known()::addresses);
+        addresses.ifPresent(found -> found.warnings().forEach(context::warn));
         return JsonObject.EMPTY
                 .with("name", line.known().name())
                 .with("state", line.state())
                 .with("ownerPid", line.status().map(ClusterStatus::ownerPid))
                 .with("members", line.memberCount())
                 .with("up", line.upCount())
-                .with("clientUrls", line.status().map(status -> status.layout().endpoints()))
+                .with("clientUrls", addresses.map(ClusterAddresses::endpoints))
                 .with("folder", line.known().folder())
                 .with("folderBytes", line.bytes())
                 .with("failures", line.failures().isEmpty() ? JsonObject.NULL : line.failures());

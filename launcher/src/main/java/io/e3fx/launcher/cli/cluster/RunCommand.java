@@ -6,6 +6,7 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.terminal.ChildProcesses;
+import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
@@ -178,7 +179,10 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private Process start(ClusterHome home, ClusterLayout layout) throws CommandFailure, IOException {
+    private Process start(ClusterHome home, ClusterLayout layout) throws CommandFailure, ClusterException, IOException {
+        KnownCluster known = home.cluster(ClusterName.DEFAULT);
+        ClusterAddresses addresses = known.addresses(known.readStatus());
+        addresses.warnings().forEach(context::warn);
         ProcessBuilder builder = new ProcessBuilder(command);
         EnvCommand.staleVariables(context.environment(), layout.settings().security())
                 .forEach(builder.environment()::remove);
@@ -186,7 +190,7 @@ public final class RunCommand implements Callable<Integer> {
                 .putAll(EnvCommand.variables(
                         ClusterName.DEFAULT,
                         3,
-                        layout,
+                        addresses,
                         OwnerLink.read(new ClusterFiles(layout.folder()).commandPortFile())));
         builder.environment().put("E3FX_HOME", home.root().toString());
         if (context.console().isProcessConsole()) {

@@ -11,6 +11,7 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
+import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterStatus.Ownership;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -71,6 +72,7 @@ public final class StatusCommand implements Callable<Integer> {
             KnownCluster known,
             ClusterStatus status,
             List<MemberReport> members,
+            ClusterAddresses addresses,
             Optional<String> unprotectedKeyspace,
             Optional<String> listenWarning,
             StorageStatus storage) {
@@ -123,11 +125,13 @@ public final class StatusCommand implements Callable<Integer> {
                 known,
                 status,
                 members,
+                known.addresses(status),
                 MemberReport.unprotectedKeyspace(members),
                 ListenReport.warning(
                         status.layout(),
                         status.awake().stream().map(MemberLayout::endpoint).toList()),
                 known.storage(status));
+        report.addresses().warnings().forEach(context::warn);
         if (json.isEnabled()) {
             context.console().out().println(JsonOption.text(json(report)));
         } else {
@@ -169,10 +173,10 @@ public final class StatusCommand implements Callable<Integer> {
         FailedMember.lines(report.status()).forEach(line -> lines.add("  " + line));
         lines.add("  Owner       " + ownerText(report.status()));
         lines.add("  Clients     "
-                + report.status().layout().endpoints().stream()
+                + report.addresses().endpoints().stream()
                         .map(Endpoint::toString)
                         .collect(Collectors.joining(",")));
-        ListenReport.address(report.status().layout()).ifPresent(address -> lines.add("  Listen      " + address));
+        ListenReport.address(report.addresses().own()).ifPresent(address -> lines.add("  Listen      " + address));
         report.listenWarning()
                 .ifPresent(line -> lines.add("  Exposed     " + colours.paint(AnsiColours.Tone.WARNING, line)));
         lines.add("  Data        "
@@ -240,7 +244,7 @@ public final class StatusCommand implements Callable<Integer> {
                 .with(
                         "members",
                         report.members().stream().map(StatusCommand::json).toList())
-                .with("clientUrls", report.status().layout().endpoints())
+                .with("clientUrls", report.addresses().endpoints())
                 .with("listen", report.status().layout().settings().listen().map(ListenAddress::toString))
                 .with("listenWarning", report.listenWarning())
                 .with("folder", report.known().folder())

@@ -8,6 +8,7 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.YesOption;
+import io.e3fx.launcher.cluster.AppCluster;
 import io.e3fx.launcher.cluster.AuthSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -17,6 +18,7 @@ import io.e3fx.launcher.cluster.Seeding;
 import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
@@ -50,7 +52,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
             "0:the members became ready, and were stopped or left running as requested",
-            "1:the cluster failed to start or is already running; with --detach, also if there" + " is no quorum",
+            "1:the cluster failed to start or another command runs it; with --detach, also if there is no quorum",
             "2:invalid arguments",
             "130:interrupted by Ctrl+C during startup",
             "143:terminated by SIGTERM during startup"
@@ -74,6 +76,7 @@ public final class UpCommand implements Callable<Integer> {
     /** How long to wait for the remaining members once the first is ready. They may be replaying a long log. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
+    private static final Duration ATTACHED_INTERVAL = Duration.ofSeconds(1);
     private static final Duration STORAGE_INTERVAL = Duration.ofSeconds(5);
 
     private final CommandContext context;
@@ -171,6 +174,11 @@ public final class UpCommand implements Callable<Integer> {
                 // Opening unpacks and copies a backup, which Ctrl+C must not leave behind.
                 try (Interruption _ = from.isPresent() ? new Interruption() : null) {
                     opened = LocalCluster.open(known.folder(), requestedSpec, NodeRuntime.find(), report);
+                } catch (ClusterInUseException e) {
+                    if (!new AppCluster(known).isOwned()) {
+                        throw e;
+                    }
+                    return attach(known, requestedSpec, report, shutdown);
                 }
             }
             shutdown.closeOnExit(opened);
@@ -220,9 +228,7 @@ public final class UpCommand implements Callable<Integer> {
         // the root password.
         boolean restoresAuth =
                 options.auth() && !new ClusterSecrets(opened.layout().access()).isAuthPending();
-        Optional<Seeding.Skip> skipped = requested.seed().isPresent()
-                ? Seeding.skip(known.folder(), requested.seed().get())
-                : Optional.empty();
+        Optional<Seeding.Skip> skipped = skippedSeed(known, requested);
         opened.start();
         opened.awaitReady(READY_TIMEOUT);
         if (restoresAuth) {
@@ -242,6 +248,42 @@ public final class UpCommand implements Callable<Integer> {
             reportStorage(known, report);
         } while (!opened.awaitDown(STORAGE_INTERVAL));
         return ExitCode.OK;
+    }
+
+    /** Like {@link #serve}, for a cluster that the app owns. */
+    private int attach(KnownCluster known, ClusterSpec requested, UpReport report, UpShutdown shutdown)
+            throws ClusterException, InterruptedException, IOException {
+        AppCluster app = new AppCluster(known);
+        Optional<Seeding.Skip> skipped;
+        try (var _ = requested.seed().orElse(null)) {
+            app.requireSettings(requested);
+            app.start(NodeRuntime.find(), READY_TIMEOUT);
+            skipped = skippedSeed(known, requested);
+        }
+        ClusterStatus status = known.readStatus();
+        if (options.auth()) {
+            app.restoreAuth();
+        }
+        report.attached(status, app.endsWithApp() ? UpReport.OnExit.LEFT_TO_APP : UpReport.OnExit.DETACHED);
+        reportSetup(known, skipped);
+        reportStorage(known, report);
+        if (detach) {
+            return status.quorum().hasMajority() ? ExitCode.OK : ExitCode.FAILED;
+        }
+        shutdown.leaveOnExit();
+        shutdown.serving();
+        context.print(List.of("Ctrl+C exits only this command."));
+        while (known.exists() && known.readStatus().isRunning()) {
+            Thread.sleep(ATTACHED_INTERVAL);
+        }
+        report.stopped();
+        return ExitCode.OK;
+    }
+
+    private static Optional<Seeding.Skip> skippedSeed(KnownCluster known, ClusterSpec requested) throws IOException {
+        return requested.seed().isPresent()
+                ? Seeding.skip(known.folder(), requested.seed().get())
+                : Optional.empty();
     }
 
     /** Reports where the cluster differs from what its seed and stored password suggest. */

@@ -10,7 +10,12 @@ import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cli.terminal.Table.Cell;
+import io.e3fx.launcher.cluster.ClusterAddresses;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.NodeCommand;
+import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.StorageStatus;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
@@ -26,6 +31,7 @@ import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.Quorum;
 import io.e3fx.launcher.cluster.spec.Security;
 import io.e3fx.os.OperatingSystem;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -33,6 +39,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -56,7 +63,9 @@ public final class UpReport implements ClusterListener {
         /** The members were already detached, and keep running. */
         ALREADY_DETACHED,
         /** The command exits immediately, and the members keep running. */
-        DETACHED
+        DETACHED,
+        /** The app owns the members, and stops them when it quits. */
+        LEFT_TO_APP
     }
 
     private final Console console;
@@ -174,21 +183,47 @@ public final class UpReport implements ClusterListener {
     }
 
     /** Prints the member table, the members' command lines and example requests. */
-    synchronized void ready(LocalCluster cluster, OnExit onExit) throws InterruptedException {
-        List<MemberLayout> members = cluster.layout().members();
+    synchronized void ready(LocalCluster cluster, OnExit onExit) throws ClusterException, InterruptedException {
+        quorum = cluster::quorum;
+        ClusterLayout layout = cluster.layout();
+        // The owner knows its members' states even if a full disk has kept them out of the files.
+        List<ClusterStatus.ObservedMember> members = layout.members().stream()
+                .map(member -> new ClusterStatus.ObservedMember(member, cluster.status(member.name())))
+                .toList();
+        ready(
+                new ClusterStatus(layout, ClusterStatus.Ownership.OWNED, OptionalLong.empty(), members),
+                cluster.client(),
+                onExit);
+    }
+
+    /** Prints the same for a cluster that the app has started. */
+    synchronized void attached(ClusterStatus cluster, OnExit onExit)
+            throws ClusterException, IOException, InterruptedException {
+        ClusterLayout layout = cluster.layout();
+        console.out().println("Attached to the cluster that the app started in " + layout.folder());
+        try (V2Client client = new V2Client(layout.endpoints(), layout.access().guestOptions())) {
+            ready(cluster, client, onExit);
+        }
+    }
+
+    private void ready(ClusterStatus cluster, V2Client client, OnExit onExit)
+            throws ClusterException, InterruptedException {
+        ClusterAddresses addresses = new KnownCluster(cluster.layout().folder()).addresses(cluster);
+        List<Endpoint> awake =
+                cluster.awake().stream().map(MemberLayout::endpoint).toList();
         Table table = new Table("Member", "Client", "Peer", "State");
-        V2Client client = cluster.client();
-        for (MemberLayout member : members) {
+        for (ClusterStatus.ObservedMember observed : cluster.members()) {
+            MemberLayout member = observed.member();
             table.row(List.of(
                     Cell.of(member.name()),
                     Cell.of(Integer.toString(member.ports().clientPort())),
                     Cell.of(Integer.toString(member.ports().peerPort())),
-                    Cell.of(state(member.name(), cluster.status(member.name()), client.via(member.endpoint())))));
+                    Cell.of(state(member.name(), observed.state(), client.via(member.endpoint())))));
         }
         List<String> lines = new ArrayList<>();
         lines.add("");
         lines.addAll(table.lines(colours));
-        ListenReport.address(cluster.layout())
+        ListenReport.address(addresses.own())
                 .ifPresent(address -> lines.addAll(List.of("", "Also listening on " + address)));
         if (cluster.layout()
                 .settings()
@@ -201,41 +236,43 @@ public final class UpReport implements ClusterListener {
         lines.add("");
         lines.addAll(manualStart(cluster));
         lines.add("");
-        for (MemberLayout member : members) {
-            if (cluster.status(member.name()) instanceof ProcessState.Failed failed) {
+        for (ClusterStatus.ObservedMember observed : cluster.members()) {
+            if (observed.state() instanceof ProcessState.Failed failed) {
 
-                lines.addAll(FailedMember.lines(cluster.layout(), member, failed, cluster.quorum()));
+                lines.addAll(FailedMember.lines(cluster.layout(), observed.member(), failed, cluster.quorum()));
                 lines.add("");
             }
         }
-        quorum = cluster::quorum;
-        if (quorum.get().hasMajority()) {
+        if (cluster.quorum().hasMajority()) {
             lines.add("Try:");
             LocalAccess access = cluster.layout().access();
             lines.addAll(
                     access.security().equals(Security.NONE)
-                            ? examples(cluster.endpoints(), programs, shell, OperatingSystem.current())
-                            : examples(cluster.endpoints().getFirst(), access, OperatingSystem.current()));
+                            ? examples(awake, programs, shell, OperatingSystem.current())
+                            : examples(awake.getFirst(), access, OperatingSystem.current()));
         } else {
-            lines.add(quorum.get().message());
+            lines.add(cluster.quorum().message());
         }
         lines.add("");
-        lines.addAll(portWarning.lines(cluster.layout(), programs, shell, colours));
+        lines.addAll(portWarning.lines(addresses.own(), programs, shell, colours));
         lines.add(
                 switch (onExit) {
                     case STOPPED -> "Ctrl+C stops all members and keeps their data.";
+                    case LEFT_TO_APP ->
+                        "The members keep running until the app quits: " + nextCommands(cluster.layout());
                     case ALREADY_DETACHED ->
                         "Ctrl+C exits only this command. The members are detached and keep running: "
                                 + nextCommands(cluster.layout());
                     case DETACHED -> "The members keep running in the background: " + nextCommands(cluster.layout());
                 });
         console.out().println(String.join("\n", lines));
-        ListenReport.warning(cluster.layout(), cluster.endpoints())
+        ListenReport.warning(cluster.layout(), awake)
                 .ifPresent(warning -> console.err().println("e3fx: warning: " + warning));
+        addresses.warnings().forEach(warning -> console.err().println("e3fx: warning: " + warning));
         isServing = true;
     }
 
-    private List<String> manualStart(LocalCluster cluster) {
+    private List<String> manualStart(ClusterStatus cluster) throws ClusterException {
         if (console.isTerminal()) {
             String name = String.valueOf(cluster.layout().folder().getFileName());
             return List.of(
@@ -245,7 +282,9 @@ public final class UpReport implements ClusterListener {
         List<String> lines = new ArrayList<>(List.of("To start a member manually:"));
         for (MemberLayout member : cluster.layout().members()) {
             lines.add("  # " + member.name());
-            lines.add("  " + shell.line(cluster.command(member.name()).arguments()));
+            lines.add("  "
+                    + shell.line(NodeCommand.of(NodeRuntime.find(), cluster.layout(), member)
+                            .arguments()));
         }
         return lines;
     }

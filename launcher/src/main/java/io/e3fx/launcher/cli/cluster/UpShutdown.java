@@ -32,6 +32,15 @@ final class UpShutdown {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> close(cluster)));
     }
 
+    /** Registers a shutdown hook for a cluster that another process owns. It only sets the exit status. */
+    void leaveOnExit() {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            if (stage.get() == Stage.SERVING) {
+                Runtime.getRuntime().halt(ExitCode.OK);
+            }
+        }));
+    }
+
     /** Records that the members are ready and the startup report is printed. */
     void serving() {
         stage.set(Stage.SERVING);

@@ -11,6 +11,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.etcdctl.ConnectionSettings;
+import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -150,7 +151,9 @@ public final class ConnectionFlags {
         if (usesStored) {
             StoredPassword.check(status, api).ifPresent(context::warn);
         }
-        return target("cluster '" + known.name() + "'", status.layout().endpoints(), limits, files, login);
+        ClusterAddresses addresses = known.addresses(status);
+        addresses.warnings().forEach(context::warn);
+        return target("cluster '" + known.name() + "'", addresses.endpoints(), limits, files, login);
     }
 
     /** Returns the cluster at the addresses in an option. Reads the TLS files, and prompts for a missing password. */
@@ -167,7 +170,7 @@ public final class ConnectionFlags {
 
     /** Warns if {@code ETCDCTL_ENDPOINTS} names none of the members of the local cluster that the command uses. */
     public void warnOfOtherCluster(KnownCluster local) {
-        otherEndpoints(local.exists() ? local.endpoints() : List.of())
+        otherEndpoints(local.endpoints())
                 .ifPresent(other -> context.warn(other + " is ignored: this command uses the local cluster '"
                         + local.name() + "' unless you pass --endpoints"));
     }
@@ -198,6 +201,7 @@ public final class ConnectionFlags {
         ClientOptions options = ClientOptions.defaults()
                 .withEnvironment(Environment.SYSTEM.forConnection())
                 .withLimits(limits);
+        options = new LocalClusterChecks(context.console(), context.environment()).guard(options, members, false);
         if (files.isNeededFor(members)) {
             TlsContext tls = ConnectionSettings.tlsContext(
                     files, context.environment(), prompt -> ask(prompt, ConnectionSettings.KEY_PASSWORD));

@@ -1,7 +1,6 @@
 package io.e3fx.launcher.cli.diagnostics;
 
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.members.Hosts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.command.ClusterArgument;
@@ -13,7 +12,6 @@ import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
-import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MachineFinding;
 import io.e3fx.launcher.cluster.doctor.MachineCheck;
@@ -137,20 +135,10 @@ public final class DoctorCommand implements Callable<Integer> {
     /** Whether all addresses belong to one running local cluster. */
     private boolean isLocal(List<Endpoint> addresses) {
         try {
-            return context.home().clusters().stream().anyMatch(local -> serves(local, addresses));
+            return context.home().clusters().stream()
+                    .anyMatch(local -> addresses.stream().allMatch(local::runsAt));
         } catch (IOException _) {
             // Unreadable local clusters must not prevent the examination of another cluster.
-            return false;
-        }
-    }
-
-    private static boolean serves(KnownCluster local, List<Endpoint> addresses) {
-        try {
-            ClusterStatus status = local.readStatus();
-            List<Endpoint> own = status.layout().endpoints();
-            return status.isRunning()
-                    && addresses.stream().allMatch(address -> own.stream().anyMatch(one -> Hosts.isSame(one, address)));
-        } catch (ClusterException _) {
             return false;
         }
     }

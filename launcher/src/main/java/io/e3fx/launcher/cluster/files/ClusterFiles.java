@@ -41,6 +41,9 @@ import java.util.stream.Collectors;
  */
 public final class ClusterFiles {
 
+    /** The optional third line of the owner file, which earlier releases ignore. */
+    private static final String APP_LINE = "app\n";
+
     private final Path folder;
     private final Path state;
     private final Path stateBackup;
@@ -183,7 +186,23 @@ public final class ClusterFiles {
     /** Records this process as the owner, for other processes that find the cluster locked. */
     public void saveOwner(List<Endpoint> endpoints) throws IOException {
         String urls = endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
-        AtomicFile.write(owner, ProcessHandle.current().pid() + "\n" + urls + "\n");
+        long pid = ProcessHandle.current().pid();
+        boolean isApp = isOwnerApp() && ownerPid().equals(OptionalLong.of(pid));
+        AtomicFile.write(owner, pid + "\n" + urls + "\n" + (isApp ? APP_LINE : ""));
+    }
+
+    /** Records that the owner, which must be this process, is the app. */
+    public void markOwnerAsApp() throws IOException {
+        AtomicFile.write(owner, Files.readString(owner) + APP_LINE);
+    }
+
+    /** Returns whether the recorded owner is the app. It may have been killed since. */
+    public boolean isOwnerApp() {
+        try {
+            return Files.readString(owner).endsWith(APP_LINE);
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** Returns whether an owner is recorded. It may have been killed since. */

@@ -111,7 +111,8 @@ public final class AdminEndpoint implements Api {
         JsonObject json = JsonObject.EMPTY
                 .with("usedBytes", state.v3().bytes())
                 .with("quotaBytes", state.v3QuotaBytes())
-                .with("alarms", alarms);
+                .with("alarms", alarms)
+                .with("hasV2Keys", state.v2().store().files() > 0);
         exchange.respondJson(200, json);
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
+import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.launcher.cli.etcdctl.v2.session.ConnectionOptions;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
@@ -18,8 +19,8 @@ public final class Ctl {
      *
      * @param environment the source of the {@code ETCDCTL_*} variables
      */
-    public static CommandLine commandLine(Console console, Map<String, String> environment) {
-        CtlCommand ctl = new CtlCommand(console, new ConnectionOptions(environment));
+    public static CommandLine commandLine(Console console, Map<String, String> environment, LocalChecks local) {
+        CtlCommand ctl = new CtlCommand(console, new ConnectionOptions(environment, local));
         CommandLine line = new CommandLine(ctl);
         line.addSubcommand(new CtlLsCommand(ctl));
         line.addSubcommand(new GetCommand(ctl));

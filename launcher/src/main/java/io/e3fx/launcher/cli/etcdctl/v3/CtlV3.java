@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
+import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.os.NativeText;
@@ -58,6 +59,21 @@ public final class CtlV3 {
             "update",
             "updatedir");
 
+    private static final Set<String> V2_OPTIONS = Set.of(
+            "-C",
+            "--endpoint",
+            "--peers",
+            "--no-sync",
+            "-u",
+            "--username",
+            "--ca-file",
+            "--cert-file",
+            "--key-file",
+            "-o",
+            "--output",
+            "--timeout",
+            "--total-timeout");
+
     /** The etcdctl options that e3fx does not support. */
     private static final Set<String> UNSUPPORTED = Set.of(
             "--data-dir",
@@ -75,6 +91,7 @@ public final class CtlV3 {
     private final Predicate<String> isCalled;
     private final CommandLine line;
     private Optional<Function<V3Arguments, V3Connection>> connection = Optional.empty();
+    private LocalChecks local = LocalChecks.NONE;
 
     /**
      * Builds the parser. To start faster, it defines options only for the subcommands that {@code isCalled} accepts.
@@ -101,8 +118,11 @@ public final class CtlV3 {
      * @param environment the source of the {@code ETCDCTL_*} variables
      * @param arguments the arguments after the name
      */
-    public static int run(String name, Console console, Map<String, String> environment, List<String> arguments) {
-        return new CtlV3(name, console, environment, isPrefixedIn(arguments)).execute(arguments);
+    public static int run(
+            String name, Console console, Map<String, String> environment, List<String> arguments, LocalChecks local) {
+        CtlV3 ctl = new CtlV3(name, console, environment, isPrefixedIn(arguments));
+        ctl.local = local;
+        return ctl.execute(arguments);
     }
 
     static int runOn(
@@ -430,7 +450,7 @@ public final class CtlV3 {
 
     private int run(Action action, V3Arguments arguments, StopSignal signal) {
         try (V3Session session =
-                new V3Session(console, arguments, connection.map(open -> open.apply(arguments)), signal)) {
+                new V3Session(console, arguments, connection.map(open -> open.apply(arguments)), signal, local)) {
             action.run(session);
             return 0;
         } catch (V3CommandException e) {
@@ -471,6 +491,8 @@ public final class CtlV3 {
             } else if (V2_COMMANDS.contains(word)) {
                 message += ": " + word + " is a v2 command; to select v2, run ETCDCTL_API=2 e3fx ctl " + word
                         + ", or use 'e3fx env --api 2'";
+            } else if (V2_OPTIONS.contains(word)) {
+                message += ": " + word + " is a v2 flag; to select v2, set ETCDCTL_API=2, or use 'e3fx env --api 2'";
             }
         }
         fail(V3CommandException.FAILED, message);

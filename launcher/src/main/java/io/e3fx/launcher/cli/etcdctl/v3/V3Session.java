@@ -1,7 +1,6 @@
 package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.Message;
-import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
@@ -11,8 +10,6 @@ import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.UnavailableException;
-import io.e3fx.client.connect.ClusterClients;
-import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.InFlight;
@@ -22,6 +19,7 @@ import io.e3fx.client.v3.range.ResumingWatch;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cli.etcdctl.ConnectionSettings;
+import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.launcher.cli.etcdctl.OpenKeyspaceWarning;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.messages.LeaseKeepAliveRequest;
@@ -51,13 +49,20 @@ final class V3Session implements AutoCloseable {
     private final V3Output output;
     private final Optional<V3Connection> embeddedConnection;
     private final StopSignal signal;
+    private final LocalChecks local;
     private @Nullable V3Client client;
     private ClientOptions clientOptions = ClientOptions.defaults();
 
-    V3Session(Console console, V3Arguments arguments, Optional<V3Connection> embeddedConnection, StopSignal signal)
+    V3Session(
+            Console console,
+            V3Arguments arguments,
+            Optional<V3Connection> embeddedConnection,
+            StopSignal signal,
+            LocalChecks local)
             throws V3CommandException {
         this.embeddedConnection = embeddedConnection;
         this.signal = signal;
+        this.local = local;
         this.console = console;
         this.arguments = arguments;
         this.output = V3Output.of(console, arguments.text(V3Flag.WRITE_OUT));
@@ -169,7 +174,10 @@ final class V3Session implements AutoCloseable {
     V3Client client() throws EtcdException, V3CommandException, InterruptedException {
         if (client == null) {
             List<Endpoint> members = endpoints().stream().map(this::parse).toList();
-            clientOptions = options(members);
+            clientOptions = local.guard(
+                    options(members),
+                    members,
+                    arguments.explicitValue(V3Flag.ENDPOINTS).isEmpty());
             client = new V3Client(members, clientOptions);
             try {
                 client.calls().logIn();
@@ -180,18 +188,9 @@ final class V3Session implements AutoCloseable {
         return client;
     }
 
-    /** Whether the first endpoint is on this machine, and has v2 keys or denies access to them. Connect first. */
-    boolean hasLocalV2Keys() throws InterruptedException {
-        Endpoint member = parse(endpoints().getFirst());
-        if (!member.toString().matches("https?://(127\\.0\\.0\\.1|localhost):\\d+")) {
-            return false;
-        }
-        ClientLimits brief = limits().withTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(2));
-        try (var v2 = ClusterClients.open(ApiVersion.V2, List.of(member), clientOptions.withLimits(brief))) {
-            return v2.count(KeyRange.ALL).value().keys() > 0;
-        } catch (EtcdException e) {
-            return e.is(EtcdException.Reason.PERMISSION_DENIED);
-        }
+    /** Returns a warning if a snapshot of the first endpoint may lack v2 keys. */
+    Optional<String> omittedKeys() throws InterruptedException {
+        return local.omittedKeys(parse(endpoints().getFirst()));
     }
 
     /** Returns a warning if v2 has no auth. An embedded command has only a v3 connection, so it cannot check. */

@@ -46,12 +46,7 @@ final class V3SnapshotCommands {
             session.connectAndCatchSignals();
             Path saved = download(session, SaveTarget.replacing(target));
             session.output().line("Snapshot saved at " + (saved.equals(target) ? name : saved));
-            if (session.hasLocalV2Keys()) {
-                session.console()
-                        .err()
-                        .println(
-                                "Warning: v2 keys are not included; for a local cluster, 'e3fx save FILE NAME' saves them");
-            }
+            session.omittedKeys().ifPresent(text -> session.console().err().println("Warning: " + text));
         } catch (V3CommandException e) {
             throw notSaved(String.valueOf(e.getMessage()));
         } catch (EtcdException e) {

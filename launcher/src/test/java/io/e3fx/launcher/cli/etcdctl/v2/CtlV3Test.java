@@ -176,6 +176,8 @@ class CtlV3Test {
 
     @Test
     void saysHowToRunAV2Command() {
+        assertThat(ctl("-C", "http://127.0.0.1:1", "member", "list").err())
+                .contains("-C is a v2 flag", "ETCDCTL_API=2");
         assertThat(ctl("set", "a", "b").err()).contains("set is a v2 command", "ETCDCTL_API=2 e3fx ctl set");
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.etcdctl.v2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.launcher.cli.terminal.Console;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,7 +24,8 @@ class GoArgumentsTest {
                     InputStream.nullInputStream(),
                     new PrintStream(OutputStream.nullOutputStream()),
                     new PrintStream(OutputStream.nullOutputStream())),
-            Map.of());
+            Map.of(),
+            LocalChecks.NONE);
 
     @ParameterizedTest
     @CsvSource({

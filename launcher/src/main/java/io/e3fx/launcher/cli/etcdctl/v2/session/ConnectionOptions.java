@@ -8,6 +8,7 @@ import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.etcdctl.ConnectionSettings;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
+import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.launcher.cli.terminal.Console;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ public final class ConnectionOptions {
     private static final Duration NO_TIMEOUT = Duration.ofDays(1);
 
     private final Map<String, String> environment;
+    private final LocalChecks local;
 
     @Option(
             names = {"-C", "--endpoints", "--endpoint", "--peers"},
@@ -96,7 +98,8 @@ public final class ConnectionOptions {
     @Option(names = "--insecure-discovery", hidden = true)
     private boolean insecureDiscovery;
 
-    public ConnectionOptions(Map<String, String> environment) {
+    public ConnectionOptions(Map<String, String> environment, LocalChecks local) {
+        this.local = local;
         this.environment = environment;
     }
 
@@ -145,6 +148,7 @@ public final class ConnectionOptions {
         ClientOptions options = ClientOptions.defaults()
                 .asEtcdctl()
                 .withLimits(ClientLimits.defaults().withTimeouts(limit, limit));
+        options = local.guard(options, endpoints(), configuredEndpoints().isEmpty());
         TlsFiles files = tlsFiles();
         if (files.isNeededFor(endpoints())) {
             options = options.withTls(ConnectionSettings.tlsContext(

@@ -1,0 +1,26 @@
+package io.e3fx.launcher.cli.etcdctl;
+
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.Endpoint;
+import java.util.List;
+import java.util.Optional;
+
+/** What the etcdctl commands check if their endpoints belong to a local cluster. By default, they check nothing. */
+public interface LocalChecks {
+
+    LocalChecks NONE = new LocalChecks() {};
+
+    /**
+     * Returns options that keep a client of a local cluster away from the ports that other programs have taken.
+     *
+     * @param areDefaults whether the user has specified no endpoints
+     */
+    default ClientOptions guard(ClientOptions options, List<Endpoint> endpoints, boolean areDefaults) {
+        return options;
+    }
+
+    /** Returns a warning if a snapshot of this member may lack v2 keys. */
+    default Optional<String> omittedKeys(Endpoint member) throws InterruptedException {
+        return Optional.empty();
+    }
+}

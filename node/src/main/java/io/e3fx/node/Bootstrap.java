@@ -5,6 +5,7 @@ import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.cluster.MovedPeers;
 import io.e3fx.node.machine.ClusterInfo;
 import io.e3fx.node.machine.ClusterInfoCodec;
 import io.e3fx.node.raft.StartupRequests;
@@ -50,9 +51,9 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
      * @throws IOException if the member has already started with another data directory, or a peer was restored from
      *     other data
      */
-    DataFolder.BootstrapResult bootstrapNew(Identity identity) throws IOException {
+    DataFolder.BootstrapResult bootstrapNew(Identity identity, MovedPeers moved) throws IOException {
         MemberId id = identity.memberId();
-        Membership initialMembership = identity.initialMembership();
+        Membership initialMembership = moved.applyTo(identity.initialMembership());
         List<MemberUrl> others = initialMembership.members().stream()
                 .filter(member -> !member.id().equals(id))
                 .flatMap(member -> member.peerUrls().stream())
@@ -69,7 +70,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
             }
             // Also look for this member by peer URL. The ID derived from the flags is wrong if the member joined after
             // the bootstrap or has changed its peer URLs.
-            for (ClusterMember member : info.membership().members()) {
+            for (ClusterMember member : moved.applyTo(info.membership()).members()) {
                 if (addresses(member.peerUrls()).equals(ownAddresses)) {
                     checkIsNew(info, member.id());
                 }

@@ -5,6 +5,7 @@ import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.cluster.MovedPeers;
 import io.e3fx.node.config.ConfigException;
 import io.e3fx.node.config.NodeConfig;
 import io.e3fx.node.config.NodeUrl;
@@ -36,7 +37,7 @@ record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap, Heap heap) imp
                 case EXISTING ->
                     bootstrap.join(
                             config.name(), memberUrls(config.cluster().initial().runningPeerUrlsByName()), data);
-                case NEW -> bootstrap.bootstrapNew(initialMember(data));
+                case NEW -> bootstrapNew(initialMember(data));
             };
         } catch (ConfigException e) {
             throw new IOException(e.line(), e);
@@ -50,7 +51,17 @@ record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap, Heap heap) imp
             throw new IOException("--force-new-cluster cannot be used on the first start after a restore of several"
                     + " members: restore again, with only this member in --initial-cluster");
         }
-        return bootstrap.bootstrapNew(restored);
+        return bootstrapNew(restored);
+    }
+
+    private DataFolder.BootstrapResult bootstrapNew(Identity identity) throws IOException {
+        return bootstrap.bootstrapNew(identity, movedPeers(config, identity));
+    }
+
+    static MovedPeers movedPeers(NodeConfig config, Identity identity) {
+        Map<String, MemberUrl> urls = new TreeMap<>();
+        config.cluster().movedPeerUrls().forEach((member, url) -> urls.put(member, new MemberUrl(url.text())));
+        return MovedPeers.of(urls, identity.initialMembers());
     }
 
     @Override

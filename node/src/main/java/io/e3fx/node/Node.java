@@ -244,7 +244,13 @@ final class Node implements AutoCloseable {
                 : serve;
         V3PeriodicProposals v3Proposals = v3PeriodicProposals(consensus, clock, identity, config);
         closeOnStop(new PeriodicProposals(
-                        consensus, clock, publication, consensus.hasPublished(), published, v3Proposals))
+                        consensus,
+                        clock,
+                        publication,
+                        settings.cluster().movedPeers(),
+                        consensus.hasPublished(),
+                        published,
+                        v3Proposals))
                 .start();
         // This step is registered last, so it runs first on shutdown.
         opened.push(consensus::prepareToStop);
@@ -353,7 +359,8 @@ final class Node implements AutoCloseable {
                         switch (config.cluster().reconfiguration()) {
                             case STRICT -> RaftSettings.Reconfiguration.STRICT;
                             case ANY -> RaftSettings.Reconfiguration.ANY;
-                        }),
+                        },
+                        ConfiguredIdentity.movedPeers(config, identity)),
                 port,
                 new RaftSettings.Storage(
                         folder.log(),

@@ -1,6 +1,8 @@
 package io.e3fx.node;
 
+import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.cluster.MovedPeers;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.Consensus;
 import io.e3fx.node.machine.Leadership;
@@ -20,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes periodic proposals on a dedicated thread. The leader expires v2 keys and sets the cluster version; every member
- * publishes its name and client URLs once per start.
+ * publishes its name and client URLs once per start, and then registers the URLs of moved peers.
  */
 final class PeriodicProposals implements AutoCloseable {
     /** The tick interval. As in etcd, a v2 key is deleted within 0.5 s of its expiration (recorded case ttl-expiry). */
@@ -40,6 +42,7 @@ final class PeriodicProposals implements AutoCloseable {
     private final Consensus consensus;
     private final InstantSource clock;
     private final Command.Publish publication;
+    private final MovedPeers movedPeers;
     private final String noLeaderHint;
     private final Runnable published;
     private final V3PeriodicProposals v3;
@@ -56,22 +59,24 @@ final class PeriodicProposals implements AutoCloseable {
      *
      * @param publication the command that publishes this member's attributes
      * @param hasPublishedBefore false for a member of a new cluster, which has no data to recover
-     * @param published called when this member has applied that command
+     * @param published called when this member has applied that command and the moves
      */
     PeriodicProposals(
             Consensus consensus,
             InstantSource clock,
             Command.Publish publication,
+            MovedPeers movedPeers,
             boolean hasPublishedBefore,
             Runnable published,
             V3PeriodicProposals v3) {
-        this(consensus, clock, publication, hasPublishedBefore, published, v3, TICK);
+        this(consensus, clock, publication, movedPeers, hasPublishedBefore, published, v3, TICK);
     }
 
     PeriodicProposals(
             Consensus consensus,
             InstantSource clock,
             Command.Publish publication,
+            MovedPeers movedPeers,
             boolean hasPublishedBefore,
             Runnable published,
             V3PeriodicProposals v3,
@@ -81,6 +86,7 @@ final class PeriodicProposals implements AutoCloseable {
         this.consensus = consensus;
         this.clock = clock;
         this.publication = publication;
+        this.movedPeers = movedPeers;
         this.noLeaderHint = hasPublishedBefore ? NO_LEADER_HINT + LOST_MAJORITY_HINT : NO_LEADER_HINT;
         this.published = published;
     }
@@ -101,10 +107,28 @@ final class PeriodicProposals implements AutoCloseable {
      * peers learn the client URLs.
      */
     private void publish() {
+        propose(publication);
+    }
+
+    private void propose(Command<Optional<Membership.Problem>> step) {
         try {
-            var _ = consensus.propose(publication).whenComplete((done, failure) -> published(done, failure));
+            var _ = consensus.propose(step).whenComplete(this::stepEnded);
         } catch (RuntimeException e) {
             published(null, e);
+        }
+    }
+
+    private void stepEnded(
+            Consensus.@Nullable Committed<Optional<Membership.Problem>> committed, @Nullable Throwable failure) {
+        Optional<ClusterMember> update =
+                committed != null && committed.outcome().isEmpty()
+                        ? movedPeers.nextUpdate(consensus.applied().state().membership())
+                        : Optional.empty();
+        if (update.isPresent()) {
+            ClusterMember member = update.get();
+            ticker.execute(() -> propose(new Command.MoveMember(member.id(), member.peerUrls(), clock.instant())));
+        } else {
+            published(committed, failure);
         }
     }
 

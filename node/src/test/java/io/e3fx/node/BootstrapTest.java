@@ -9,6 +9,7 @@ import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.cluster.MovedPeers;
 import io.e3fx.node.machine.ClusterInfo;
 import io.e3fx.node.machine.ClusterInfoCodec;
 import io.e3fx.node.storage.DataFolder;
@@ -121,7 +122,7 @@ class BootstrapTest {
                                 .membership()
                                 .publish(MemberId.initial(urls(2), "t"), "b", urls(5), new DataId(3), 1)),
                         4));
-        assertThat(bootstrap.bootstrapNew(identity))
+        assertThat(bootstrap.bootstrapNew(identity, MovedPeers.NONE))
                 .isEqualTo(new DataFolder.BootstrapResult(identity, Optional.empty()));
         assertThat(requested).containsExactly(url(2));
     }
@@ -130,7 +131,7 @@ class BootstrapTest {
     void initialMemberThatVotedCannotRejoinWithoutData() {
         Membership published = done(INITIAL_MEMBERS.membership().publish(A, "a", urls(5), new DataId(1), 1));
         responses = List.of(known(INITIAL_MEMBERS.membership(), 0), known(published, 3));
-        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember()))
+        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember(), MovedPeers.NONE))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("member " + A + " has already been bootstrapped");
     }
@@ -140,7 +141,7 @@ class BootstrapTest {
         responses = List.of(
                 known(INITIAL_MEMBERS.membership(), 0),
                 new ClusterInfo(INITIAL_MEMBERS, INITIAL_MEMBERS.membership(), 0, Set.of(A), Map.of(A, new DataId(1))));
-        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember()))
+        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember(), MovedPeers.NONE))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("member " + A + " has already been bootstrapped");
     }
@@ -148,7 +149,7 @@ class BootstrapTest {
     @Test
     void removedInitialMemberCannotRejoin() {
         responses = List.of(known(done(INITIAL_MEMBERS.membership().remove(A)), 3));
-        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember()))
+        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember(), MovedPeers.NONE))
                 .isInstanceOf(RemovedException.class)
                 .hasMessage("the member has been permanently removed from the cluster");
     }
@@ -160,7 +161,7 @@ class BootstrapTest {
         Membership joined = done(done(others.membership().add(NEW, urls(1))).admit(NEW, new DataId(1)));
         InitialMembers origin = isRestored ? restored(others) : others;
         responses = List.of(new ClusterInfo(origin, joined, 3, Set.of(), Map.of()));
-        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember()))
+        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember(), MovedPeers.NONE))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("member 7 has already been bootstrapped");
     }
@@ -174,7 +175,7 @@ class BootstrapTest {
                 "a", isNewRestored ? restored(INITIAL_MEMBERS) : INITIAL_MEMBERS, Optional.empty(), DATA, 0);
         responses =
                 List.of(new ClusterInfo(isOldRestored ? restored(others) : others, membership, 3, Set.of(), Map.of()));
-        assertThat(bootstrap.bootstrapNew(identity).identity()).isEqualTo(identity);
+        assertThat(bootstrap.bootstrapNew(identity, MovedPeers.NONE).identity()).isEqualTo(identity);
     }
 
     private static InitialMembers restored(InitialMembers members) {

@@ -6,6 +6,7 @@ import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.cluster.MovedPeers;
 import io.e3fx.node.config.Retention;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
@@ -43,8 +44,8 @@ class PeriodicProposalsTest {
 
     private final Cluster cluster = new Cluster();
     private volatile Instant now = NOW;
-    private final PeriodicProposals proposals =
-            new PeriodicProposals(cluster, () -> now, PUBLICATION, false, () -> {}, v3(cluster), Duration.ofMillis(10));
+    private final PeriodicProposals proposals = new PeriodicProposals(
+            cluster, () -> now, PUBLICATION, MovedPeers.NONE, false, () -> {}, v3(cluster), Duration.ofMillis(10));
 
     private static V3PeriodicProposals v3(Consensus consensus) {
         return new V3PeriodicProposals(

@@ -55,12 +55,14 @@ public final class NewClusterDialog extends RequestDialog {
     private final TextField name = new TextField();
     private final Label note = Nodes.paragraph("", "dialog-sentence");
     private final MemoryField memory;
+    private final PortField port;
     private final CheckBox tls;
     private final CheckBox auth;
     private final FlagsField flags;
     private List<String> validFlags = List.of();
     private ClusterSpec restorable = ClusterSpec.ANY;
     private final FieldError nameError;
+    private final FieldError portError;
     private final FieldError memoryError;
     private final FieldError flagsError;
     private final BackupField backup;
@@ -94,9 +96,12 @@ public final class NewClusterDialog extends RequestDialog {
         onClosed(seed::discard);
         memory = new MemoryField(Optional.empty(), texts);
         flags = new FlagsField(List.of(), texts);
+        port = new PortField(OptionalInt.empty(), texts);
+        port.input().setPromptText(texts.get("clusterPort.automatic"));
         Controls ids = new Controls(texts, "new-cluster");
         tls = ids.id("tls", new CheckBox(texts.get("newCluster.tls")));
         auth = ids.id("auth", new CheckBox(texts.get("newCluster.auth")));
+        List.of(tls, auth).forEach(option -> option.setWrapText(true));
         Label access = Nodes.shownWhen(
                 Nodes.paragraph("", "dialog-sentence"), tls.selectedProperty().or(auth.selectedProperty()));
         name.setId("new-cluster-name");
@@ -113,14 +118,14 @@ public final class NewClusterDialog extends RequestDialog {
         backup = new BackupField(owner, snapshot, revision, background, texts);
         VBox nameField = field(texts.get("newCluster.name"), name);
         nameError = addError(nameField, name);
+        portError = addError(port, port.input());
         memoryError = addError(memory, memory.input());
         flagsError = addError(flags, flags.input());
         widen();
         append(
                 pair(nameField, Nodes.column("field", field(texts.get("newCluster.members"), sizes), note)),
                 pair(memory, flags),
-                tls,
-                auth,
+                pair(port, Nodes.column("field", tls, auth)),
                 access,
                 backup,
                 seed);
@@ -169,11 +174,16 @@ public final class NewClusterDialog extends RequestDialog {
     }
 
     private void start(String cluster) {
+        OptionalInt firstPort = port.value(members.get());
+        if (firstPort.isEmpty() && !port.input().getText().isBlank()) {
+            portError.show(port.error(members.get()));
+            return;
+        }
         ClusterSpec spec;
         try {
             spec = new ClusterSpec(
                             OptionalInt.of(members.get()),
-                            OptionalInt.empty(),
+                            firstPort,
                             Optional.empty(),
                             backup.file().map(SavedCluster::new))
                     .withSecurity(new Security(tls.isSelected(), auth.isSelected()))

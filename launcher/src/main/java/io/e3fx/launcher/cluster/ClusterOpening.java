@@ -234,7 +234,7 @@ record ClusterOpening(
         if (!spec.matchesBasePort(stored)) {
             throw new ClusterException(
                     "this cluster already exists with different ports: start it without a base port, or"
-                            + " recreate it with --fresh, which deletes its data");
+                            + " move it with --move-to, which keeps its data");
         }
     }
 

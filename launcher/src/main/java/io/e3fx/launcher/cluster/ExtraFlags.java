@@ -28,7 +28,8 @@ public final class ExtraFlags {
             new Owned(
                     "name|(data|wal)-dir|(listen|advertise|initial-advertise)-.*urls",
                     "each member needs its own value"),
-            new Owned("initial-cluster(-state|-token)?|force-new-cluster", "e3fx manages the membership"),
+            new Owned(
+                    "initial-cluster(-state|-token)?|force-new-cluster|moved-peer-urls", "e3fx manages the membership"),
             new Owned("initial-snapshot", "use 'e3fx up --from'"),
             new Owned("host-whitelist", "use 'e3fx up --host-whitelist'"),
             new Owned(

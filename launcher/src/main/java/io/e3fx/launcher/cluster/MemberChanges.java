@@ -18,7 +18,6 @@ import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.launcher.cluster.spec.MembershipChange;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -337,8 +336,7 @@ final class MemberChanges {
                 }
             }
         }
-        URI peerUrl = cluster.layout().member(entry.name()).peerUrl();
-        return memberListViaPeers(entry.name()).id(peerUrl);
+        return memberListViaPeers(entry.name()).id(cluster.layout().member(entry.name()));
     }
 
     private static String newName(ClusterRecord record, Optional<String> wanted) throws ClusterException {
@@ -359,11 +357,16 @@ final class MemberChanges {
         Optional<Entry> other =
                 record.unfinished().filter(entry -> !entry.name().equals(name));
         if (other.isPresent()) {
-            boolean isLeaving = other.get().unfinished().get() instanceof Unfinished.Leaving;
-            throw new ClusterException(ClusterRejection.of(
-                    isLeaving ? ClusterRejection.Reason.REMOVAL_UNFINISHED : ClusterRejection.Reason.JOIN_UNFINISHED,
-                    other.get().name()));
+            throw unfinishedChange(other.get());
         }
+    }
+
+    /** Returns the error that tells the user how to finish the member's pending change. */
+    static ClusterException unfinishedChange(Entry member) {
+        boolean isLeaving = member.unfinished().orElseThrow() instanceof Unfinished.Leaving;
+        return new ClusterException(ClusterRejection.of(
+                isLeaving ? ClusterRejection.Reason.REMOVAL_UNFINISHED : ClusterRejection.Reason.JOIN_UNFINISHED,
+                member.name()));
     }
 
     private void require(MembershipChange change, String name) throws ClusterException, InterruptedException {

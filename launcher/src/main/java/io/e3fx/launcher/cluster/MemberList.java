@@ -82,13 +82,23 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
         }
     }
 
-    /** The ID of the member with this peer URL; absent when there is none. */
-    Optional<String> id(URI peerUrl) throws ClusterException, InterruptedException {
+    /**
+     * The ID of the member; absent when it is not listed. The name takes precedence over the peer URL, which is outdated
+     * if an added member had lost its data when the cluster moved.
+     */
+    Optional<String> id(MemberLayout wanted) throws ClusterException, InterruptedException {
         try (V2Client client = new V2Client(
                 serving.stream().map(MemberLayout::endpoint).toList(),
                 serving.getFirst().access().guestOptions())) {
-            return client.members().value().stream()
-                    .filter(member -> member.peerUrls().contains(peerUrl))
+            List<Member> listed = client.members().value();
+            List<Member> named = listed.stream()
+                    .filter(member -> member.name().equals(wanted.name()))
+                    .toList();
+            if (named.size() == 1) {
+                return Optional.of(named.getFirst().id());
+            }
+            return listed.stream()
+                    .filter(member -> member.peerUrls().contains(wanted.peerUrl()))
                     .map(Member::id)
                     .findFirst();
         } catch (EtcdException | IOException e) {

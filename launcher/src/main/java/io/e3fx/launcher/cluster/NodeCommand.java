@@ -58,24 +58,26 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     }
 
     public static NodeCommand of(NodeRuntime runtime, ClusterLayout cluster, MemberLayout member) {
-        String peer = member.peerUrl().toString();
         List<String> flags = new ArrayList<>(List.of(
                 "--name",
                 member.name(),
                 "--data-dir",
                 member.dataDirectory().toString(),
                 "--listen-peer-urls",
-                peer,
+                member.peerUrl().toString(),
                 "--listen-client-urls",
                 member.listenClientUrls(),
                 "--initial-advertise-peer-urls",
-                peer,
+                cluster.initialPeerUrl(member).toString(),
                 "--advertise-client-urls",
                 member.advertisedClientUrl().toString(),
                 "--initial-cluster",
                 cluster.initialCluster(member),
                 "--initial-cluster-state",
                 initialClusterState(member)));
+        if (cluster.settings().hasMoved()) {
+            flags.add("--moved-peer-urls=" + ClusterMove.peerUrls(cluster));
+        }
         // If the user sets one timing or compaction flag, omit our defaults for the related flags too, so that the
         // user's flag behaves as it does in etcd.
         List<String> given =

@@ -6,7 +6,7 @@ import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Checks a member's peer port. The port is part of the member's identity, so there is no fallback if it is in use. */
+/** Checks a member's peer port. The other members connect to it, so there is no fallback if it is in use. */
 final class PeerPort {
 
     private PeerPort() {}
@@ -21,12 +21,14 @@ final class PeerPort {
         // Check whether another local cluster has this port. Older versions or manual edits may have assigned one port
         // to two clusters.
         Optional<String> cluster = owningCluster(member, port);
+        String move = ClusterMove.commands(member.access().folder());
         return Optional.of(
-                cluster.map(name -> ClusterRejection.of(ClusterRejection.Reason.PEER_PORT_OF_OTHER, port, name))
+                cluster.map(name -> ClusterRejection.of(ClusterRejection.Reason.PEER_PORT_OF_OTHER, port, name, move))
                         .orElseGet(() -> ClusterRejection.of(
                                 ClusterRejection.Reason.PEER_PORT,
                                 port,
-                                probe.holder(port).orElse("another program"))));
+                                probe.holder(port).orElse("another program"),
+                                move)));
     }
 
     private static Optional<String> owningCluster(MemberLayout member, int port) {

@@ -174,9 +174,11 @@ class ClusterOpeningTest {
                         .isInstanceOfSatisfying(
                                 ProcessState.Failed.class,
                                 failed -> assertThat(failed.message("etcd2"))
-                                        .isEqualTo("etcd2 could not be started: peer port " + port
-                                                + " is also assigned to cluster 'twin', which is using it, and a member cannot change"
-                                                + " its peer port: stop that cluster with 'e3fx down twin'"));
+                                        .startsWith(
+                                                "etcd2 could not be started: peer port " + port
+                                                        + " is also assigned to cluster 'twin', which is using it: stop that cluster with"
+                                                        + " 'e3fx down twin', or move this one to free ports with 'e3fx down a' and ")
+                                        .matches(".*'e3fx up a --move-to [0-9]+'"));
             }
         }
     }

@@ -12,7 +12,9 @@ import java.net.InetAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -223,7 +225,28 @@ final class ConfigAssembly {
                 Duration.ofMillis(electionMillis),
                 ClusterFlags.maxLearners(settings),
                 ClusterFlags.checkpointsLeases(settings),
-                ClusterFlags.corruptionChecks(settings));
+                ClusterFlags.corruptionChecks(settings),
+                movedPeerUrls(settings));
+    }
+
+    private static Map<String, NodeUrl> movedPeerUrls(FlagValues settings) throws ConfigException {
+        Map<String, NodeUrl> urls = new HashMap<>();
+        for (String entry : settings.value(Flags.MOVED_PEER_URLS)) {
+            if (entry.isEmpty()) {
+                continue;
+            }
+            String[] parts = entry.split("=", 2);
+            if (parts.length < 2) {
+                throw ConfigException.invalid(
+                        "--moved-peer-urls: " + FlagTexts.quote(entry) + " is not MEMBER=PEER-URL.");
+            }
+            try {
+                urls.put(parts[0], NodeUrl.parse(parts[1]));
+            } catch (InvalidValueException e) {
+                throw ConfigException.invalid("--moved-peer-urls: " + e.getMessage() + ".");
+            }
+        }
+        return Map.copyOf(urls);
     }
 
     private static void checkTimes(long heartbeatMillis, long electionMillis) throws ConfigException {

@@ -101,6 +101,12 @@ final class Flags {
             "",
             CLUSTER,
             "Bootstrap from this file, written by 'etcdctl snapshot save' or 'e3fx save'; use it on all initial members.");
+    static final Flag<List<String>> MOVED_PEER_URLS = supportedFlag(
+            "moved-peer-urls",
+            FlagTypes.NAMES,
+            "",
+            CLUSTER,
+            "Replace the registered peer URLs, as MEMBER=PEER-URL,...; MEMBER is an ID or an initial member's name.");
     static final Flag<Boolean> FORCE_NEW_CLUSTER = supportedFlag(
             "force-new-cluster",
             FlagTypes.SWITCH,
@@ -208,6 +214,7 @@ final class Flags {
                             INITIAL_CLUSTER_TOKEN,
                             INITIAL_CLUSTER_STATE,
                             INITIAL_SNAPSHOT,
+                            MOVED_PEER_URLS,
                             FORCE_NEW_CLUSTER,
                             STRICT_RECONFIG_CHECK,
                             ENABLE_V2,

@@ -5,6 +5,7 @@ import io.e3fx.node.tls.TlsSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The validated configuration of a member. Immutable. */
@@ -66,6 +67,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * @param maxLearners the learner limit that this member enforces when it adds one
      * @param checkpointsLeases whether this member records the remaining TTL of leases while it is the leader
      * @param corruptionChecks when this member compares its data with its peers' data
+     * @param movedPeerUrls the URLs that replace the registered ones, by member ID or initial member's name
      */
     public record Cluster(
             InitialCluster initial,
@@ -76,7 +78,8 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
             Duration electionTimeout,
             int maxLearners,
             boolean checkpointsLeases,
-            CorruptionChecks corruptionChecks) {}
+            CorruptionChecks corruptionChecks,
+            Map<String, NodeUrl> movedPeerUrls) {}
 
     /**
      * When members compare the hashes of their v3 keys.

@@ -4,6 +4,7 @@ import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.cluster.MovedPeers;
 import io.e3fx.node.lease.Lessor;
 import io.e3fx.node.machine.Administration;
 import io.e3fx.node.machine.Applied;
@@ -175,8 +176,12 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this.knownLeader = new KnownLeader(clock);
         this.administration = new RaftAdministration(
                 this, new RaftAdministration.Parts(machine, senders, links, commits, settings.timing()));
+        MovedPeers moved = settings.cluster().movedPeers();
+        moved.urls().forEach(network::remember);
         KnownMembers known = new KnownMembers(
-                settings.cluster().initialMembers(), settings.storage().peers(), network::updateUrls);
+                settings.cluster().initialMembers(),
+                settings.storage().peers(),
+                membership -> network.updateUrls(moved.applyTo(membership)));
         RatisControl control =
                 new RatisControl(this::division, senders, settings.timing().appendTimeout());
         this.reads = new QuorumReads(

@@ -63,7 +63,7 @@ public final class StartupRequests {
             throws IOException {
         Membership known = new KnownMembers(cluster.initialMembers(), peers, membership -> {}).membership();
         List<Call> calls = new ArrayList<>();
-        for (ClusterMember member : known.members()) {
+        for (ClusterMember member : cluster.movedPeers().applyTo(known).members()) {
             Handshake handshake =
                     new Handshake(cluster.initialMembers().peerClusterId(), self.member(), self.dataId(), member.id());
             if (!member.id().equals(self.member())) {

@@ -46,7 +46,8 @@ class InvocationTest {
                         Duration.ofSeconds(1),
                         1,
                         false,
-                        new NodeConfig.CorruptionChecks(false, Duration.ZERO, Duration.ZERO)),
+                        new NodeConfig.CorruptionChecks(false, Duration.ZERO, Duration.ZERO),
+                        Map.of()),
                 new Access(
                         List.of("*"),
                         List.of("*"),
@@ -170,7 +171,8 @@ class InvocationTest {
                         Duration.ofMillis(500),
                         1,
                         false,
-                        new NodeConfig.CorruptionChecks(false, Duration.ZERO, Duration.ZERO)),
+                        new NodeConfig.CorruptionChecks(false, Duration.ZERO, Duration.ZERO),
+                        Map.of()),
                 new Access(
                         List.of("https://a.example", "http://b.example:8080"),
                         List.of("x", "y"),

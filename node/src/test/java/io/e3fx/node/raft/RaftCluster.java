@@ -9,6 +9,7 @@ import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.cluster.MovedPeers;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.ClusterInfo;
@@ -320,7 +321,7 @@ public final class RaftCluster implements AutoCloseable {
                         initialMembership.member(id).isPresent()
                                 ? RaftSettings.Entry.INITIAL
                                 : RaftSettings.Entry.JOINED),
-                new RaftSettings.Cluster(initialMembers, RaftSettings.Reconfiguration.ANY),
+                new RaftSettings.Cluster(initialMembers, RaftSettings.Reconfiguration.ANY, MovedPeers.NONE),
                 new RaftSettings.Port(
                         Stream.concat(Stream.of(url), Stream.ofNullable(extraListenUrls.get(id)))
                                 .map(one -> new InetSocketAddress(one.host(), one.port()))

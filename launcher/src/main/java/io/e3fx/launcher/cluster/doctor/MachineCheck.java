@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster.doctor;
 
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MachineFinding;
@@ -265,7 +266,8 @@ public final class MachineCheck {
                 memberPorts.clientPort(),
                 "No action needed: " + member + " will use another client port.",
                 memberPorts.peerPort(),
-                "Stop that program: a member cannot change its peer port.");
+                "Stop that program, or move the cluster to free ports with "
+                        + ClusterMove.commands(observed.member().access().folder()) + ".");
         List<MachineFinding> findings = new ArrayList<>();
         for (int port : List.of(memberPorts.clientPort(), memberPorts.peerPort())) {
             String check = "port " + port;

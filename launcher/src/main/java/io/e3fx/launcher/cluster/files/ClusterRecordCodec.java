@@ -16,8 +16,10 @@ import io.e3fx.launcher.cluster.spec.Security.Transport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 
 /** Converts a {@link ClusterRecord} to and from JSON that can be repaired by hand. */
 final class ClusterRecordCodec {
@@ -31,7 +33,10 @@ final class ClusterRecordCodec {
     private static final int SECURITY_FORMAT = 2;
 
     /** The format version that is written if the cluster has a listen address, or TLS without client certificates. */
-    private static final int FORMAT = 3;
+    private static final int LISTEN_FORMAT = 3;
+
+    /** The format version that is written if the cluster has moved to other ports. */
+    private static final int FORMAT = 4;
 
     private static final String INITIAL_ORIGIN = "founder";
     private static final String JOINED_ORIGIN = "joined";
@@ -53,6 +58,12 @@ final class ClusterRecordCodec {
                 .with("memberFlags", flags.isEmpty() ? JsonObject.NULL : flags)
                 .with("listen", cluster.settings().listen().map(ListenAddress::toString))
                 .with(
+                        "initialPeerPorts",
+                        cluster.settings().hasMoved()
+                                ? new JsonObject(
+                                        new TreeMap<>(cluster.settings().initialPeerPorts()))
+                                : JsonObject.NULL)
+                .with(
                         "members",
                         cluster.members().stream().map(ClusterRecordCodec::json).toList());
         return JsonStyle.PLAIN.write(json.withoutNulls()) + "\n";
@@ -60,8 +71,11 @@ final class ClusterRecordCodec {
 
     /** Returns the oldest format that can hold the settings, so that older releases can still start the cluster. */
     private static int format(ClusterSettings settings) {
-        if (settings.listen().isPresent() || settings.security().transport() == Transport.SERVER_TLS) {
+        if (settings.hasMoved()) {
             return FORMAT;
+        }
+        if (settings.listen().isPresent() || settings.security().transport() == Transport.SERVER_TLS) {
+            return LISTEN_FORMAT;
         }
         return settings.security().equals(Security.NONE)
                         && settings.memberFlags().isEmpty()
@@ -111,7 +125,14 @@ final class ClusterRecordCodec {
                         json.list("memberFlags", String.class),
                         json.get("listen", String.class)
                                 .map(ListenAddress::parse)
-                                .filter(address -> !address.equals(ListenAddress.HOME))));
+                                .filter(address -> !address.equals(ListenAddress.HOME)),
+                        initialPeerPorts(json.object("initialPeerPorts"))));
+    }
+
+    private static Map<String, Integer> initialPeerPorts(JsonObject json) {
+        Map<String, Integer> ports = new TreeMap<>();
+        json.fields().keySet().forEach(name -> ports.put(name, json.require(name, Integer.class)));
+        return ports;
     }
 
     private static Transport transport(JsonObject json) {

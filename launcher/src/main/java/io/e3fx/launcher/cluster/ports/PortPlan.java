@@ -69,7 +69,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
     }
 
     /**
-     * Assigns ports for a restart. Peer ports never change, because they are part of the members' identity. A client
+     * Assigns ports for a restart. Peer ports do not change, because the other members connect to them. A client
      * port changes only if it is in use, or if the member's preferred port is free again.
      *
      * @param starting the members about to be started; only their ports are checked

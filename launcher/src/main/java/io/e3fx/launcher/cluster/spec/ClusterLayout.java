@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster.spec;
 
 import io.e3fx.client.transport.Endpoint;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -76,7 +77,18 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
                     case INITIAL -> member.origin() == MemberLayout.Origin.INITIAL;
                     case JOINED -> true;
                 })
-                .map(member -> member.name() + "=" + member.peerUrl())
+                .map(member -> member.name() + "="
+                        + (target.origin() == MemberLayout.Origin.INITIAL ? initialPeerUrl(member) : member.peerUrl()))
                 .collect(Collectors.joining(","));
+    }
+
+    /** Returns the peer URL for the member's first start. An initial member derives its ID from it, even after a move. */
+    public URI initialPeerUrl(MemberLayout member) {
+        return switch (member.origin()) {
+            case INITIAL ->
+                member.url(settings.initialPeerPorts()
+                        .getOrDefault(member.name(), member.ports().peerPort()));
+            case JOINED -> member.peerUrl();
+        };
     }
 }

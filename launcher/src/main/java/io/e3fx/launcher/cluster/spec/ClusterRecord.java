@@ -145,6 +145,29 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
         return ports;
     }
 
+    /** Returns the preferred client port of the first member. */
+    public int firstPort() {
+        return members.getFirst().preferredClientPort();
+    }
+
+    /**
+     * Returns the cluster on the ports that start at {@code firstPort}. 2379 selects the default ports.
+     *
+     * @throws ClusterException if the port is out of range for the number of members
+     */
+    public ClusterRecord movedTo(int firstPort) throws ClusterException {
+        OptionalInt base = ClusterSpec.basePortFor(firstPort, members.size());
+        Map<String, Integer> peerPorts = new LinkedHashMap<>();
+        List<Entry> moved = new ArrayList<>();
+        ClusterSpec.wantedPorts(List.copyOf(ports().keySet()), base).forEach((name, next) -> {
+            Entry member = entry(name);
+            peerPorts.put(name, member.ports().peerPort());
+            moved.add(new Entry(name, next, member.origin(), member.unfinished()));
+        });
+        return new ClusterRecord(
+                moved, base, settings.hasMoved() ? settings : settings.withInitialPeerPorts(peerPorts));
+    }
+
     public ClusterRecord with(ClusterSettings next) {
         return new ClusterRecord(members, basePort, next);
     }

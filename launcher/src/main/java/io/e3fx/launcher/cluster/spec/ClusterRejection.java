@@ -24,9 +24,11 @@ public record ClusterRejection(Reason reason, List<String> values) {
                 "auth is enabled: add --user NAME to etcdctl to log in. A copy of a backup has its users and passwords;"
                         + " if you have none, start another copy with --auth, which gives its root a new one"),
         FOLDER("cannot use the directory %s: %s"),
-        PEER_PORT("peer port %s is in use by %s, and a member cannot change its peer port: stop that program"),
-        PEER_PORT_OF_OTHER("peer port %1$s is also assigned to cluster '%2$s', which is using it, and a member"
-                + " cannot change its peer port: stop that cluster with 'e3fx down %2$s'"),
+        PEER_PORT("peer port %s is in use by %s: stop that program, or move this cluster to free ports with %s"),
+        PEER_PORT_OF_OTHER(
+                "peer port %1$s is also assigned to cluster '%2$s', which is using it: stop that cluster with"
+                        + " 'e3fx down %2$s', or move this one to free ports with %3$s"),
+        PORT_TAKEN("port %s is in use or belongs to another cluster: the ports from %s are free"),
         MEMBER_LIMIT("the cluster has %s members, the maximum for a local cluster"),
         REMOVES_LAST("%s is the last member: 'down' stops the cluster, 'reset' deletes its data"),
         WIPES_LAST("%s is the last member: stop the cluster and use 'reset' to delete its data"),
@@ -51,6 +53,11 @@ public record ClusterRejection(Reason reason, List<String> values) {
     public static ClusterRejection of(Reason reason, Object... values) {
         return new ClusterRejection(
                 reason, List.of(values).stream().map(Object::toString).toList());
+    }
+
+    /** Whether a move to other ports removes the cause. */
+    public boolean isBusyPeerPort() {
+        return reason == Reason.PEER_PORT || reason == Reason.PEER_PORT_OF_OTHER;
     }
 
     public JsonObject toJson() {

@@ -4,6 +4,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,8 @@ import java.util.Optional;
  * @param memory the maximum heap of each member; empty for the default
  * @param memberFlags the user's additional flags for every member
  * @param listen the client address in addition to 127.0.0.1, if any
+ * @param initialPeerPorts the peer ports before the cluster's first move, by member name. The IDs are derived from them
+ *     and the token. Empty if the cluster has never moved
  */
 public record ClusterSettings(
         Optional<String> token,
@@ -22,16 +25,18 @@ public record ClusterSettings(
         Optional<MemberMemory> memory,
         Security security,
         List<String> memberFlags,
-        Optional<ListenAddress> listen) {
+        Optional<ListenAddress> listen,
+        Map<String, Integer> initialPeerPorts) {
 
     /** Settings that override none of the server's defaults. */
     public static final ClusterSettings NONE = new ClusterSettings(
-            Optional.empty(), Optional.empty(), Optional.empty(), Security.NONE, List.of(), Optional.empty());
+            Optional.empty(), Optional.empty(), Optional.empty(), Security.NONE, List.of(), Optional.empty(), Map.of());
 
     private static final int TOKEN_BYTES = 8;
 
     public ClusterSettings {
         memberFlags = List.copyOf(memberFlags);
+        initialPeerPorts = Map.copyOf(initialPeerPorts);
     }
 
     /** Returns a copy with a random {@code --initial-cluster-token}, for a new cluster. */
@@ -44,7 +49,8 @@ public record ClusterSettings(
                 memory,
                 security,
                 memberFlags,
-                listen);
+                listen,
+                Map.of());
     }
 
     /** Returns a copy overridden by the values that are present in the spec. */
@@ -55,11 +61,20 @@ public record ClusterSettings(
                 spec.memory().or(() -> memory),
                 security.plus(spec.security()),
                 spec.memberFlags().orElse(memberFlags),
-                spec.listen().or(() -> listen).filter(address -> !address.equals(ListenAddress.HOME)));
+                spec.listen().or(() -> listen).filter(address -> !address.equals(ListenAddress.HOME)),
+                initialPeerPorts);
     }
 
     public ClusterSettings withMemory(Optional<MemberMemory> size) {
-        return new ClusterSettings(token, hostWhitelist, size, security, memberFlags, listen);
+        return new ClusterSettings(token, hostWhitelist, size, security, memberFlags, listen, initialPeerPorts);
+    }
+
+    public boolean hasMoved() {
+        return !initialPeerPorts.isEmpty();
+    }
+
+    ClusterSettings withInitialPeerPorts(Map<String, Integer> ports) {
+        return new ClusterSettings(token, hostWhitelist, memory, security, memberFlags, listen, ports);
     }
 
     /** Returns the client address if other machines or containers may reach it. */

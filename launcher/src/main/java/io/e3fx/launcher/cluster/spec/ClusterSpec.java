@@ -40,7 +40,7 @@ public record ClusterSpec(
     private static final int DEFAULT_SIZE = 3;
     private static final int STEP = 10;
     private static final int MAX_PORT = 65_535;
-    private static final int MIN_PORT = 1024;
+    public static final int MIN_PORT = 1024;
 
     /**
      * The default client port of each member. The first three are those of etcd's examples, and each further port is
@@ -138,7 +138,7 @@ public record ClusterSpec(
         }
     }
 
-    private static int maxBasePort(int members) {
+    public static int maxBasePort(int members) {
         return MAX_PORT - (members - 1) * STEP - 1;
     }
 
@@ -185,13 +185,18 @@ public record ClusterSpec(
         return ports.values().stream().map(MemberPorts::peerPort).toList();
     }
 
-    private static SequencedMap<String, MemberPorts> wantedPorts(List<String> names, OptionalInt base)
-            throws ClusterException {
+    /** Returns empty if the default ports start at {@code firstPort}, and are enough for the members. */
+    static OptionalInt basePortFor(int firstPort, int members) {
+        boolean isDefault = firstPort == DEFAULT_CLIENT_PORTS.getFirst() && members <= DEFAULT_CLIENT_PORTS.size();
+        return isDefault ? OptionalInt.empty() : OptionalInt.of(firstPort);
+    }
+
+    static SequencedMap<String, MemberPorts> wantedPorts(List<String> names, OptionalInt base) throws ClusterException {
         if (base.isEmpty()) {
             return defaultPorts(names);
         }
         int first = base.getAsInt();
-        if (first > maxBasePort(names.size())) {
+        if (first < MIN_PORT || first > maxBasePort(names.size())) {
             throw new ClusterException(basePortError(names.size(), first));
         }
         return portSequence(names, first);

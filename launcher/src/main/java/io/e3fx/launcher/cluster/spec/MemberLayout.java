@@ -29,7 +29,6 @@ public record MemberLayout(
         return new Endpoint(url(ports.clientPort()));
     }
 
-    /** Returns the peer URL, which is part of the member's identity and never changes. */
     public URI peerUrl() {
         return url(ports.peerPort());
     }
@@ -60,7 +59,7 @@ public record MemberLayout(
         return url(host, ports.clientPort());
     }
 
-    private URI url(int port) {
+    URI url(int port) {
         return url(ListenAddress.HOME.urlHost(), port);
     }
 

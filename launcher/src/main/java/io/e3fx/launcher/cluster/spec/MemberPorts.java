@@ -7,7 +7,7 @@ import java.net.URI;
  * The two ports of a member. Immutable.
  *
  * @param clientPort may change from one start to the next
- * @param peerPort fixed when the member is created
+ * @param peerPort changes only when the whole cluster moves
  */
 public record MemberPorts(int clientPort, int peerPort) {
 

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
@@ -136,7 +137,7 @@ class ClusterFilesTest {
 
     @Test
     void rejectsFileFromNewerVersion() throws Exception {
-        String newer = "{\"format\":4,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}";
+        String newer = "{\"format\":5,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}";
         Files.writeString(folder.resolve("cluster.json"), newer);
         Files.writeString(folder.resolve("cluster.json.copy"), newer);
 
@@ -173,7 +174,8 @@ class ClusterFilesTest {
                         Optional.of(new MemberMemory(1536)),
                         Security.NONE,
                         List.of(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        Map.of("etcd1", 2380)));
 
         files.save(cluster);
 

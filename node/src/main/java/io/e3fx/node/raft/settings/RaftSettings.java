@@ -3,6 +3,7 @@ package io.e3fx.node.raft.settings;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.cluster.MovedPeers;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.machine.Heap;
 import io.e3fx.node.machine.Origin;
@@ -62,7 +63,7 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
      *
      * @param initialMembers determines the cluster ID and the initial state
      */
-    public record Cluster(InitialMembers initialMembers, Reconfiguration reconfiguration) {}
+    public record Cluster(InitialMembers initialMembers, Reconfiguration reconfiguration, MovedPeers movedPeers) {}
 
     /** Which changes of the membership are allowed ({@code --strict-reconfig-check}). */
     public enum Reconfiguration {

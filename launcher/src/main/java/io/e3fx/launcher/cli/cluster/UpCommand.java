@@ -10,6 +10,7 @@ import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.AppCluster;
 import io.e3fx.launcher.cluster.AuthSetup;
+import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
@@ -102,6 +103,13 @@ public final class UpCommand implements Callable<Integer> {
     private Optional<Integer> basePort = Optional.empty();
 
     @Option(
+            names = "--move-to",
+            paramLabel = "PORT",
+            description =
+                    "Move a stopped cluster to the ports from PORT, and keep its data; 2379 selects the default ports.")
+    private Optional<Integer> moveTo = Optional.empty();
+
+    @Option(
             names = "--host-whitelist",
             paramLabel = "NAMES",
             description = {
@@ -166,6 +174,9 @@ public final class UpCommand implements Callable<Integer> {
                     requireOutsideCluster(from.get(), known);
                 }
                 requestedSpec = requestedSpec.withSeed(options.readSeed(context::warn));
+                if (moveTo.isPresent()) {
+                    ClusterMove.run(known, moveTo.get());
+                }
                 if (fresh && known.exists()) {
                     yes.confirmWipe(context, known);
                     known.wipe(KnownCluster.Extent.DATA);
@@ -323,6 +334,10 @@ public final class UpCommand implements Callable<Integer> {
 
     /** Returns the requested settings, and checks them before anything is stored or deleted. */
     private ClusterSpec requestedSpec(KnownCluster known) throws ClusterException {
+        boolean createsCluster = basePort.isPresent() || fresh || from.isPresent();
+        if (moveTo.isPresent() && createsCluster) {
+            throw new ParameterException(spec.commandLine(), "--move-to excludes --base-port, --fresh and --from");
+        }
         ClusterSettings stored = options.mayExpose() && known.exists()
                 ? known.readStatus().layout().settings()
                 : ClusterSettings.NONE;

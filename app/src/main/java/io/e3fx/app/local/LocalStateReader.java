@@ -2,6 +2,7 @@ package io.e3fx.app.local;
 
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.LocalLogin;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -28,6 +29,7 @@ final class LocalStateReader {
 
     private final KnownCluster cluster;
     private final ClusterTexts texts;
+    private final LocalLogin login;
     private Map<Path, FileTime> certificateTimes = Map.of();
     private Optional<ConnectionSettings.Tls> tls = Optional.empty();
     private Optional<ClusterLayout> runningLayout = Optional.empty();
@@ -39,6 +41,7 @@ final class LocalStateReader {
     LocalStateReader(KnownCluster cluster, ClusterTexts texts) {
         this.cluster = cluster;
         this.texts = texts;
+        this.login = new LocalLogin(cluster);
     }
 
     synchronized LocalState read() {
@@ -55,7 +58,7 @@ final class LocalStateReader {
         try {
             LocalAccess access = status.layout().access();
             connection = Optional.of(
-                    new ConnectionSettings(ownEndpoints(status), access.credentials(), tls(access), AddressMap.NONE));
+                    new ConnectionSettings(ownEndpoints(status), login.read(status), tls(access), AddressMap.NONE));
             new ClusterSetup(cluster.folder()).requireFinished();
         } catch (ClusterException failure) {
             obstacle = Optional.of(texts.message(failure));

@@ -39,6 +39,7 @@ final class KitClusterControl implements ClusterControl {
     private final Path folder;
     private volatile TestCluster cluster;
     private volatile ClusterSettings settings = ClusterSettings.NONE.withNewToken();
+    private volatile boolean isDeleted;
     private final InstantSource clock;
     private final Map<String, ProcessState> statuses = new ConcurrentHashMap<>();
     private final Map<String, InjectedFault> faults = new ConcurrentHashMap<>();
@@ -60,6 +61,9 @@ final class KitClusterControl implements ClusterControl {
 
     @Override
     public LocalState read() {
+        if (isDeleted) {
+            return new LocalState.Absent();
+        }
         ClusterStatus members = FakeControl.status(
                 folder, cluster.members().stream().map(this::observe).toList());
         ClusterStatus status = new ClusterStatus(
@@ -75,6 +79,17 @@ final class KitClusterControl implements ClusterControl {
                 Optional.empty(),
                 false,
                 List.of());
+    }
+
+    void delete() {
+        isDeleted = true;
+    }
+
+    void crash(ProcessState.Failed failure) {
+        for (TestMember member : cluster.members()) {
+            member.kill();
+            statuses.put(member.name(), failure);
+        }
     }
 
     /** Replaces the stopped cluster with another at the same ports, as a reset or restore does. */
@@ -97,6 +112,7 @@ final class KitClusterControl implements ClusterControl {
 
     @Override
     public void start(ClusterRequest request, Lifetime byDefault, StartListener listener) throws ClusterException {
+        isDeleted = false;
         events = listener::onEvent;
         cluster.members().forEach(member -> statuses.put(member.name(), new ProcessState.Starting(NO_PID)));
         listener.spawned();

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.local.LocalClusterControl;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.os.ExitCause;
+import io.e3fx.testkit.FreePorts;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
 import java.io.IOException;
@@ -18,7 +24,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -137,6 +145,50 @@ class LocalTabTest extends KitWindow {
 
         assertThat(wiring.window().clusters()).isEmpty();
         assertThat(draftFileCount()).isZero();
+    }
+
+    @Test
+    void tabAndHomeNameTheCauseOfACrash() {
+        control.crash(new ProcessState.Failed(OptionalInt.empty(), List.of(), Optional.empty(), ExitCause.DISK_FULL));
+        driver.advance(Duration.ofSeconds(5));
+        driver.expect("the tab", () -> driver.showsPartly("has crashed") && driver.showsPartly("Free disk space"));
+        driver.open("overview");
+        assertThat(driver.showsPartly("Stopped")).isFalse();
+
+        driver.click("Home");
+        driver.expect("Home", () -> driver.showsPartly("Free disk space") && !driver.showsPartly("Stopped"));
+        driver.click("#start-local");
+        driver.requireLive(ApiVersion.V3);
+    }
+
+    @Test
+    void tabOfDeletedClusterDoesNotCreateAnother() {
+        stop();
+        driver.robot().interact(() -> {
+            control.delete();
+            wiring.window().startLocalCluster();
+        });
+        driver.advance(Duration.ofSeconds(3));
+        driver.robot().push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.L);
+
+        driver.expect("the banner", () -> driver.showsPartly("local cluster was deleted"));
+        assertThat(driver.shows("Start cluster")).isFalse();
+        assertThat(driver.shows("Stopped")).isFalse();
+        assertThat(control.read().exists()).isFalse();
+    }
+
+    @Test
+    void resetDeletesOnlyTheDataAndRestartsARunningCluster() throws Exception {
+        LocalClusterControl.create(control.folder(), ClusterSpec.of(3, FreePorts.next()));
+        Path data = Files.createDirectory(control.folder().resolve("etcd1.etcd"));
+
+        driver.choose(AppCommand.RESET_LOCAL);
+        driver.click("Reset default");
+        driver.advance(Duration.ofSeconds(3));
+
+        driver.requireLive(ApiVersion.V3);
+        assertThat(data).doesNotExist();
+        assertThat(control.folder().resolve("cluster.json")).exists();
     }
 
     private long draftFileCount() throws IOException {

@@ -11,6 +11,7 @@ import io.e3fx.node.machine.ClusterInfoCodec;
 import io.e3fx.node.raft.StartupRequests;
 import io.e3fx.node.storage.DataFolder;
 import io.e3fx.node.storage.Identity;
+import io.e3fx.node.storage.UnusableDataException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -83,7 +84,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         if (!peer.initialMembers()
                 .peerClusterId()
                 .equals(identity.initialMembers().peerClusterId())) {
-            throw new IOException("member " + identity.memberId()
+            throw new UnusableDataException("member " + identity.memberId()
                     + " and a running peer were not restored from the same snapshot: stop all members and restore each"
                     + " from one file, or remove this member and add it again with an empty data directory");
         }
@@ -95,7 +96,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         }
         if (info.membership().member(id).flatMap(ClusterMember::dataId).isPresent()
                 || info.seenDataIds().containsKey(id)) {
-            throw new IOException(
+            throw new UnusableDataException(
                     "member " + id + " has already been bootstrapped: its votes are recorded in another data directory,"
                             + " and it must not rejoin without them. Remove the member and add it again");
         }

@@ -10,10 +10,10 @@ import io.e3fx.node.machine.HashRequest;
 import io.e3fx.node.machine.Leadership;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.raft.settings.TerminationListener;
+import io.e3fx.node.storage.UnusableDataException;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.node.v3.Keyspace;
 import io.e3fx.node.v3.V3Request;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -109,7 +109,7 @@ final class CorruptionChecker implements AutoCloseable {
         if (hashes.suspects().contains(self)) {
             terminationListener.failed(
                     "member " + self + " found data inconsistency with peers",
-                    new IOException(
+                    new UnusableDataException(
                             hashes.text()
                                     + "; remove the member whose data is corrupt, and add it again with an empty data directory"));
             return false;

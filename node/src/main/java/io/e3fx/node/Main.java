@@ -8,9 +8,11 @@ import io.e3fx.node.config.NodeConfig.LogOutput;
 import io.e3fx.node.config.Usage;
 import io.e3fx.node.raft.settings.TerminationListener;
 import io.e3fx.node.tls.CipherSuites;
+import io.e3fx.os.ExitCause;
 import io.e3fx.os.NativeText;
 import io.e3fx.os.ProcessArguments;
 import java.io.IOException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +96,7 @@ public final class Main {
             }
         } catch (RemovedException e) {
             // Exit with status 0, as etcd does, so that a service manager does not restart the removed member.
-            printError(e);
+            reportError(e);
             Runtime.getRuntime().halt(STOPPED);
         } catch (IOException e) {
             if (!config.operation().logging().outputs().contains(LogOutput.Standard.ERROR)) {
@@ -110,12 +112,24 @@ public final class Main {
                         Thread.ofPlatform().daemon().name("service-manager").start(manager::notifyReady));
     }
 
-    private static void printError(IOException e) {
+    private static void reportError(IOException e) {
         System.err.println("e3fx node: " + e.getMessage());
+        recordCause(e);
+    }
+
+    private static void recordCause(Throwable failure) {
+        String file = System.getenv(ExitCause.FILE_VARIABLE);
+        try {
+            if (file != null) {
+                FatalMessage.exitCause(failure).write(Path.of(file));
+            }
+        } catch (InvalidPathException _) {
+            // The locale cannot encode the path. The member must still exit.
+        }
     }
 
     private static void fail(IOException e) {
-        printError(e);
+        reportError(e);
         Runtime.getRuntime().halt(FAILED);
     }
 
@@ -140,7 +154,7 @@ public final class Main {
                 running.close();
             }
             if (isRemoved) {
-                printError(new RemovedException());
+                reportError(new RemovedException());
             }
             // Set the exit status explicitly. After a signal, the JVM would exit with 128 or more, which suggests a
             // failure.
@@ -156,6 +170,7 @@ public final class Main {
             FatalMessage message = FatalMessage.of(what, cause);
             LoggerFactory.getLogger(Main.class)
                     .error(message.line(), message.trace().orElse(null));
+            recordCause(cause);
             Runtime.getRuntime().halt(FAILED);
         }
 

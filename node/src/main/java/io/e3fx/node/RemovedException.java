@@ -1,12 +1,12 @@
 package io.e3fx.node;
 
-import java.io.IOException;
+import io.e3fx.node.storage.UnusableDataException;
 
 /**
  * Signals that the member was permanently removed from the cluster. The process exits with status 0, even if this
  * happens during startup.
  */
-final class RemovedException extends IOException {
+final class RemovedException extends UnusableDataException {
     private static final long serialVersionUID = 1L;
 
     RemovedException() {

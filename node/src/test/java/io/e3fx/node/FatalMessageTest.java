@@ -2,6 +2,8 @@ package io.e3fx.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.node.storage.UnusableDataException;
+import io.e3fx.os.ExitCause;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -23,5 +25,14 @@ final class FatalMessageTest {
         assertThat(FatalMessage.of("cannot apply Raft log entry 7", mistake))
                 .isEqualTo(new FatalMessage(
                         "this member is exiting: cannot apply Raft log entry 7", Optional.of(mistake)));
+    }
+
+    @Test
+    void exitCauseDoesNotDependOnOurMessages() {
+        assertThat(FatalMessage.exitCause(new IOException(new UnusableDataException("any"))))
+                .isEqualTo(ExitCause.UNUSABLE_DATA);
+        assertThat(FatalMessage.exitCause(new IOException("ca.crt is corrupt"))).isEqualTo(ExitCause.UNKNOWN);
+        assertThat(FatalMessage.exitCause(new IOException("No space left on device")))
+                .isEqualTo(ExitCause.DISK_FULL);
     }
 }

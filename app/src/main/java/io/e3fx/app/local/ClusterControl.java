@@ -7,8 +7,9 @@ import io.e3fx.launcher.cluster.spec.ClusterListener;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
-/** The app's access to one local cluster. All methods but {@link #folder} block. Thread-safe. */
+/** The app's access to one local cluster. All methods but {@link #folder} and {@link #setResponding} block. Thread-safe. */
 public interface ClusterControl {
 
     /** Whether the members keep running when the app exits. */
@@ -31,6 +32,9 @@ public interface ClusterControl {
     Path folder();
 
     LocalState read();
+
+    /** Spares the next reads from checking whether these members are paused. */
+    default void setResponding(Set<String> members) {}
 
     /**
      * Starts a cluster that is new, stopped or left in its setup, and waits until it is ready. A member that fails does

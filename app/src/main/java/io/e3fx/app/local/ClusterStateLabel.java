@@ -30,6 +30,8 @@ final class ClusterStateLabel extends Label {
         switch (state) {
             case LocalState.Absent _ -> show(texts.get("local.subtitle"), CALM);
             case LocalState.Corrupt _ -> show(texts.get("localClusters.CORRUPT"), Styles.DANGER);
+            case LocalState.Present present
+            when present.hasCrashed() -> show(texts.get("badge.crashed"), Styles.DANGER);
             case LocalState.Present present ->
                 show(describe(present), tone(present.summary().condition()));
         }

@@ -9,9 +9,12 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.os.ExitCause;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Describes local cluster failures in the user's language. Immutable. */
 public record ClusterTexts(Texts texts) {
@@ -40,13 +43,37 @@ public record ClusterTexts(Texts texts) {
             return Optional.of(texts.get(
                     "local.notStarted", member.name(), message(failed.blocker().get())));
         }
+        if (failed.cause() == ExitCause.DISK_FULL) {
+            return Optional.of(texts.get("local.diskFull"));
+        }
         return failed.failureMessage().map(words -> texts.get("local.ended", member.name(), words, member.logFile()));
     }
 
+    /** Describes the failed members, with the remedies that {@code e3fx status} suggests. */
     List<String> failures(LocalState state) {
-        return state.members().stream()
-                .flatMap(member -> failure(member).stream())
-                .toList();
+        return state.status().map(this::failures).orElse(List.of());
+    }
+
+    private List<String> failures(ClusterStatus status) {
+        Set<String> lines = new LinkedHashSet<>();
+        for (ClusterStatus.ObservedMember observed : status.members()) {
+            failure(observed).ifPresent(lines::add);
+            if (observed.state() instanceof ProcessState.Failed failed && failed.isRepairedByWipe(status.quorum())) {
+                lines.add(texts.get("local.wipeAdvice", observed.member().name()));
+            }
+        }
+        return List.copyOf(lines);
+    }
+
+    /** Explains a cluster that {@linkplain LocalState#hasCrashed has crashed}. */
+    List<String> crashCauses(LocalState state) {
+        List<String> causes = failures(state);
+        if (!causes.isEmpty()) {
+            return causes;
+        }
+        boolean wereKilled = state.members().stream()
+                .allMatch(member -> member.state() instanceof ProcessState.Failed failed && failed.isKilled());
+        return List.of(texts.get(wereKilled ? "local.killed" : "local.noCause"));
     }
 
     /** Describes the failed members, and the ports at which clients reach another program. */

@@ -41,6 +41,9 @@ public final class LocalCard extends VBox implements AutoCloseable {
 
         void configure(LocalViewModel cluster);
 
+        /** Deletes the data, after asking. A running cluster starts again. */
+        void reset(LocalViewModel cluster);
+
         /** Deletes the cluster with its data, after asking. */
         void delete(LocalViewModel cluster);
     }
@@ -62,6 +65,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private final Button show;
     private final Button stop;
     private final Button settings;
+    private final Button reset;
     private final Button delete;
     private final FlowPane buttons = new FlowPane();
     private final Subscriptions subscriptions = new Subscriptions();
@@ -80,6 +84,8 @@ public final class LocalCard extends VBox implements AutoCloseable {
         settings = named(
                 "settings",
                 Nodes.button(texts.get("localClusters.settings"), () -> actions.configure(model), Styles.SMALL));
+        reset = named(
+                "reset", Nodes.button(texts.get("localClusters.reset"), () -> actions.reset(model), Styles.SMALL));
         delete = named(
                 "delete", Nodes.button(texts.get("localClusters.delete"), () -> actions.delete(model), Styles.SMALL));
         List.of(cancel, stop, delete).forEach(Nodes::ignoreDoubleClicks);
@@ -90,7 +96,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
             model.toggleKeepRunning();
         });
         HBox head = Nodes.head(Icon.CLUSTER, Nodes.grow(new VBox(Nodes.truncating(title), state)));
-        head.getChildren().add(Nodes.row("choice-buttons", settings, delete));
+        head.getChildren().add(Nodes.row("choice-buttons", settings, delete, reset));
         data = Nodes.truncating(fact(
                 Icon.SAVE,
                 texts.get("local.fact.data", abbreviate(model.folder(), Path.of(System.getProperty("user.home"))))));
@@ -174,6 +180,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         Nodes.toggleStyleClass(start, Styles.ACCENT, model.isStopped());
         Nodes.show(cancel, model.isStarting());
         Nodes.show(closeButton, hasFailedToStart);
+        Nodes.show(reset, model.canReset());
         Nodes.show(delete, model.isStopped() && now.exists());
         Nodes.show(settings, delete.isVisible() && !isCorrupt);
         for (Button button : List.of(show, stop)) {
@@ -213,8 +220,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
     }
 
     private void showProblems(boolean hasFailedToStart) {
-        String problems = Stream.concat(model.failureProperty().get().stream(), model.warnings().stream())
-                .collect(Collectors.joining("\n"));
+        String problems = String.join("\n", model.problems());
         if (problems.isEmpty()) {
             banner.hide();
         } else if (hasFailedToStart) {

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Uses a local cluster as the commands do. The app owns the cluster only while it starts it, and while the members are
@@ -60,6 +61,11 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     @Override
     public LocalState read() {
         return reader.read();
+    }
+
+    @Override
+    public void setResponding(Set<String> members) {
+        reader.setResponding(members);
     }
 
     @Override

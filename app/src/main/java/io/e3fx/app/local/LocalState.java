@@ -75,6 +75,10 @@ public sealed interface LocalState {
         return status().filter(ClusterStatus::isRunning).isPresent();
     }
 
+    default boolean hasCrashed() {
+        return status().filter(ClusterStatus::hasCrashed).isPresent();
+    }
+
     /** Whether members are running, have their seed and auth, and are not about to exit. */
     default boolean acceptsClients() {
         return isRunning() && obstacle().isEmpty() && !is(ClusterSummary.Condition.STOPPING);

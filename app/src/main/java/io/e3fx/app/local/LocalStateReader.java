@@ -17,15 +17,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads a local cluster's state, and repeats the expensive steps only if their input has changed. Thread-safe. */
 final class LocalStateReader {
 
     private static final int READS_PER_PROBE = 5;
+    /** An older poll is ignored, because its tab may have been closed. A hidden tab polls every 20 s. */
+    private static final Duration MAX_POLL_AGE = Duration.ofSeconds(25);
+
+    private record Poll(Set<String> responding, long atNanos) {
+        Set<String> stillResponding() {
+            return System.nanoTime() - atNanos < MAX_POLL_AGE.toNanos() ? responding : Set.of();
+        }
+    }
 
     private final KnownCluster cluster;
     private final ClusterTexts texts;
@@ -37,6 +47,7 @@ final class LocalStateReader {
     private List<ClusterStatus.ObservedMember> probedMembers = List.of();
     private List<Endpoint> ownEndpoints = List.of();
     private int readsSinceProbe;
+    private volatile Poll latestPoll = new Poll(Set.of(), 0);
 
     LocalStateReader(KnownCluster cluster, ClusterTexts texts) {
         this.cluster = cluster;
@@ -44,9 +55,13 @@ final class LocalStateReader {
         this.login = new LocalLogin(cluster);
     }
 
+    void setResponding(Set<String> members) {
+        latestPoll = new Poll(Set.copyOf(members), System.nanoTime());
+    }
+
     synchronized LocalState read() {
         try {
-            return present(cluster.readStatus());
+            return present(cluster.readStatus(latestPoll.stillResponding()));
         } catch (ClusterException _) {
             return cluster.exists() ? new LocalState.Corrupt() : new LocalState.Absent();
         }

@@ -1,5 +1,6 @@
 package io.e3fx.app.local;
 
+import io.e3fx.app.cluster.members.Downtime;
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.local.ClusterControl.Lifetime;
@@ -21,8 +22,10 @@ import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -181,7 +184,15 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         pending.set(Pending.START);
         failure.set(Optional.empty());
         Lifetime byDefault = lifetime(keepsRunningByDefault.get());
-        poll.change(() -> control.start(wanted, byDefault, started), started::ended);
+        boolean isRestart = state().exists() && wanted.equals(ClusterRequest.ANY);
+        poll.change(
+                () -> {
+                    // A cluster that was deleted since the last read must not come back with default settings.
+                    if (!isRestart || control.read().exists()) {
+                        control.start(wanted, byDefault, started);
+                    }
+                },
+                started::ended);
     }
 
     private void setRequest(ClusterRequest next) {
@@ -214,6 +225,10 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     private void stopMembers() {
+        stopMembers(_ -> {});
+    }
+
+    private void stopMembers(Consumer<Optional<String>> done) {
         // After 'up --detach' the option is shown as selected, and it stays so for the next start.
         if (state() instanceof LocalState.Present present && present.summary().isDetached() && !setting()) {
             poll.change(() -> control.setKeepsRunning(true), _ -> {});
@@ -224,6 +239,23 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         poll.change(() -> control.execute(new ClusterCommand.Down()), problem -> {
             failure.set(state().isRunning() ? problem : Optional.empty());
             pending.set(Pending.NONE);
+            done.accept(failure.get());
+        });
+    }
+
+    public boolean canReset() {
+        return pending.get() == Pending.NONE && state() instanceof LocalState.Present;
+    }
+
+    /** Stops the cluster, and deletes its data as {@code e3fx reset} does. {@code done} receives the error, if any. */
+    public void reset(Consumer<Optional<String>> done) {
+        stopMembers(problem -> {
+            if (problem.isPresent()) {
+                done.accept(problem);
+                return;
+            }
+            dismissFailure();
+            poll.change(() -> new KnownCluster(folder()).wipe(KnownCluster.Extent.DATA), done);
         });
     }
 
@@ -279,6 +311,34 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     /** What the user must know about the running cluster: its failed members and moved ports. */
     List<String> warnings() {
         return pending.get() == Pending.NONE && state().isRunning() ? texts.warnings(state()) : List.of();
+    }
+
+    /** What Home reports about the cluster. The error of a failed start already includes the members' causes. */
+    List<String> problems() {
+        List<String> problems = new ArrayList<>(failure.get().map(List::of).orElseGet(this::crashCauses));
+        problems.addAll(warnings());
+        return problems;
+    }
+
+    @Override
+    public List<String> crashCauses() {
+        return isStopped() && state().hasCrashed() ? texts.crashCauses(state()) : List.of();
+    }
+
+    @Override
+    public Optional<Downtime> downtime() {
+        if (!isStopped()) {
+            return Optional.empty();
+        }
+        if (!state().exists()) {
+            return Optional.of(Downtime.DELETED);
+        }
+        return Optional.of(state().hasCrashed() ? Downtime.CRASHED : Downtime.STOPPED);
+    }
+
+    @Override
+    public void setResponding(Set<String> members) {
+        control.setResponding(members);
     }
 
     @Override
@@ -360,7 +420,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         boolean isDown = state().status()
                 .filter(status -> status.ownership() != ClusterStatus.Ownership.NONE)
                 .isEmpty();
-        if (command instanceof ClusterCommand.Start && isDown) {
+        if (command instanceof ClusterCommand.Start && isDown && state().exists()) {
             start(() -> {});
         } else {
             execute(List.of(command));

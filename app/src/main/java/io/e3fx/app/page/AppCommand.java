@@ -105,6 +105,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand PRODUCTION = new AppCommand("production", Icon.WARNING, Place.PAGE).asToggle();
     public static final AppCommand ALLOW_CHANGES = new AppCommand("allowChanges", Icon.EDIT, Place.CLUSTER);
     public static final AppCommand PROTECT_KEYS = new AppCommand("protectKeys", Place.CLUSTER);
+    public static final AppCommand RESET_LOCAL = new AppCommand("resetLocal", Icon.DELETE, Place.WINDOW);
     public static final AppCommand STOP_LOCAL = new AppCommand("stopLocal", Icon.STOP, Place.WINDOW);
     public static final AppCommand LOAD_SAMPLES = new AppCommand("loadSamples", Icon.BOOK, Place.PAGE);
     public static final AppCommand EDIT = new AppCommand("edit", Icon.EDIT, "F2", Place.PAGE);

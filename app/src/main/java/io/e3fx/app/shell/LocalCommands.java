@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import javafx.beans.value.ObservableValue;
 
 /** The commands for local clusters. Confined to the FX thread. */
 final class LocalCommands implements LocalCard.Actions {
@@ -65,6 +66,13 @@ final class LocalCommands implements LocalCard.Actions {
                         instanceof LocalViewModel local
                 ? local
                 : clusters.defaultCluster();
+    }
+
+    /** False in the tab of a deleted cluster, where a start would create a different cluster under its name. */
+    ObservableValue<Boolean> canStart(Optional<Workspace> page) {
+        boolean isLocalTab =
+                page.filter(shown -> shown.cluster().memberActions().isLocal()).isPresent();
+        return selected(page).observe(cluster -> !isLocalTab || cluster.state().exists());
     }
 
     @Override
@@ -142,6 +150,24 @@ final class LocalCommands implements LocalCard.Actions {
                     } catch (IllegalArgumentException _) {
                         done.accept(Optional.of(texts.get("clusterMemory.invalid")));
                     }
+                });
+    }
+
+    @Override
+    public void reset(LocalViewModel cluster) {
+        new Form(host.window(), Icon.DELETE, texts, "resetCluster", cluster.name())
+                .destructive()
+                .submit(done -> {
+                    boolean wasRunning = cluster.state().isRunning();
+                    cluster.reset(problem -> {
+                        done.accept(problem);
+                        if (problem.isEmpty()) {
+                            host.toast(texts.get("resetCluster.done", cluster.name()));
+                            if (wasRunning) {
+                                start(cluster);
+                            }
+                        }
+                    });
                 });
     }
 

@@ -137,6 +137,8 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
                 }
             }
         }
+        pagesOf(cluster)
+                .forEach(pages -> pages.all().forEach(page -> page.members().refresh()));
         window.showStatus();
     }
 

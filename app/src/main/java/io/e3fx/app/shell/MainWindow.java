@@ -520,6 +520,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         commands.on(AppCommand.START_LOCAL, this::startLocalCluster)
                 .on(AppCommand.NEW_LOCAL, local::create)
                 .on(AppCommand.STOP_LOCAL, () -> local.selected(workspace()).stop())
+                .on(AppCommand.RESET_LOCAL, () -> local.reset(local.selected(workspace())))
                 .on(AppCommand.CONNECT, connections::add)
                 .on(
                         AppCommand.OPEN_SNAPSHOT,
@@ -541,6 +542,11 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                         AppCommand.STOP_LOCAL,
                         tabs.workspaceProperty()
                                 .flatMap(page -> local.selected(page).observe(LocalViewModel::canStop)))
+                .enableWhen(AppCommand.START_LOCAL, tabs.workspaceProperty().flatMap(local::canStart))
+                .enableWhen(
+                        AppCommand.RESET_LOCAL,
+                        tabs.workspaceProperty()
+                                .flatMap(page -> local.selected(page).observe(LocalViewModel::canReset)))
                 .enableWhen(AppCommand.ZOOM_IN, theme.zoomPercentProperty().isNotEqualTo(Theme.ZOOMS.getLast()))
                 .enableWhen(AppCommand.ZOOM_OUT, theme.zoomPercentProperty().isNotEqualTo(Theme.ZOOMS.getFirst()));
     }

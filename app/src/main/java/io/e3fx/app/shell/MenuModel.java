@@ -215,6 +215,7 @@ final class MenuModel {
                         item(AppCommand.START_LOCAL),
                         item(AppCommand.NEW_LOCAL),
                         item(AppCommand.STOP_LOCAL),
+                        item(AppCommand.RESET_LOCAL),
                         keepRunning),
                 items(Place.CLUSTER),
                 items(

@@ -1,6 +1,7 @@
 package io.e3fx.app.shell;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.cluster.members.Downtime;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Notice;
@@ -103,12 +104,13 @@ final class StatusLine {
         Texts texts = workspace.texts();
         ClusterViewModel cluster = workspace.cluster();
         ConnectionStatus status = cluster.statusProperty().get();
+        Optional<Downtime> downtime = cluster.downtime();
         if (workspace.isSnapshot()) {
             showState(Icon.BOOK, "status.snapshot");
         } else if (cluster.isStarting()) {
             showState(Icon.STARTING, "status.starting");
-        } else if (cluster.isStopped()) {
-            showState(Icon.STOP, "badge.stopped");
+        } else if (downtime.isPresent()) {
+            showState(downtime.get().icon(), downtime.get().labelKey());
         } else {
             switch (status.state()) {
                 case CONNECTING -> showState(Icon.STARTING, "status.connecting");

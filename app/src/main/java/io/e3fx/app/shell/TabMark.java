@@ -1,6 +1,7 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.cluster.health.HealthViewModel.Badge;
+import io.e3fx.app.cluster.members.Downtime;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.ui.Banner;
@@ -34,9 +35,9 @@ final class TabMark extends HBox {
     }
 
     void show(ClusterViewModel cluster) {
-        Banner.Tone tone = cluster.isStopped()
-                ? Banner.Tone.INFO
-                : cluster.statusProperty().get().tone();
+        Banner.Tone tone = cluster.downtime()
+                .map(Downtime::tone)
+                .orElse(cluster.statusProperty().get().tone());
         Optional<Badge> problem = outage(cluster)
                 .map(name -> new Badge(texts.get(name), tone))
                 .or(cluster.health()::badge)
@@ -51,8 +52,8 @@ final class TabMark extends HBox {
         if (status.state() != ConnectionStatus.State.STALE) {
             return Optional.empty();
         }
-        if (cluster.isStopped()) {
-            return Optional.of("badge.stopped");
+        if (cluster.downtime().isPresent()) {
+            return cluster.downtime().map(Downtime::labelKey);
         }
         if (status.needsLogin()) {
             return Optional.of("badge.denied");

@@ -53,6 +53,26 @@ public record ClusterStatus(
         return members.stream().anyMatch(member -> member.state().processId().isPresent());
     }
 
+    /**
+     * Whether the cluster has stopped because its members crashed. This needs an exit status or a cause, because a reboot
+     * also ends the members of a detached cluster. A member that had failed before a {@code down} does not count.
+     */
+    public boolean hasCrashed() {
+        int crashed = 0;
+        boolean hasCause = false;
+        for (ObservedMember member : members) {
+            if (member.state() instanceof ProcessState.Failed failed && failed.wasStarted()) {
+                boolean isExplained = failed.failureMessage().isPresent();
+                hasCause |= isExplained;
+                if (isExplained || failed.exitCode().isPresent()) {
+                    crashed++;
+                }
+            }
+        }
+        boolean shouldBeRunning = ownership != Ownership.NONE;
+        return !isRunning() && (crashed == members.size() || (shouldBeRunning && hasCause));
+    }
+
     /** Returns the state of the quorum, counting only running, unpaused members as available. */
     public Quorum quorum() {
         return new Quorum(members.size(), awake().size());

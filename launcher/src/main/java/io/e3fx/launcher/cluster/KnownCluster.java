@@ -14,6 +14,7 @@ import io.e3fx.launcher.cluster.files.ProcessTable;
 import io.e3fx.launcher.cluster.logs.NodeLog;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.FaultFile;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.ports.PortProbe;
 import io.e3fx.launcher.cluster.process.DetachedProcess;
@@ -101,38 +102,52 @@ public final class KnownCluster {
      * @throws ClusterException if the cluster does not exist or its file is corrupt
      */
     public ClusterStatus readStatus() throws ClusterException {
-        ClusterStatus status = observe();
+        return readStatus(Set.of());
+    }
+
+    /**
+     * Reads the state without asking the system whether the given members are paused, which takes a process on macOS.
+     *
+     * @param responding the members that have responded to the caller's latest poll
+     */
+    public ClusterStatus readStatus(Set<String> responding) throws ClusterException {
+        ClusterStatus status = observe(responding);
         boolean hasUnexplainedExit = status.members().stream()
                 .anyMatch(member -> member.state() instanceof ProcessState.Failed failed
                         && failed.exitCode().isEmpty());
         // The exit may have been requested after the files were read. They have the request by now.
-        return hasUnexplainedExit ? observe() : status;
+        return hasUnexplainedExit ? observe(responding) : status;
     }
 
-    private ClusterStatus observe() throws ClusterException {
+    private ClusterStatus observe(Set<String> responding) throws ClusterException {
         ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
         ClusterLayout layout = ClusterLayout.of(folder, record);
         ClusterStatus.Ownership ownership = ownership();
         ProcessTable runs = files.processTable();
         List<ClusterStatus.ObservedMember> members = new ArrayList<>();
         for (MemberLayout member : layout.members()) {
-            members.add(new ClusterStatus.ObservedMember(
-                    member,
-                    runs.run(member.name())
-                            .map(run -> state(member, run, ownership))
-                            .orElseGet(ProcessState.Stopped::new),
-                    runs.run(member.name())
-                            .flatMap(run -> new FaultFile(folder, member.name())
-                                    .read(run.process().pid()))));
+            Optional<ProcessTable.Run> latest = runs.run(member.name());
+            Optional<IssuedCommand> fault = latest.flatMap(run ->
+                    new FaultFile(folder, member.name()).read(run.process().pid()));
+            boolean mayBePaused = !responding.contains(member.name())
+                    || fault.filter(issued -> issued.command() instanceof ClusterCommand.Pause)
+                            .isPresent();
+            ProcessState state = latest.map(run -> state(member, run, ownership, mayBePaused))
+                    .orElseGet(ProcessState.Stopped::new);
+            if (state instanceof ProcessState.Failed failed) {
+                state = new MemberExit(member).explain(failed);
+            }
+            members.add(new ClusterStatus.ObservedMember(member, state, fault));
         }
         return new ClusterStatus(layout, ownership, ownerPid(ownership), members);
     }
 
     /** Combines the record of the member's last process with what the operating system reports now. */
-    private static ProcessState state(MemberLayout member, ProcessTable.Run run, ClusterStatus.Ownership ownership) {
+    private static ProcessState state(
+            MemberLayout member, ProcessTable.Run run, ClusterStatus.Ownership ownership, boolean mayBePaused) {
         if (run.process().find().isPresent()) {
             long pid = run.process().pid();
-            if (Signals.isPaused(pid)) {
+            if (mayBePaused && Signals.isPaused(pid)) {
                 return new ProcessState.Paused(pid);
             }
             if (ownership != ClusterStatus.Ownership.OWNED) {
@@ -304,8 +319,7 @@ public final class KnownCluster {
 
     /** Reads the quota and alarms from the first member that responds in time, and checks whether the disk is full. */
     public StorageStatus storage(ClusterStatus observed) throws InterruptedException {
-        boolean isDiskFull = folder.toFile().getUsableSpace() < StorageStatus.FULL_DISK_BYTES
-                && folder.toFile().getTotalSpace() > 0;
+        boolean isDiskFull = StorageStatus.isOnFullDisk(folder);
         for (ClusterStatus.ObservedMember member : observed.members()) {
             if (member.state() instanceof ProcessState.Up) {
                 Optional<SpaceQuota> quota = new MemberAdmin(

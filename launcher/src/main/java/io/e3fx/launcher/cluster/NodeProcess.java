@@ -147,7 +147,8 @@ final class NodeProcess {
         Process started;
         try {
             File output = log.beginRun().toFile();
-            started = command.processBuilder()
+            started = new MemberExit(member)
+                    .prepare(command.processBuilder())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(output))
                     .start();
@@ -476,7 +477,7 @@ final class NodeProcess {
         } else {
             // An adopted process has no exit status, and on Windows a killed one has an ordinary status.
             OptionalInt exitCode = isKillRequested ? OptionalInt.of(ProcessState.Failed.KILLED) : managed.exitCode();
-            fail(new ProcessState.Failed(exitCode, log.lastLines()));
+            fail(new MemberExit(member).explain(new ProcessState.Failed(exitCode, log.lastLines())));
         }
     }
 

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.admin.SpaceQuota;
 import io.e3fx.launcher.cluster.spec.ClusterName;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,11 @@ import java.util.Optional;
  */
 public record StorageStatus(String cluster, Optional<SpaceQuota> quota, boolean isDiskFull) {
 
-    static final long FULL_DISK_BYTES = 2L << 20;
+    private static final long FULL_DISK_BYTES = 2L << 20;
+
+    static boolean isOnFullDisk(Path path) {
+        return path.toFile().getUsableSpace() < FULL_DISK_BYTES && path.toFile().getTotalSpace() > 0;
+    }
 
     /** The names of the active alarms. */
     public List<String> alarms() {

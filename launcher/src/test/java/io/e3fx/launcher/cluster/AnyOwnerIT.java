@@ -130,8 +130,8 @@ class AnyOwnerIT {
         assertThat(new ProcessState.Failed(OptionalInt.empty(), List.of("10:00 WARN peer is slow")).failureMessage())
                 .isEmpty();
         assertThat(new ProcessState.Failed(OptionalInt.empty(), List.of("e3fx node: the Raft log is corrupt"))
-                        .isCausedByData())
-                .isTrue();
+                        .failureMessage())
+                .isPresent();
     }
 
     private void execute(ClusterCommand command) throws Exception {

@@ -39,6 +39,7 @@ import io.e3fx.node.raft.peer.RatisPeers;
 import io.e3fx.node.raft.settings.Measurements;
 import io.e3fx.node.raft.settings.RaftSettings;
 import io.e3fx.node.raft.settings.TerminationListener;
+import io.e3fx.node.storage.UnusableDataException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -293,7 +294,10 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 cause = cause.getCause();
             }
             Optional<String> corruption = LogFiles.in(logFolder).corruption();
-            throw new IOException(corruption.orElse("this member cannot start: " + cause.getMessage()), e);
+            if (corruption.isPresent()) {
+                throw new UnusableDataException(corruption.get(), e);
+            }
+            throw new IOException("this member cannot start: " + cause.getMessage(), e);
         }
         commits.start();
         isRunning = true;

@@ -95,7 +95,7 @@ public record Identity(
                     valid(DataId.parse(requiredProperty(properties, "data")), "data"),
                     incarnation));
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is corrupt: " + e.getMessage(), e);
+            throw new UnusableDataException(file + " is corrupt: " + e.getMessage(), e);
         }
     }
 

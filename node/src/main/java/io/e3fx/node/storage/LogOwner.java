@@ -42,7 +42,7 @@ record LogOwner(Path log) {
         } else if (!identity.isRestored() && holdsData(log)) {
             write(identity.dataId()); // Add the owner file, which earlier releases did not write.
         } else {
-            throw new IOException(
+            throw new UnusableDataException(
                     "the log of member " + identity.memberId() + ", which records its votes, is missing from " + log
                             + ". The member must not rejoin without it: restore the log, or remove the member and"
                             + " add it again with an empty data directory");

@@ -25,8 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import javafx.beans.property.ReadOnlyBooleanProperty;
-import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -41,7 +39,6 @@ public final class HealthViewModel {
     private final ReadOnlyObjectWrapper<List<FindingText>> findings = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<FindingText>> banners = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Verdict> verdict = new ReadOnlyObjectWrapper<>();
-    private final ReadOnlyBooleanWrapper stopped = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Optional<Instant>> committedAt = new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<Badge> badge = Optional.empty();
     private HealthHistory history = HealthHistory.EMPTY;
@@ -62,11 +59,6 @@ public final class HealthViewModel {
 
     ReadOnlyObjectProperty<Verdict> verdictProperty() {
         return verdict.getReadOnlyProperty();
-    }
-
-    /** Whether the local cluster is stopped. It then has no findings, because nothing has failed. */
-    ReadOnlyBooleanProperty stoppedProperty() {
-        return stopped.getReadOnlyProperty();
     }
 
     /** When a proposal last committed; empty if the last one failed, or if that check is periodic. */
@@ -168,8 +160,8 @@ public final class HealthViewModel {
         verdict.set(withoutPlannedRestarts(observed, causes).with(mismatch.stream()));
         Evidence evidence = session.evidence();
         committedAt.set(evidence.isCommitPeriodic() ? Optional.empty() : evidence.committedAt());
-        stopped.set(causes.containsValue(KnownCause.CLUSTER_STOPPED));
-        List<Finding> found = stopped.get() ? List.of() : verdict.get().findings();
+        boolean isStopped = causes.containsValue(KnownCause.CLUSTER_STOPPED);
+        List<Finding> found = isStopped ? List.of() : verdict.get().findings();
         badge = found.stream()
                 .flatMap(finding -> badgeOf(finding).map(text -> new Badge(text, tone(finding))).stream())
                 .max(Comparator.comparing(Badge::tone));

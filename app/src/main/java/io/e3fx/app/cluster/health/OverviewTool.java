@@ -83,7 +83,12 @@ public final class OverviewTool implements Tool {
             return remedies(text, commands);
         });
         OverviewView view = new OverviewView(
-                health, findings, table, maintenance, page.context().texts());
+                health,
+                members.downtimeProperty(),
+                findings,
+                table,
+                maintenance,
+                page.context().texts());
         Node overview = panes.addOverview(ID, page.text("page.overview"), view);
         page.scope().watch(panes.overviewShown(), members.tableShownProperty()::set);
 

@@ -1,10 +1,12 @@
 package io.e3fx.app.cluster.health;
 
 import io.e3fx.app.cluster.maintenance.MaintenanceView;
+import io.e3fx.app.cluster.members.Downtime;
 import io.e3fx.app.cluster.members.MembersView;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
@@ -21,6 +23,7 @@ final class OverviewView extends BorderPane {
 
     OverviewView(
             HealthViewModel health,
+            ObservableValue<Optional<Downtime>> downtime,
             FindingsView findings,
             MembersView members,
             Optional<MaintenanceView> maintenance,
@@ -51,10 +54,9 @@ final class OverviewView extends BorderPane {
                     body.setLeft(isNarrow ? null : scroll);
                     body.setCenter(panels);
                 });
-        Runnable showVerdict = () -> verdict.show(
-                health.verdictProperty().get(), health.stoppedProperty().get());
+        Runnable showVerdict = () -> verdict.show(health.verdictProperty().get(), downtime.getValue());
         health.verdictProperty().subscribe(_ -> showVerdict.run());
-        health.stoppedProperty().subscribe(_ -> showVerdict.run());
+        downtime.subscribe(_ -> showVerdict.run());
         health.findingsProperty().subscribe(findings::show);
         health.findingsProperty().subscribe(verdict::showReason);
     }

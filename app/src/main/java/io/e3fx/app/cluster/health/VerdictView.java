@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.health;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.cluster.members.Downtime;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
@@ -53,17 +54,17 @@ final class VerdictView {
         return checks;
     }
 
-    void show(Verdict verdict, boolean isStopped) {
-        String title = texts.get(isStopped ? "badge.stopped" : "health.level." + verdict.level());
+    void show(Verdict verdict, Optional<Downtime> downtime) {
+        String title = texts.get(downtime.map(Downtime::labelKey).orElse("health.level." + verdict.level()));
         if (!title.equals(level.getText())) {
-            Icon icon = isStopped ? Icon.STOP : icon(verdict.level());
+            Icon icon = downtime.map(Downtime::icon).orElse(icon(verdict.level()));
             level.setText(title);
             level.setGraphic(new IconView(icon));
             Nodes.toggleStyleClass(summary, "healthy", icon == Icon.CHECK);
             Nodes.toggleStyleClass(summary, "degraded", icon == Icon.WARNING);
             Nodes.toggleStyleClass(summary, "unhealthy", icon == Icon.ERROR);
         }
-        Nodes.show(checks, !isStopped);
+        Nodes.show(checks, downtime.isEmpty());
         List<Verdict.Result> results =
                 Stream.of(HealthCheck.values()).map(verdict::result).toList();
         if (!results.equals(shown)) {

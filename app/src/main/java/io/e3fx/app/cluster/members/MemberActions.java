@@ -7,6 +7,7 @@ import io.e3fx.launcher.cluster.process.ProcessState;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Operations on the members of a local cluster. Confined to the FX thread; never blocks. */
 public interface MemberActions {
@@ -63,6 +64,19 @@ public interface MemberActions {
 
     /** Whether the cluster is local and no member is known to be running. Not observable, so poll it. */
     boolean isStopped();
+
+    /** Why the cluster {@linkplain #isStopped is stopped}; empty if it is not. */
+    default Optional<Downtime> downtime() {
+        return Optional.empty();
+    }
+
+    /** Why the cluster has crashed, and what to do; empty if it has not. */
+    default List<String> crashCauses() {
+        return List.of();
+    }
+
+    /** Reports which members have responded to the latest poll. */
+    default void setResponding(Set<String> members) {}
 
     /** Returns no-op actions, for a remote cluster. */
     static MemberActions none() {

@@ -10,6 +10,7 @@ import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Node;
 
 /** The icon, text and colour for a member's role or state. */
@@ -17,9 +18,11 @@ public record MemberAppearance(Icon icon, String label, String styleClass) {
 
     private static final List<String> STYLE_CLASSES = List.of("leader", "follower", "neutral", "degraded", "down");
 
-    static MemberAppearance of(MembersViewModel.Card card, boolean isClusterStopped, Texts texts, Instant now) {
-        if (isClusterStopped && card.failure().isEmpty()) {
-            return new MemberAppearance(Icon.STOP, texts.get("badge.stopped"), "neutral");
+    static MemberAppearance of(MembersViewModel.Card card, Optional<Downtime> downtime, Texts texts, Instant now) {
+        if (downtime.isPresent()
+                && downtime.get() != Downtime.CRASHED
+                && card.failure().isEmpty()) {
+            return new MemberAppearance(Icon.STOP, texts.get(downtime.get().labelKey()), "neutral");
         }
         if (card.isProcess(ProcessState.Stopping.class)) {
             return new MemberAppearance(Icon.STARTING, texts.get("role.stopping"), "degraded");

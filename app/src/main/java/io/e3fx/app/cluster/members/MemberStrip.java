@@ -109,14 +109,14 @@ public final class MemberStrip extends HBox implements AutoCloseable {
                             .toList());
         }
         boolean namesLeader = false;
-        boolean isStopped = model.actions().isStopped();
+        Optional<Downtime> downtime = model.actions().downtime();
         for (int i = 0; i < cards.size(); i++) {
-            MemberAppearance appearance = MemberAppearance.of(cards.get(i), isStopped, texts, clock.instant());
+            MemberAppearance appearance = MemberAppearance.of(cards.get(i), downtime, texts, clock.instant());
             boolean isLeader = appearance.icon() == Icon.LEADER;
             namesLeader |= isLeader;
             ((MemberChip) chips.getChildren().get(i)).show(appearance, isCompact && !isLeader, texts);
         }
-        Nodes.show(leader, !namesLeader && !isStopped);
+        Nodes.show(leader, !namesLeader && downtime.isEmpty());
     }
 
     private void showFacts(ObservedCluster cluster, double chipWidth) {

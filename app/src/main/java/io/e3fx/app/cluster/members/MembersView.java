@@ -151,7 +151,7 @@ public final class MembersView extends VBox {
                 .map(card -> new MemberRow(
                         card.member(),
                         card.isHalted(),
-                        MemberAppearance.of(card, model.actions().isStopped(), ui.texts(), now),
+                        MemberAppearance.of(card, model.actions().downtime(), ui.texts(), now),
                         model.clusterProperty().get().lag(card.member()),
                         page.session().facts(card.member()),
                         ui.texts()))

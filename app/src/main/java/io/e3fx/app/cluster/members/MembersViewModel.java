@@ -78,6 +78,8 @@ public final class MembersViewModel {
 
     private final ReadOnlyObjectWrapper<List<InjectedFault>> faults = new ReadOnlyObjectWrapper<>(List.of());
 
+    private final ReadOnlyObjectWrapper<Optional<Downtime>> downtime = new ReadOnlyObjectWrapper<>(Optional.empty());
+
     public MembersViewModel(MemberActions actions) {
         this.actions = actions;
     }
@@ -89,6 +91,10 @@ public final class MembersViewModel {
     /** The result of the last poll. */
     public ReadOnlyObjectProperty<ObservedCluster> clusterProperty() {
         return cluster.getReadOnlyProperty();
+    }
+
+    public ReadOnlyObjectProperty<Optional<Downtime>> downtimeProperty() {
+        return downtime.getReadOnlyProperty();
     }
 
     /** One card for each member, sorted by name. */
@@ -128,8 +134,17 @@ public final class MembersViewModel {
 
     /** Applies the newest of the given poll results. */
     public void accept(List<ObservedCluster> views) {
-        faults.set(actions.faults().stream().filter(InjectedFault::hasDuration).toList());
         ObservedCluster seen = views.getLast();
+        actions.setResponding(seen.members().stream()
+                .filter(member -> member.observedState().isUp())
+                .map(ObservedMember::name)
+                .collect(Collectors.toSet()));
+        show(seen);
+    }
+
+    private void show(ObservedCluster seen) {
+        downtime.set(actions.downtime());
+        faults.set(actions.faults().stream().filter(InjectedFault::hasDuration).toList());
         ObservedCluster newest = new ObservedCluster(
                         seen.members().stream().map(this::withLocalName).toList(), seen.failure())
                 .withPartitioned(faults.get().stream()
@@ -151,7 +166,7 @@ public final class MembersViewModel {
 
     /** Refreshes the process states. */
     public void refresh() {
-        accept(List.of(cluster.get()));
+        show(cluster.get());
     }
 
     boolean canAdd() {

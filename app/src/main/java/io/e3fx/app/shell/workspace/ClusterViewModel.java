@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.cluster.health.HealthViewModel;
+import io.e3fx.app.cluster.members.Downtime;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
@@ -306,9 +307,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return memberActions.isStarting() && !status.get().isConnected();
     }
 
-    /** Whether the page is disconnected because its local cluster is stopped. */
-    public boolean isStopped() {
-        return status.get().state() == ConnectionStatus.State.STALE && memberActions.isStopped();
+    /** Present if the page is disconnected because its local cluster is not running. */
+    public Optional<Downtime> downtime() {
+        return status.get().state() == ConnectionStatus.State.STALE ? memberActions.downtime() : Optional.empty();
     }
 
     /** The experiments; absent unless the cluster is local. */

@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.workspace;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.cluster.members.Downtime;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
@@ -105,12 +106,9 @@ final class StaleBanner {
                 .map(ssh -> ssh.describe(context.texts()::get))
                 .or(() -> failure.map(context.failureMessages()))
                 .orElse("");
-        if (members.isStopped()) {
-            banner.display(
-                    isOther ? now.tone() : Banner.Tone.INFO,
-                    context.texts().get("stale.stopped"),
-                    isOther ? message : "",
-                    start);
+        Optional<Downtime> downtime = members.downtime();
+        if (downtime.isPresent()) {
+            showDowntime(downtime.get(), isOther ? now.tone() : downtime.get().tone(), isOther ? message : "");
         } else if (failure.filter(EtcdException::needsLogin).isPresent()) {
             warn(now, "stale.login", loginAdvice.get().orElse(message), signIn);
         } else if (now.needsLogin()) {
@@ -127,6 +125,16 @@ final class StaleBanner {
             warn(now, "stale.other", message, showOther);
         } else {
             showOutage(now, message);
+        }
+    }
+
+    private void showDowntime(Downtime downtime, Banner.Tone tone, String message) {
+        Texts texts = context.texts();
+        switch (downtime) {
+            case STOPPED -> banner.display(tone, texts.get("stale.stopped"), message, start);
+            case CRASHED ->
+                banner.display(tone, texts.get("stale.crashed"), String.join("\n", members.crashCauses()), start);
+            case DELETED -> banner.display(tone, texts.get("stale.deleted"), message);
         }
     }
 

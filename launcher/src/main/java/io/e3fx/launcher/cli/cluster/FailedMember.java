@@ -25,7 +25,7 @@ final class FailedMember {
         if (quorum.running() > 0) {
             String again = "  '" + command("start", cluster, member) + "' retries";
             lines.add(
-                    quorum.hasMajority() && failed.isCausedByData()
+                    failed.isRepairedByWipe(quorum)
                             ? again
                                     + "; '"
                                     + command("wipe", cluster, member)

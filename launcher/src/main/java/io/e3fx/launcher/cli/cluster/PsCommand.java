@@ -125,7 +125,7 @@ public final class PsCommand implements Callable<Integer> {
             case ProcessState.Paused _ -> "Paused";
             case ProcessState.Stopped _ -> "Stopped";
             case ProcessState.Failed failed when failed.isKilled() -> "Exit " + ProcessState.Failed.KILLED + ", killed";
-            case ProcessState.Failed(var exitCode, var _, var _) ->
+            case ProcessState.Failed(var exitCode, var _, var _, var _) ->
                 exitCode.isPresent() ? "Exit " + exitCode.getAsInt() : "Dead";
         };
     }

@@ -2,6 +2,8 @@ package io.e3fx.launcher.cluster.process;
 
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.Quorum;
+import io.e3fx.os.ExitCause;
 import io.e3fx.os.SystemError;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +52,7 @@ public sealed interface ProcessState {
      *     another owner started the process
      * @param blocker the reason why the process could not be started, if known
      */
-    record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<ClusterRejection> blocker)
+    record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<ClusterRejection> blocker, ExitCause cause)
             implements ProcessState {
         /** The exit status that shells use for a process that could not be started. */
         public static final int NOT_STARTED = 127;
@@ -62,15 +64,15 @@ public sealed interface ProcessState {
         private static final Pattern FATAL =
                 Pattern.compile("^e3fx node: |this member is exiting: |^Terminating due to ");
 
-        /** Identifies a member's reports of unusable data. As in etcd, the exit status is the same for all failures. */
-        private static final Pattern UNUSABLE_DATA =
-                Pattern.compile("add it again| is corrupt|has already been bootstrapped|permanently removed");
-
         /** Identifies routine log lines, which do not explain a failure. */
         private static final String INFO_LEVEL = " INFO ";
 
         public Failed {
             lastLogLines = List.copyOf(lastLogLines);
+        }
+
+        public Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<ClusterRejection> blocker) {
+            this(exitCode, lastLogLines, blocker, ExitCause.UNKNOWN);
         }
 
         public Failed(OptionalInt exitCode, List<String> lastLogLines) {
@@ -79,6 +81,10 @@ public sealed interface ProcessState {
 
         public static Failed notStarted(ClusterRejection blocker) {
             return new Failed(OptionalInt.of(NOT_STARTED), List.of(blocker.message()), Optional.of(blocker));
+        }
+
+        public boolean wasStarted() {
+            return !exitCode.equals(OptionalInt.of(NOT_STARTED));
         }
 
         public boolean isKilled() {
@@ -93,6 +99,16 @@ public sealed interface ProcessState {
 
         /** Returns the log line that explains the exit. Empty if the process was killed or logged no cause. */
         public Optional<String> failureMessage() {
+            if (cause == ExitCause.DISK_FULL) {
+                // The line may be missing or cut off.
+                return fatalLine()
+                        .filter(line -> SystemError.fullDiskIn(line).isPresent())
+                        .or(() -> Optional.of(SystemError.NO_SPACE.text()));
+            }
+            return fatalLine();
+        }
+
+        private Optional<String> fatalLine() {
             if (isKilled() || lastLogLines.isEmpty()) {
                 return Optional.empty();
             }
@@ -108,7 +124,12 @@ public sealed interface ProcessState {
 
         /** Whether the member's data is the cause. Only then may a wipe be suggested. */
         public boolean isCausedByData() {
-            return failureMessage().filter(UNUSABLE_DATA.asPredicate()).isPresent();
+            return cause == ExitCause.UNUSABLE_DATA;
+        }
+
+        /** Whether a wipe is the remedy, and enough members are running to carry it out. */
+        public boolean isRepairedByWipe(Quorum quorum) {
+            return isCausedByData() && quorum.hasMajority();
         }
 
         /** Describes how a process exited, as a phrase that follows the member's name, such as "was killed". */

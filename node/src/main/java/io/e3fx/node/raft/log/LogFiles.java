@@ -1,6 +1,7 @@
 package io.e3fx.node.raft.log;
 
 import io.e3fx.files.AtomicFile;
+import io.e3fx.node.storage.UnusableDataException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +96,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
             String snapshot = snapshotIndex == RaftLog.INVALID_LOG_INDEX
                     ? "there is no snapshot in " + snapshots
                     : "the newest snapshot in " + snapshots + " ends with entry " + snapshotIndex;
-            throw new IOException(
+            throw new UnusableDataException(
                     "this member cannot start because entries are missing: " + snapshot + ", and the log in " + folder
                             + " begins with entry " + all.getFirst().firstIndex()
                             + ". Restore the snapshots, or remove the member and add it again with an empty data directory");
@@ -119,7 +120,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
             if (file.lastIndex().orElse(Long.MAX_VALUE) >= snapshotIndex) {
                 OptionalLong entries = RaftLogTail.entryCount(file.path());
                 if (entries.isEmpty()) {
-                    throw new IOException(corruption().orElseThrow());
+                    throw new UnusableDataException(corruption().orElseThrow());
                 }
                 lastIndex = file.firstIndex() + entries.getAsLong() - 1;
             }
@@ -155,7 +156,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
     public <T> T fold(T initial, int maxEntryBytes, BiFunction<T, LogEntryProto, T> step) throws IOException {
         Optional<String> corruption = corruption();
         if (corruption.isPresent()) {
-            throw new IOException(corruption.get());
+            throw new UnusableDataException(corruption.get());
         }
         T result = initial;
         for (LogFile file : all) {

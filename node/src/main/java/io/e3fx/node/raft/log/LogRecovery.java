@@ -2,6 +2,7 @@ package io.e3fx.node.raft.log;
 
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.raft.settings.RaftSettings;
+import io.e3fx.node.storage.UnusableDataException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,7 +30,7 @@ public final class LogRecovery {
             String lastResort = termFile(storage, group).exists()
                     ? ". If no other member has the data, --force-new-cluster starts this one without the lost writes"
                     : "";
-            throw new IOException("this member cannot start because its Raft log is incomplete: " + loss.get()
+            throw new UnusableDataException("this member cannot start because its Raft log is incomplete: " + loss.get()
                     + ". Restore the data directory, or remove the member and add it again with an empty one"
                     + lastResort);
         }

@@ -21,6 +21,7 @@ import io.e3fx.node.raft.peer.PeerMessages.Votes;
 import io.e3fx.node.raft.peer.VoteRequests;
 import io.e3fx.node.raft.settings.RaftSettings;
 import io.e3fx.node.raft.settings.TerminationListener;
+import io.e3fx.node.storage.UnusableDataException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -289,7 +290,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             thread.shutdown();
             terminationListener.failed(
                     "member " + self.member() + " has already been bootstrapped",
-                    new IllegalStateException("its votes are recorded in another data directory"));
+                    new UnusableDataException("its votes are recorded in another data directory"));
             return;
         }
         if (parts.known().membership().removed().contains(self.member())) {

@@ -3,18 +3,26 @@ package io.e3fx.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.launcher.cli.command.LocalClusterChecks;
+import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cluster.AppCluster;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,10 +97,20 @@ class BesideOtherProgramIT {
             assertThat(CommandRun.of(home, "ctl", "-C", running, "cluster-health")
                             .out())
                     .contains("cluster is degraded");
+            assertThat(warningForDefault(stopped)).contains("the default endpoint belongs to another program");
             assertThat(requests).hasValue(0);
         } finally {
             other.stop(0);
         }
+    }
+
+    private String warningForDefault(MemberLayout member) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        var _ = new LocalClusterChecks(
+                        new Console(InputStream.nullInputStream(), out, out), Map.of("E3FX_HOME", home.toString()))
+                .guard(ClientOptions.defaults(), List.of(member.endpoint()), true);
+        return bytes.toString(StandardCharsets.UTF_8);
     }
 
     private CommandRun run(String... arguments) {

@@ -9,4 +9,9 @@ import java.util.Optional;
  * @param credentials the stored ones, unless the cluster has rejected them
  * @param advice what to do if the cluster needs a password that is not stored
  */
-public record RootLogin(Optional<Credentials> credentials, Optional<String> advice) {}
+public record RootLogin(Optional<Credentials> credentials, Optional<String> advice) {
+
+    public boolean isUsed() {
+        return credentials.isPresent() || advice.isPresent();
+    }
+}

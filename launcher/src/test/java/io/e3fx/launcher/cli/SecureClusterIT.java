@@ -131,9 +131,12 @@ class SecureClusterIT {
     }
 
     private String curl(LocalAccess access, String request) throws Exception {
-        return shell(access.curlOptions().stream()
+        String login = access.security().auth()
+                ? " --config " + Quoting.sh(access.curlConfig().toString())
+                : "";
+        return shell(access.curlTlsOptions().stream()
                 .map(Quoting::sh)
-                .collect(Collectors.joining(" ", "curl -sS ", " $ETCDCTL_ENDPOINTS" + request)));
+                .collect(Collectors.joining(" ", "curl -sS ", login + " $ETCDCTL_ENDPOINTS" + request)));
     }
 
     private String shell(String command) throws Exception {

@@ -2,6 +2,7 @@ package io.e3fx.app.session.connection;
 
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.StoredPassword;
@@ -27,13 +28,14 @@ public final class LocalLogin {
     /** Reads the stored login. An outdated one lacks its file, so that copied commands prompt. Blocks, but may be polled. */
     public synchronized Optional<Credentials> read(ClusterStatus status) throws IOException {
         Optional<Credentials> stored = status.layout().access().credentials();
-        boolean isDue = !stored.equals(checked) || System.nanoTime() - checkedNanos > CHECK_INTERVAL.toNanos();
+        boolean isDue =
+                !stored.equals(checked) || Scheduler.SYSTEM.nanoTime() - checkedNanos > CHECK_INTERVAL.toNanos();
         if (stored.isPresent() && isDue) {
             try {
                 // Unlike a v3 login, a v2 login writes no Raft entry.
                 isOutdated = cluster.login(status, ApiVersion.V2).credentials().isEmpty();
                 checked = stored;
-                checkedNanos = System.nanoTime();
+                checkedNanos = Scheduler.SYSTEM.nanoTime();
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }

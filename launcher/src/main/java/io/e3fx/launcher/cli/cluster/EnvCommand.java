@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli.cluster;
 
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
@@ -12,7 +13,7 @@ import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ControlRelay;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.StoredPassword;
+import io.e3fx.launcher.cluster.RootLogin;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -110,10 +111,7 @@ public final class EnvCommand implements Callable<Integer> {
         }
         Shell language = shell.orElseGet(() -> Shell.detect(context.environment(), OperatingSystem.current()));
         if (unset) {
-            Stream.of(
-                            VARIABLES.stream(),
-                            CONTROL_VARIABLES.stream(),
-                            staleVariables(context.environment(), Security.NONE))
+            Stream.of(VARIABLES.stream(), CONTROL_VARIABLES.stream(), staleVariables(context.environment(), false))
                     .flatMap(names -> names)
                     .distinct()
                     .forEach(name -> context.console().rawOut().println(language.unset(name)));
@@ -128,21 +126,23 @@ public final class EnvCommand implements Callable<Integer> {
         if (setup.isPending()) {
             throw new CommandFailure(ExitCode.DEGRADED, setup.rejection().message());
         }
-        StoredPassword.check(status, ApiVersion.V3, ApiVersion.V2).ifPresent(context::warn);
+        RootLogin login = known.login(status, ApiVersion.V3, ApiVersion.V2);
+        login.advice().ifPresent(context::warn);
         if (status.ownership() == ClusterStatus.Ownership.DETACHED) {
             // Renew the certificates here, because a detached cluster has no owner process to do it.
             new ClusterSecrets(status.layout().access()).renew(Instant.now());
         }
         ClusterAddresses addresses = known.addresses(status);
         addresses.warnings().forEach(context::warn);
-        Security security = status.layout().settings().security();
-        staleVariables(context.environment(), security)
+        boolean isPlain = status.layout().settings().security().equals(Security.NONE)
+                && login.credentials().isEmpty();
+        staleVariables(context.environment(), login.credentials().isPresent())
                 .forEach(name -> context.console().rawOut().println(language.unset(name)));
         // If the cluster uses TLS or auth, default to API version 3, so that the v2 variables are not exported. A v3
         // etcdctl would warn about them and print their values, including the password.
-        variables(known.name(), api.orElse(security.equals(Security.NONE) ? 2 : 3), addresses, control(known))
+        variables(known.name(), api.orElse(isPlain ? 2 : 3), addresses, login.credentials(), control(known))
                 .forEach((name, value) -> context.console().rawOut().println(language.set(name, value)));
-        if (api.isEmpty() && security.equals(Security.NONE)) {
+        if (api.isEmpty() && isPlain) {
             context.console()
                     .err()
                     .println(
@@ -164,7 +164,12 @@ public final class EnvCommand implements Callable<Integer> {
 
     /** Returns the environment variables that point clients at the cluster. */
     static SequencedMap<String, String> variables(
-            String cluster, int api, ClusterAddresses addresses, Optional<OwnerLink> control) throws IOException {
+            String cluster,
+            int api,
+            ClusterAddresses addresses,
+            Optional<Credentials> login,
+            Optional<OwnerLink> control)
+            throws IOException {
         ClusterLayout layout = addresses.own();
         SequencedMap<String, String> values = new LinkedHashMap<>();
         values.put(VARIABLES.get(0), cluster);
@@ -178,8 +183,8 @@ public final class EnvCommand implements Callable<Integer> {
             values.put(CONTROL_VARIABLES.get(1), link.controlToken());
         });
         // Always export the v3 variables, because etcdctl 3.6 ignores ETCDCTL_API and uses v3.
-        Map<String, String> access = new LinkedHashMap<>(layout.access().variables(3));
-        access.putAll(layout.access().variables(api));
+        Map<String, String> access = new LinkedHashMap<>(layout.access().variables(3, login));
+        access.putAll(layout.access().variables(api, login));
         if (!access.isEmpty()) {
             values.putAll(access);
             values.put(EXPORTED, String.join(",", access.keySet()));
@@ -189,16 +194,16 @@ public final class EnvCommand implements Callable<Integer> {
 
     /**
      * Returns the variables to unset before switching clusters: the control, TLS and login variables that e3fx exported earlier.
-     * If the next cluster has auth, also returns {@code ETCDCTL_PASSWORD}, which would override that cluster's root
+     * If the next cluster's login is exported, also returns {@code ETCDCTL_PASSWORD}, which would override that cluster's root
      * password.
      */
-    static Stream<String> staleVariables(Map<String, String> environment, Security next) {
+    static Stream<String> staleVariables(Map<String, String> environment, boolean exportsLogin) {
         Stream<String> exported = Arrays.stream(
                         environment.getOrDefault(EXPORTED, "").split(","))
                 .filter(name -> name.matches("ETCDCTL_\\w+"));
         return Stream.concat(
                         Stream.concat(CONTROL_VARIABLES.stream(), exported),
-                        next.auth()
+                        exportsLogin
                                 ? Stream.of(EXPORTED, LISTEN_ENDPOINTS, "ETCDCTL_PASSWORD")
                                 : Stream.of(EXPORTED, LISTEN_ENDPOINTS))
                 .filter(environment::containsKey);

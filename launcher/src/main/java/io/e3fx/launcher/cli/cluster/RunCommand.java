@@ -184,13 +184,15 @@ public final class RunCommand implements Callable<Integer> {
         ClusterAddresses addresses = known.addresses(known.readStatus());
         addresses.warnings().forEach(context::warn);
         ProcessBuilder builder = new ProcessBuilder(command);
-        EnvCommand.staleVariables(context.environment(), layout.settings().security())
+        EnvCommand.staleVariables(
+                        context.environment(), layout.settings().security().auth())
                 .forEach(builder.environment()::remove);
         builder.environment()
                 .putAll(EnvCommand.variables(
                         ClusterName.DEFAULT,
                         3,
                         addresses,
+                        layout.access().credentials(),
                         OwnerLink.read(new ClusterFiles(layout.folder()).commandPortFile())));
         builder.environment().put("E3FX_HOME", home.root().toString());
         if (context.console().isProcessConsole()) {

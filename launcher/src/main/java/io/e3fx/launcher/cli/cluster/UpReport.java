@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
@@ -16,6 +17,7 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.RootLogin;
 import io.e3fx.launcher.cluster.StorageStatus;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
@@ -29,7 +31,6 @@ import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.Quorum;
-import io.e3fx.launcher.cluster.spec.Security;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -246,10 +247,11 @@ public final class UpReport implements ClusterListener {
         if (cluster.quorum().hasMajority()) {
             lines.add("Try:");
             LocalAccess access = cluster.layout().access();
+            RootLogin login = login(cluster);
             lines.addAll(
-                    access.security().equals(Security.NONE)
+                    !access.security().tls() && !login.isUsed()
                             ? examples(awake, programs, shell, OperatingSystem.current())
-                            : examples(awake.getFirst(), access, OperatingSystem.current()));
+                            : examples(awake.getFirst(), access, login, OperatingSystem.current()));
         } else {
             lines.add(cluster.quorum().message());
         }
@@ -375,15 +377,29 @@ public final class UpReport implements ClusterListener {
                 "  " + curl + " -L " + endpoints.get(2 % endpoints.size()) + "/v2/members");
     }
 
+    private static RootLogin login(ClusterStatus cluster) throws ClusterException, InterruptedException {
+        try {
+            return new KnownCluster(cluster.layout().folder()).login(cluster, ApiVersion.V2);
+        } catch (IOException e) {
+            throw new ClusterException("cannot read " + ClusterException.reason(e), e);
+        }
+    }
+
     /** Returns example commands for a cluster with TLS or auth. No command contains the password. */
-    private List<String> examples(Endpoint member, LocalAccess access, OperatingSystem os) {
+    private List<String> examples(Endpoint member, LocalAccess access, RootLogin login, OperatingSystem os) {
         String name = String.valueOf(access.folder().getFileName());
         String env =
                 console.isTerminal() ? shell.line(programs.e3fx("env", name)) : ClusterName.commandLine("env", name);
         List<String> lines = new ArrayList<>(List.of(
                 "  " + shell.evaluate(env + " --api 3"),
                 "  " + shell.line(programs.etcdctl()) + " put foo \"Hello foo\""));
-        List<String> curl = new ArrayList<>(access.curlOptions());
+        List<String> curl = new ArrayList<>(access.curlTlsOptions());
+        if (login.isUsed()) {
+            curl.addAll(
+                    login.credentials().isPresent()
+                            ? List.of("--config", access.curlConfig().toString())
+                            : List.of("-u", "root"));
+        }
         curl.addFirst(os.executable("curl"));
         // The curl that comes with Windows cannot read a client certificate in PEM format.
         boolean canUseCurl = !os.isWindows() || !access.security().tls();
@@ -391,9 +407,9 @@ public final class UpReport implements ClusterListener {
             lines.add("  " + shell.line(curl) + " " + member + "/v2/keys/foo -XPUT -d value=\"Hello foo\"");
         }
         // With auth, omit the v3 curl example, which would need a second request to get a token.
-        if (access.security().auth()) {
+        if (login.credentials().isPresent()) {
             lines.add("The password of root is in " + access.passwordFile());
-        } else if (canUseCurl) {
+        } else if (canUseCurl && !login.isUsed()) {
             lines.add(v3Put(shell, curl, member));
         }
         return lines;

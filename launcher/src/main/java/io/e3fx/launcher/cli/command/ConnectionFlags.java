@@ -15,7 +15,7 @@ import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.StoredPassword;
+import io.e3fx.launcher.cluster.RootLogin;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
@@ -146,14 +146,22 @@ public final class ConnectionFlags {
         LocalAccess own = status.layout().access();
         TlsFiles files =
                 own.security().tls() ? new ConnectionSettings(this::typed).tlsFiles(own.tlsFiles()) : tlsFiles();
-        boolean usesStored = own.security().auth() && typed("--user").isEmpty();
-        Optional<Credentials> login = usesStored ? own.credentials() : credentials();
-        if (usesStored) {
-            StoredPassword.check(status, api).ifPresent(context::warn);
-        }
+        Optional<Credentials> login =
+                typed("--user").isPresent() ? credentials() : localLogin(known.login(status, api));
         ClusterAddresses addresses = known.addresses(status);
         addresses.warnings().forEach(context::warn);
         return target("cluster '" + known.name() + "'", addresses.endpoints(), limits, files, login);
+    }
+
+    private Optional<Credentials> localLogin(RootLogin stored) throws IOException {
+        if (stored.credentials().isPresent()) {
+            return stored.credentials();
+        }
+        Optional<Credentials> fromVariables = credentials();
+        if (fromVariables.isEmpty()) {
+            stored.advice().ifPresent(context::warn);
+        }
+        return fromVariables;
     }
 
     /** Returns the cluster at the addresses in an option. Reads the TLS files, and prompts for a missing password. */

@@ -117,10 +117,6 @@ public record LocalAccess(
         return values;
     }
 
-    public Map<String, String> variables(int api) throws IOException {
-        return variables(api, credentials());
-    }
-
     /**
      * Returns the limits with longer timeouts if the cluster uses TLS. A JVM's first TLS handshake can take seconds on
      * a busy machine.
@@ -133,16 +129,13 @@ public record LocalAccess(
                 : limits;
     }
 
-    public List<String> curlOptions() {
+    public List<String> curlTlsOptions() {
         List<Object> options = new ArrayList<>();
         if (security.tls()) {
             options.addAll(List.of("--cacert", certificate("ca")));
         }
         if (security.clientCertificates()) {
             options.addAll(List.of("--cert", certificate("client"), "--key", key("client")));
-        }
-        if (security.auth()) {
-            options.addAll(Files.exists(curlConfig()) ? List.of("--config", curlConfig()) : List.of("-u", ROOT));
         }
         return options.stream().map(Object::toString).toList();
     }

@@ -89,7 +89,7 @@ class ClusterSecretsTest {
         secrets.prepare(NOW);
         assertThat(secrets.isAuthPending()).isFalse();
         assertThat(access.credentials()).isEmpty();
-        assertThat(access.curlOptions()).endsWith("-u", "root");
+        assertThat(access.curlConfig()).doesNotExist();
 
         Files.delete(secrets.authMarker());
         secrets.prepare(NOW);

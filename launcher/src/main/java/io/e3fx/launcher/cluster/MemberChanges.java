@@ -271,6 +271,7 @@ final class MemberChanges {
         MemberLayout member = cluster.layout().member(name);
         deleteData(member);
         try {
+            Folders.delete(new MemberExit(member).file());
             Folders.delete(member.logFile());
             Folders.delete(NodeLog.rotatedFile(member.logFile()));
         } catch (IOException e) {

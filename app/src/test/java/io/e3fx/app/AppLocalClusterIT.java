@@ -8,6 +8,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.AppCluster;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -16,9 +17,12 @@ import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.OmittedKeys;
 import io.e3fx.launcher.cluster.RootLogin;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.ports.PortProbe;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.testkit.DefaultPorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,6 +111,8 @@ class AppLocalClusterIT {
 
         driver.click("#kill-etcd2");
         driver.await("etcd2 is down", () -> driver.count(".member-chip.down") == 1);
+        omitsAddressThatAnotherProgramHas("etcd2");
+        assertThat(new AppCluster(known()).isOwned()).isTrue();
         driver.click("#start-etcd2");
         driver.await(
                 "etcd2 is back",
@@ -130,6 +136,22 @@ class AppLocalClusterIT {
         send(new ClusterCommand.Down());
         // The app must have released the cluster by the time Down returns, so that the next command need not wait.
         assertThat(known().readStatus().ownership()).isEqualTo(ClusterStatus.Ownership.NONE);
+    }
+
+    private void omitsAddressThatAnotherProgramHas(String stopped) throws Exception {
+        Endpoint address = known().readStatus().layout().member(stopped).endpoint();
+        driver.awaitCluster("the port is free", () -> PortProbe.ofLoopback().isFree(address.port()));
+        try (ServerSocket _ = new ServerSocket(address.port(), 50, InetAddress.ofLiteral(address.host()))) {
+            driver.await(
+                    "the address is omitted",
+                    START,
+                    () -> !driver.workspace()
+                            .cluster()
+                            .session()
+                            .access()
+                            .endpoints()
+                            .contains(address));
+        }
     }
 
     private void showsFaultsInjectedFromTheCommandLine() throws Exception {

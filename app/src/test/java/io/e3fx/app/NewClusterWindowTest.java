@@ -7,6 +7,8 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.ports.PortReservation;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +26,24 @@ class NewClusterWindowTest extends KitWindow {
 
         driver.expect("the error", () -> driver.isUsable("#new-cluster-from-problem"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    @Test
+    void settingsMoveAStoppedCluster() throws Throwable {
+        KnownCluster cluster = new ClusterHome(home).cluster("demo");
+        try (PortReservation ports = PortReservation.acquire()) {
+            LocalClusterControl.create(cluster.folder(), ClusterSpec.of(3, ports.basePort()));
+            restart(() -> {});
+            driver.click("#settings-local-demo");
+            driver.enter("#cluster-port", "80");
+            driver.click("#dialog-action");
+            driver.expect("the error", () -> driver.showsPartly("Enter a port from 1024 to 65514"));
+
+            int first = ports.basePort() + 50;
+            driver.enter("#cluster-port", Integer.toString(first));
+            driver.click("#dialog-action");
+            driver.expect("the new ports", () -> driver.showsPartly(first + ", " + (first + 10)));
+        }
     }
 
     @Test

@@ -41,6 +41,9 @@ public final class LocalCard extends VBox implements AutoCloseable {
 
         void configure(LocalViewModel cluster);
 
+        /** Offers free ports, and restarts the cluster on them. */
+        void move(LocalViewModel cluster);
+
         /** Deletes the data, after asking. A running cluster starts again. */
         void reset(LocalViewModel cluster);
 
@@ -65,6 +68,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private final Button show;
     private final Button stop;
     private final Button settings;
+    private final Button move;
     private final Button reset;
     private final Button delete;
     private final FlowPane buttons = new FlowPane();
@@ -81,6 +85,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         stop = named("stop", Nodes.button(Icon.STOP, texts.get("local.stop"), model::stop));
         cancel = named("cancel", Nodes.button(Icon.CLOSE, texts.get("local.cancel"), model::stop));
         closeButton = named("close", Nodes.button(Icon.CLOSE, texts.get("local.forget"), model::dismissFailure));
+        move = named("move", Nodes.button(texts.get("local.move"), () -> actions.move(model), Styles.SMALL));
         settings = named(
                 "settings",
                 Nodes.button(texts.get("localClusters.settings"), () -> actions.configure(model), Styles.SMALL));
@@ -221,12 +226,13 @@ public final class LocalCard extends VBox implements AutoCloseable {
 
     private void showProblems(boolean hasFailedToStart) {
         String problems = String.join("\n", model.problems());
+        Nodes.show(move, model.hasBusyPort());
         if (problems.isEmpty()) {
             banner.hide();
         } else if (hasFailedToStart) {
-            banner.display(Banner.Tone.DANGER, texts.get("local.failed"), problems);
+            banner.display(Banner.Tone.DANGER, texts.get("local.failed"), problems, move);
         } else {
-            banner.display(Banner.Tone.WARNING, texts.get("local.attention"), problems);
+            banner.display(Banner.Tone.WARNING, texts.get("local.attention"), problems, move);
         }
     }
 

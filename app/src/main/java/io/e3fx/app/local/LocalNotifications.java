@@ -1,6 +1,7 @@
 package io.e3fx.app.local;
 
 import io.e3fx.app.page.PageHost;
+import io.e3fx.app.ui.Texts;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -15,11 +16,19 @@ public final class LocalNotifications {
      * Starts showing notifications.
      *
      * @param isWelcome whether the welcome page already shows the cluster's failure; if so, no warning is shown
+     * @param move offers to move the cluster to free ports
      */
-    public static Subscription install(LocalViewModel local, PageHost host, BooleanSupplier isWelcome) {
+    public static Subscription install(
+            LocalViewModel local, PageHost host, BooleanSupplier isWelcome, Texts texts, Runnable move) {
         Consumer<List<String>> warn = lines -> {
-            if (!lines.isEmpty() && !isWelcome.getAsBoolean()) {
-                host.warn(String.join("\n", lines));
+            if (lines.isEmpty() || isWelcome.getAsBoolean()) {
+                return;
+            }
+            String message = String.join("\n", lines);
+            if (local.hasBusyPort()) {
+                host.warn(message, texts.get("local.move"), move);
+            } else {
+                host.warn(message);
             }
         };
         return Subscription.combine(

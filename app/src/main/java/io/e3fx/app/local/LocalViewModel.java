@@ -9,6 +9,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.LocalLogin;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
+import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterSummary;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -18,6 +19,7 @@ import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.net.URI;
@@ -25,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -264,9 +267,38 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         poll.change(() -> new KnownCluster(folder()).wipe(KnownCluster.Extent.EVERYTHING), done);
     }
 
-    /** Stores the memory limit and flags of the stopped cluster. {@code done} receives the error, if any. */
-    public void configure(Optional<MemberMemory> memory, List<String> flags, Consumer<Optional<String>> done) {
-        poll.change(() -> new KnownCluster(folder()).configure(memory, flags), done);
+    /** Stores the settings of the stopped cluster. {@code done} receives the error, if any. */
+    public void configure(
+            Optional<MemberMemory> memory, List<String> flags, OptionalInt moveTo, Consumer<Optional<String>> done) {
+        poll.change(() -> new KnownCluster(folder()).configure(memory, flags, moveTo), problem -> {
+            if (problem.isEmpty()) {
+                failure.set(Optional.empty());
+            }
+            done.accept(problem);
+        });
+    }
+
+    /** Stops the members, and moves the cluster to other ports. {@code done} receives the error, if any. */
+    public void move(int firstPort, Consumer<Optional<String>> done) {
+        stopMembers(problem -> {
+            if (problem.isPresent()) {
+                done.accept(problem);
+                return;
+            }
+            poll.change(() -> ClusterMove.run(new KnownCluster(folder()), firstPort), done);
+        });
+    }
+
+    /** Whether another program has kept a member from one of its ports. */
+    boolean hasBusyPort() {
+        for (ClusterStatus.ObservedMember member : state().members()) {
+            if (member.state() instanceof ProcessState.Failed failed
+                    && failed.blocker().filter(ClusterRejection::isBusyPeerPort).isPresent()) {
+                return true;
+            }
+        }
+        return state() instanceof LocalState.Present present
+                && !present.movedPorts().isEmpty();
     }
 
     /** Whether the running members, or else those of the next start, outlive the app. */

@@ -10,6 +10,7 @@ import io.e3fx.app.local.LocalState;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.MemoryField;
 import io.e3fx.app.local.NewClusterDialog;
+import io.e3fx.app.local.PortField;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.shell.workspace.Workspace;
@@ -18,10 +19,12 @@ import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.beans.value.ObservableValue;
@@ -137,16 +140,42 @@ final class LocalCommands implements LocalCard.Actions {
     }
 
     @Override
+    public void move(LocalViewModel cluster) {
+        background.run(() -> ClusterMove.freeFirstPort(cluster.folder()), free -> {
+            int members = cluster.state().members().size();
+            PortField port = new PortField(free, texts);
+            new Form(host.window(), Icon.CLUSTER, texts, "moveCluster", cluster.name())
+                    .add(port)
+                    .focusing(port.input())
+                    .require(port.input(), () -> port.value(members).isPresent(), port.error(members))
+                    .submit(done -> cluster.move(port.value(members).orElseThrow(), problem -> {
+                        done.accept(problem);
+                        if (problem.isEmpty()) {
+                            start(cluster);
+                        }
+                    }));
+        });
+    }
+
+    @Override
     public void configure(LocalViewModel cluster) {
+        int members = cluster.state().members().size();
+        OptionalInt current =
+                OptionalInt.of(cluster.state().endpoints().getFirst().uri().getPort());
+        PortField port = new PortField(current, texts);
         MemoryField memory = new MemoryField(cluster.state().settings().memory(), texts);
         FlagsField flags = new FlagsField(cluster.state().settings().memberFlags(), texts);
         new Form(host.window(), Icon.CLUSTER, texts, "clusterSettings", cluster.name())
                 .add(memory)
                 .add(flags)
+                .add(port)
+                .require(port.input(), () -> port.value(members).isPresent(), port.error(members))
                 .focusing(memory.input())
                 .submit(done -> {
+                    OptionalInt moveTo =
+                            port.value(members).equals(current) ? OptionalInt.empty() : port.value(members);
                     try {
-                        cluster.configure(memory.value(), flags.value(), done);
+                        cluster.configure(memory.value(), flags.value(), moveTo, done);
                     } catch (IllegalArgumentException _) {
                         done.accept(Optional.of(texts.get("clusterMemory.invalid")));
                     }

@@ -164,8 +164,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                         .subscribe((_, _) -> showStatus()));
         subscriptions.add(theme.appearanceProperty().subscribe(settingsStore::remember));
         subscriptions.add(theme.zoomPercentProperty().subscribe(settingsStore::rememberZoom));
-        clusters.onEach(cluster ->
-                subscriptions.add(LocalNotifications.install(cluster, this, () -> localTabs.showsFailureOf(cluster))));
+        clusters.onEach(cluster -> subscriptions.add(LocalNotifications.install(
+                cluster, this, () -> localTabs.showsFailureOf(cluster), context.texts(), () -> local.move(cluster))));
         clusters.onEach(localTabs::follow);
         clusters.onEach(
                 cluster -> cluster.keepsRunningByDefaultProperty().bind(settingsStore.keepsClustersRunningProperty()));

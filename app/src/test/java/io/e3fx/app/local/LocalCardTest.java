@@ -226,6 +226,9 @@ class LocalCardTest implements LocalCard.Actions {
     public void configure(LocalViewModel cluster) {}
 
     @Override
+    public void move(LocalViewModel cluster) {}
+
+    @Override
     public void reset(LocalViewModel cluster) {}
 
     @Override

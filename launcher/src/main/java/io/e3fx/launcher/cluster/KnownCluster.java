@@ -334,20 +334,26 @@ public final class KnownCluster {
     }
 
     /**
-     * Stores the members' heap size and flags for the next start of a stopped cluster.
+     * Stores the members' heap size, flags and ports for the next start of a stopped cluster.
      *
      * @param memory empty for the default
+     * @param moveTo the new first port, if the cluster is to move; see {@link ClusterMove}
      * @throws ClusterException if the cluster does not exist, is running, a flag is invalid, or its file cannot be written
      */
-    public void configure(Optional<MemberMemory> memory, List<String> flags)
+    public void configure(Optional<MemberMemory> memory, List<String> flags, OptionalInt moveTo)
             throws ClusterException, InterruptedException {
         var _ = ExtraFlags.check(flags);
         try (FileChannel _ = OwnerLock.acquire(files)) {
             ClusterOpening.requireStopped(files, name());
             ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
-            files.save(record.with(record.settings()
+            ClusterRecord changed = record.with(record.settings()
                     .withMemory(memory)
-                    .changedBy(ClusterSpec.ANY.withMemberFlags(Optional.of(flags)))));
+                    .changedBy(ClusterSpec.ANY.withMemberFlags(Optional.of(flags))));
+            if (moveTo.isPresent()) {
+                ClusterMove.save(files, changed, moveTo.getAsInt());
+            } else {
+                files.save(changed);
+            }
         } catch (IOException e) {
             throw ClusterOpening.unusable(folder, e);
         }

@@ -121,6 +121,7 @@ class CompletionTest {
                         "--seed-documents",
                         "--seed-prefix",
                         "--memory",
+                        "--move-to",
                         "--unset-member-flag",
                         "--yes");
         assertThat(candidates(shell, "ls", "-")).contains("--json").doesNotContain("--detach");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
@@ -200,6 +201,22 @@ class AppLocalClusterIT {
 
         driver.await(
                 "all are ready", START, () -> driver.count(".member-chip.follower") == 2 && !driver.shows("Failed"));
+
+        resetsTheRunningCluster();
+    }
+
+    private void resetsTheRunningCluster() throws Exception {
+        List<Endpoint> endpoints = known().readStatus().layout().endpoints();
+        String key = endpoints.getFirst() + "/v2/keys/leftover";
+        driver.put(key, "1");
+        Workspace before = driver.workspace();
+
+        driver.choose(AppCommand.RESET_LOCAL);
+        driver.click("#dialog-action");
+
+        driver.await("the new cluster", START, () -> !driver.workspace().equals(before) && driver.shows("Live"));
+        assertThat(known().readStatus().layout().endpoints()).isEqualTo(endpoints);
+        assertThat(driver.get(key + "?quorum=true")).contains("Key not found");
     }
 
     @Test

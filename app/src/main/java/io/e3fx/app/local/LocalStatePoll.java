@@ -2,9 +2,11 @@ package io.e3fx.app.local;
 
 import io.e3fx.app.ui.Background;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -18,11 +20,15 @@ final class LocalStatePoll {
         void apply() throws ClusterException, InterruptedException;
     }
 
+    /** Older responses are ignored, because their tab may have been closed. A hidden tab polls every 20 s. */
+    private static final Duration MAX_RESPONSE_AGE = Duration.ofSeconds(25);
+
     private final ClusterControl control;
     private final ClusterTexts texts;
     private final Background background;
     private final ReadOnlyObjectWrapper<LocalState> state = new ReadOnlyObjectWrapper<>(new LocalState.Absent());
     private final List<Runnable> waiting = new ArrayList<>();
+    private long respondedAtNanos;
     private boolean isReading;
     private boolean isWanted;
     private boolean isClosed;
@@ -52,6 +58,11 @@ final class LocalStatePoll {
         }
     }
 
+    void setResponding(Set<String> members) {
+        respondedAtNanos = background.scheduler().nanoTime();
+        control.setResponding(members);
+    }
+
     /** Runs the action after a read that begins after this call. */
     void refresh(Runnable then) {
         waiting.add(then);
@@ -64,6 +75,9 @@ final class LocalStatePoll {
             return;
         }
         isReading = true;
+        if (background.scheduler().since(respondedAtNanos).compareTo(MAX_RESPONSE_AGE) > 0) {
+            control.setResponding(Set.of());
+        }
         List<Runnable> actions = List.copyOf(waiting);
         waiting.clear();
         var _ = background.request(control::read, now -> accept(now, actions), _ -> accept(state.get(), actions));

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +27,6 @@ import java.util.Set;
 final class LocalStateReader {
 
     private static final int READS_PER_PROBE = 5;
-    /** An older poll is ignored, because its tab may have been closed. A hidden tab polls every 20 s. */
-    private static final Duration MAX_POLL_AGE = Duration.ofSeconds(25);
-
-    private record Poll(Set<String> responding, long atNanos) {
-        Set<String> stillResponding() {
-            return System.nanoTime() - atNanos < MAX_POLL_AGE.toNanos() ? responding : Set.of();
-        }
-    }
 
     private final KnownCluster cluster;
     private final ClusterTexts texts;
@@ -47,7 +38,7 @@ final class LocalStateReader {
     private List<ClusterStatus.ObservedMember> probedMembers = List.of();
     private List<Endpoint> ownEndpoints = List.of();
     private int readsSinceProbe;
-    private volatile Poll latestPoll = new Poll(Set.of(), 0);
+    private volatile Set<String> responding = Set.of();
 
     LocalStateReader(KnownCluster cluster, ClusterTexts texts) {
         this.cluster = cluster;
@@ -56,12 +47,12 @@ final class LocalStateReader {
     }
 
     void setResponding(Set<String> members) {
-        latestPoll = new Poll(Set.copyOf(members), System.nanoTime());
+        responding = Set.copyOf(members);
     }
 
     synchronized LocalState read() {
         try {
-            return present(cluster.readStatus(latestPoll.stillResponding()));
+            return present(cluster.readStatus(responding));
         } catch (ClusterException _) {
             return cluster.exists() ? new LocalState.Corrupt() : new LocalState.Absent();
         }

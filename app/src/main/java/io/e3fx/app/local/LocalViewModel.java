@@ -370,7 +370,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
 
     @Override
     public void setResponding(Set<String> members) {
-        control.setResponding(members);
+        poll.setResponding(members);
     }
 
     @Override

@@ -176,14 +176,8 @@ class CrossApiAuthWireTest {
                 ? send("DELETE", "/v2/auth/enable", "", basic("root:second"))
                 : send("POST", "/v3/auth/disable", "{}", login("root:second"));
         assertThat(disabled.status()).isEqualTo(200);
-        assertThat(node.consensus().applied().state().v2().auth().isEnabled()).isFalse();
-        assertThat(node.consensus().applied().state().v3Auth().isEnabled()).isFalse();
-
-        assertThat(send(api.equals("v2") ? "PUT" : "POST", "/" + api + "/auth/enable", "{}", "")
-                        .status())
-                .isEqualTo(200);
-        assertThat(node.consensus().applied().state().v2().auth().isEnabled()).isTrue();
-        assertThat(node.consensus().applied().state().v3Auth().isEnabled()).isTrue();
+        assertThat(node.consensus().applied().state().v2().auth().isEnabled()).isEqualTo(api.equals("v3"));
+        assertThat(node.consensus().applied().state().v3Auth().isEnabled()).isEqualTo(api.equals("v2"));
     }
 
     @ParameterizedTest
@@ -195,14 +189,18 @@ class CrossApiAuthWireTest {
         assertThat(acceptingApis("root:second")).isEqualTo(api);
     }
 
-    @Test
-    void reportsChangeThatOnlyOneApiHasApplied() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"v2", "v3"})
+    void guestOfOpenApiCannotChangeSharedPassword(String open) throws IOException {
         shareRoot();
-        apply(new V2AuthChange.Disable());
-        apply(new V3AuthChange.Disable());
-        apply(new V3AuthChange.RevokeRole("root", "root"));
+        if (open.equals("v2")) {
+            apply(new V2AuthChange.Disable());
+        } else {
+            apply(new V3AuthChange.Disable());
+        }
 
-        assertThat(send("PUT", "/v2/auth/enable", "", "").body()).contains("applied in v2, but is not confirmed in v3");
+        assertThat(changePassword(open, "guest:none")).isNotEqualTo(200);
+        assertThat(acceptingApis("root:first")).contains(open.equals("v2") ? "v3" : "v2");
     }
 
     private void shareRoot() throws IOException {

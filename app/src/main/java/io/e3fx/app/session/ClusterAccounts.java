@@ -84,7 +84,7 @@ public final class ClusterAccounts {
 
     /**
      * Repeats a password change or a Disable in the keyspace that the connection does not use, unless it is in effect
-     * there. The members repeat it themselves only for a root that was set up for both keyspaces at once.
+     * there. The members repeat only the password change of a root that was set up for both at once.
      */
     public static void completeInOtherKeyspace(ConnectionSettings own, AccountChange change)
             throws EtcdException, InterruptedException {

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Keeps root's password and the auth switch equal in both APIs, for every client, if root was set up for both at once.
+ * Keeps root's password equal in both APIs, for every client, if root was set up for both at once.
  * Such a root has the same hash in both. Hashes are salted, so roots that were added separately never do, and stay
  * independent as in etcd.
  *
@@ -74,18 +74,18 @@ public final class SharedRoot {
 
     private static Optional<EtcdApi> affectedApi(Command<?> command) {
         if (command instanceof Command.ChangeAuth(var change, var _)) {
-            boolean isSwitch = change instanceof V2AuthChange.Enable || change instanceof V2AuthChange.Disable;
+
             boolean isPut =
                     change instanceof V2AuthChange.PutUser put && put.name().equals(ROOT);
             boolean isUpdate = change instanceof V2AuthChange.UpdateUser update
                     && update.name().equals(ROOT);
-            return isSwitch || isPut || isUpdate ? Optional.of(EtcdApi.V2) : Optional.empty();
+            return isPut || isUpdate ? Optional.of(EtcdApi.V2) : Optional.empty();
         }
         if (command instanceof Command.ChangeV3Auth(var change, var _, var _)) {
-            boolean isSwitch = change instanceof V3AuthChange.Enable || change instanceof V3AuthChange.Disable;
+
             boolean isPassword = change instanceof V3AuthChange.ChangePassword set
                     && set.user().equals(ROOT);
-            return isSwitch || isPassword ? Optional.of(EtcdApi.V3) : Optional.empty();
+            return isPassword ? Optional.of(EtcdApi.V3) : Optional.empty();
         }
         return Optional.empty();
     }
@@ -98,13 +98,11 @@ public final class SharedRoot {
         Login wanted = Login.of(api, after);
         boolean isShared = old.hash().isPresent()
                 && old.hash().equals(Login.of(other, before).hash());
-        if (!isShared || wanted.equals(old) || wanted.hash().isEmpty()) {
+
+        if (!isShared || wanted.hash().equals(old.hash()) || wanted.hash().isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        boolean isSwitch = wanted.hash().equals(old.hash());
-        Command<?> command = isSwitch
-                ? setEnabled(other, wanted.isEnabled(), now)
-                : setPassword(other, wanted.hash().get(), now);
+        Command<?> command = setPassword(other, wanted.hash().get(), now);
         // The state decides, because a rejection may only mean that the change was already in effect.
         return consensus
                 .propose(command)
@@ -112,22 +110,10 @@ public final class SharedRoot {
                 .thenAccept(state -> {
                     Login own = Login.of(api, state);
                     Login copy = Login.of(other, state);
-                    boolean isEqual = isSwitch
-                            ? own.isEnabled() == copy.isEnabled()
-                            : own.hash().equals(copy.hash());
-                    if (!isEqual) {
+                    if (!own.hash().equals(copy.hash())) {
                         throw new CompletionException(new PartialChangeException(api));
                     }
                 });
-    }
-
-    private static Command<?> setEnabled(EtcdApi api, boolean isEnabled, Instant now) {
-        return switch (api) {
-            case V2 -> new Command.ChangeAuth(isEnabled ? new V2AuthChange.Enable() : new V2AuthChange.Disable(), now);
-            case V3 ->
-                new Command.ChangeV3Auth(
-                        isEnabled ? new V3AuthChange.Enable() : new V3AuthChange.Disable(), new Caller.Member(), now);
-        };
     }
 
     private static Command<?> setPassword(EtcdApi api, String hash, Instant now) {

@@ -86,6 +86,23 @@ class RunIT {
         }
     }
 
+    @Test
+    void envKeepsItsKeyspaceWhenTheStoredPasswordBecomesOutdated() throws Exception {
+        Process process = start("-m", "1", "--", "sh", "-c", SCRIPT);
+        Map<String, String> cluster = variables(process);
+        run(cluster, "etcdctl user add root:first");
+        run(cluster, "etcdctl auth enable");
+        Path secrets = Files.createDirectories(
+                Path.of(cluster.get("E3FX_HOME"), "clusters", cluster.get("E3FX_CLUSTER"), "secrets"));
+
+        Files.writeString(secrets.resolve("root-password"), "first");
+        assertThat(run(cluster, "env -s sh").out()).contains("ETCDCTL_API=3", "root:first");
+
+        Files.writeString(secrets.resolve("root-password"), "outdated");
+        assertThat(run(cluster, "env -s sh").out()).contains("ETCDCTL_API=3").doesNotContain("root:");
+        assertThat(finish(process, 0)).isZero();
+    }
+
     private static void assertControlsByRole(Map<String, String> variables) throws Exception {
         assertThat(ControlCall.post(variables, "/lead/etcd2")).startsWith("200 ");
         assertThat(ControlCall.post(variables, "/isolate/leader?for=5m"))

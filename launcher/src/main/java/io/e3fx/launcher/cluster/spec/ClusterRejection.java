@@ -21,8 +21,8 @@ public record ClusterRejection(Reason reason, List<String> values) {
         STORED_PASSWORD("root's current password for the %s API is not stored: pass --user root, write it to %s,"
                 + " or reset it with '%s' and '%s'"),
         NO_PASSWORD(
-                "auth is enabled: add --user NAME to etcdctl to log in. A copy of a backup has its users and passwords;"
-                        + " if you have none, start another copy with --auth, which gives its root a new one"),
+                "auth is enabled: add --user NAME to etcdctl to log in. If this is a copy of a backup, use a login of"
+                        + " the original cluster, or start another copy with --auth"),
         FOLDER("cannot use the directory %s: %s"),
         PEER_PORT("peer port %s is in use by %s: stop that program, or move this cluster to free ports with %s"),
         PEER_PORT_OF_OTHER(

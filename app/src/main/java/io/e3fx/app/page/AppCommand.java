@@ -51,6 +51,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand NEW_IN_ORDER = new AppCommand("newInOrder", Place.PAGE);
     public static final AppCommand EXPORT = new AppCommand("export", Icon.SAVE, Place.KEYS);
     public static final AppCommand IMPORT = new AppCommand("import", Place.KEYS);
+    public static final AppCommand IMPORT_HERE = new AppCommand("importHere", Place.KEYS);
     public static final AppCommand COMPARE_WITH = new AppCommand("compareWith", Place.KEYS);
     public static final AppCommand FILES = new AppCommand("files", Place.PAGE);
     public static final AppCommand START_LOCAL =

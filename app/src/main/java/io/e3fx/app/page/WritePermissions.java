@@ -29,7 +29,7 @@ public final class WritePermissions {
             AppCommand.MOVE_TO,
             AppCommand.TTL);
     private static final List<AppCommand> CREATING =
-            List.of(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER);
+            List.of(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER, AppCommand.IMPORT_HERE);
 
     /** The commands whose destination does not depend on the selection. */
     private static final List<AppCommand> ANYWHERE = List.of(

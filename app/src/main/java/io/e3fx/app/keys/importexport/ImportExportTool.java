@@ -38,6 +38,7 @@ public final class ImportExportTool implements Tool {
                 (page, of) -> new ImportExportTool(page, changes.apply(of), tasks.apply(of)),
                 AppCommand.EXPORT,
                 AppCommand.IMPORT,
+                AppCommand.IMPORT_HERE,
                 AppCommand.COMPARE_WITH);
     }
 
@@ -55,6 +56,7 @@ public final class ImportExportTool implements Tool {
         });
         commands.on(AppCommand.EXPORT, this::export)
                 .on(AppCommand.IMPORT, () -> show(fileSide(), Scope.SOURCE_ONLY, Activity.FILES))
+                .on(AppCommand.IMPORT_HERE, () -> show(fileSide(), Scope.SOURCE_ONLY, Activity.FILES))
                 .on(AppCommand.COMPARE_WITH, () -> show(clusterSide(), Scope.BOTH, Activity.COMPARE));
         if (page.cluster().session().past().isPresent()
                 && !page.cluster().session().isSnapshot()) {

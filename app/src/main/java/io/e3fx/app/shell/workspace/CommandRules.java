@@ -42,7 +42,8 @@ final class CommandRules {
             AppCommand.COPY_TO,
             AppCommand.DUPLICATE,
             AppCommand.TTL,
-            AppCommand.IMPORT);
+            AppCommand.IMPORT,
+            AppCommand.IMPORT_HERE);
     private static final List<AppCommand> DELETES = List.of(AppCommand.DELETE, AppCommand.WRITE);
     private static final List<AppCommand> DRAFTS = List.of(AppCommand.EDIT, AppCommand.REPLACE);
     private static final List<AppCommand> READS = List.of(

@@ -68,7 +68,7 @@ import javafx.stage.WindowEvent;
 public final class MainWindow implements PagesHost, AutoCloseable {
 
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final double MIN_WIDTH = 860;
+    private static final double MIN_WIDTH = 680;
     private static final double MIN_HEIGHT = 560;
 
     private final TreeClipboard clipboard = new TreeClipboard();

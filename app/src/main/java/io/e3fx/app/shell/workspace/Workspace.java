@@ -262,13 +262,13 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     public Settings.Dividers dividers() {
-
+        KeysSplit.WideLayout wide = split.wideLayout();
         return new Settings.Dividers(
-                split.getDividerPositions()[0],
-                split.detailsDivider(),
+                wide.tree(),
+                wide.details(),
                 panes.drawer().divider(),
                 settingsStore.columnsProperty().get(),
-                split.detailsShownProperty().get());
+                wide.showsDetails());
     }
 
     /** Runs the command. Returns false if this page has no action for it. */

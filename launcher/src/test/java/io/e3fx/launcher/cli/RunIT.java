@@ -96,10 +96,10 @@ class RunIT {
                 Path.of(cluster.get("E3FX_HOME"), "clusters", cluster.get("E3FX_CLUSTER"), "secrets"));
 
         Files.writeString(secrets.resolve("root-password"), "first");
-        assertThat(run(cluster, "env -s sh").out()).contains("ETCDCTL_API=3", "root:first");
+        assertThat(run(cluster, "env -s sh").out()).contains("ETCDCTL_API=2", "root:first");
 
         Files.writeString(secrets.resolve("root-password"), "outdated");
-        assertThat(run(cluster, "env -s sh").out()).contains("ETCDCTL_API=3").doesNotContain("root:");
+        assertThat(run(cluster, "env -s sh").out()).contains("ETCDCTL_API=2").doesNotContain("root:");
         assertThat(finish(process, 0)).isZero();
     }
 

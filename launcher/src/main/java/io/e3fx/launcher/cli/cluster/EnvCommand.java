@@ -134,7 +134,7 @@ public final class EnvCommand implements Callable<Integer> {
         }
         ClusterAddresses addresses = known.addresses(status);
         addresses.warnings().forEach(context::warn);
-        boolean isPlain = status.layout().settings().security().equals(Security.NONE) && !login.isUsed();
+        boolean isPlain = status.layout().settings().security().equals(Security.NONE);
         staleVariables(context.environment(), login.credentials().isPresent())
                 .forEach(name -> context.console().rawOut().println(language.unset(name)));
         // If the cluster uses TLS or auth, default to API version 3, so that the v2 variables are not exported. A v3

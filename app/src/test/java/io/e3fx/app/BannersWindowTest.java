@@ -9,6 +9,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Keystrokes;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.node.v3.Alarm;
+import io.e3fx.node.v3.V3Request;
 import java.time.Duration;
 import java.util.List;
 import javafx.geometry.Bounds;
@@ -90,36 +91,34 @@ class BannersWindowTest extends KitWindow {
     @Test
     void lessUrgentBannerWaitsInPopoverUntilUrgentOneClears() {
         connect();
-        editWithConflict();
+        changeWatchedKey();
         cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
         driver.advance(Duration.ofSeconds(1));
         driver.expect("one banner", () -> driver.count(".banner") == 1 && driver.shows("1 more"));
         driver.press(Keystrokes.shortcut("Alt+5"));
         driver.tabTo("#banners-more");
         driver.press(KeyCode.SPACE);
-        driver.expect("the other notice", () -> driver.shows(ALARM) && driver.isUsable("#reclaim-space"));
+        driver.expect("the other notice", () -> driver.isUsable(".other-notices #notice"));
         assertThat(onScreen(".popover-body").getMaxY())
                 .isLessThanOrEqualTo(onScreen("#banners-more").getMinY());
         driver.press(KeyCode.ESCAPE);
-        driver.robot().interact(driver.workspace().editor()::revert);
-        driver.expect("the alarm", () -> driver.count(".banner") == 1 && driver.shows(ALARM));
+        cluster.commit(new V3Request.Disarm(cluster.member("m1").id().value(), Alarm.Kind.NOSPACE));
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the notice", () -> driver.count(".banner") == 1 && driver.isUsable("#banners #notice"));
     }
 
     @Test
     void bannerIsNotReplacedWhileHovered() {
         connect();
-        raiseAlarm();
-        driver.robot().moveTo("#reclaim-space");
-        List<Bounds> before = bounds("#reclaim-space");
-        driver.reveal("/first");
-        driver.expect("the value", () -> driver.value().equals("old"));
-        driver.press(KeyCode.F2);
-        driver.type("x");
-        cluster.delete("/first");
-        driver.expect("the conflict waits", () -> driver.shows("1 more"));
-        assertThat(bounds("#reclaim-space")).isEqualTo(before);
+        changeWatchedKey();
+        driver.robot().moveTo("#notice-close");
+        List<Bounds> before = bounds("#notice-close");
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the alarm waits", () -> driver.shows("1 more"));
+        assertThat(bounds("#notice-close")).isEqualTo(before);
         driver.robot().moveTo("#page-keys");
-        driver.expect("the conflict", () -> driver.count(".banner") == 1 && !driver.shows(ALARM));
+        driver.expect("the alarm", () -> driver.count(".banner") == 1 && driver.shows(ALARM));
     }
 
     @Test
@@ -139,11 +138,11 @@ class BannersWindowTest extends KitWindow {
         return FxExtension.onFx(() -> node.localToScreen(node.getLayoutBounds()));
     }
 
-    private void editWithConflict() {
+    private void changeWatchedKey() {
         driver.reveal("/first");
-        driver.click("#edit");
-        driver.type("x");
-        put("/first", "theirs");
+        driver.robot().interact(() -> driver.workspace().run(EventsTool.WATCH));
+        put("/first", "new");
+        driver.advance(Duration.ofSeconds(1));
     }
 
     private void raiseAlarm() {

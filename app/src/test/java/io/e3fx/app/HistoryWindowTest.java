@@ -102,7 +102,7 @@ class HistoryWindowTest extends KitWindow {
         driver.expect(
                 "the draft",
                 () -> driver.workspace().editor().stateProperty().get().typed().equals(Optional.of(Bytes.of("mine")))
-                        && driver.shows("Modified by another client at revision 4"));
+                        && driver.shows("Modified by another client"));
     }
 
     @Test

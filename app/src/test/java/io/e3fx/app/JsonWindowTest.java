@@ -69,9 +69,11 @@ class JsonWindowTest extends EditorWindow {
         focusKey(KEY);
         typeAfterTimeout("0");
         put(KEY, route(6, 2));
+        driver.click("#editor-notice");
         driver.expect("their change", () -> driver.showsPartly("update_time: 1 \u2192 2"));
         driver.click("#revert");
         driver.press(KeyCode.SHORTCUT, KeyCode.Z);
+        driver.click("#editor-notice");
         driver.click("#merge");
         driver.click("#use-merged");
         driver.click("#save");
@@ -90,11 +92,13 @@ class JsonWindowTest extends EditorWindow {
         focusKey(KEY);
         typeAfterTimeout("0");
         put(KEY, route(6, 2));
+        driver.click("#editor-notice");
         driver.click("#merge");
         driver.click("#use-merged");
 
         put(KEY, route(6, 3));
 
+        driver.click("#editor-notice");
         driver.expect("the advice", () -> driver.showsPartly("Save merges it too"));
         driver.click("#save");
         driver.expect("the message", () -> driver.showsToast("Merged again"));

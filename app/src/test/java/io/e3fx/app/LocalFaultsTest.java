@@ -90,7 +90,6 @@ class LocalFaultsTest extends KitWindow {
 
         // Simulate the launcher, which assigns a new port to a member whose port is taken.
         cluster.member("m1").listenAt(kit.freeEndpoint());
-        driver.click("#banners-more");
         driver.click("Start cluster");
         driver.expect("the local cluster is connected at another address", () -> driver.shows("Live"));
         assertThat(tabs()).containsOnlyOnce("default (local)");

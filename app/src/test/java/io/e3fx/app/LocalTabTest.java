@@ -105,6 +105,7 @@ class LocalTabTest extends KitWindow {
         driver.expect("the new cluster's key", () -> driver.shows("/new"));
         driver.robot().interact(() -> driver.workspace().editor().select(Optional.of(KEY)));
         driver.expect("the draft of the missing key", () -> driver.shows("The key no longer exists"));
+        driver.click("#editor-notice");
         driver.click("Recreate key");
         assertThat(get("/k")).isEqualTo("mine");
     }

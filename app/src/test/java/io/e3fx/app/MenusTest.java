@@ -69,11 +69,14 @@ class MenusTest extends KitWindow {
         MenuButton copyAs = driver.robot().lookup("#copy-as").queryAs(MenuButton.class);
         driver.robot().interact(copyAs.getItems().getFirst()::fire);
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .isEqualTo("second");
+        driver.robot().interact(copyAs.getItems().get(4)::fire);
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .contains("etcdctl", "get", "/app/alpha");
-        driver.robot().interact(copyAs.getItems().get(1)::fire);
+        driver.robot().interact(copyAs.getItems().get(5)::fire);
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .contains("txn", "second");
-        driver.robot().interact(copyAs.getItems().get(2)::fire);
+        driver.robot().interact(copyAs.getItems().get(6)::fire);
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .endsWith("watch /app/alpha");
 

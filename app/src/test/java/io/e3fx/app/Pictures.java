@@ -334,7 +334,7 @@ class Pictures {
         picture("drafts");
         fire("#tools-close");
         put(DATABASE, theirs);
-        driver.await("the notification is shown", () -> showsText("banner.changed.title.v3"));
+        driver.await("the notification is shown", () -> showsText("banner.changed.title"));
         picture("changed-meanwhile");
         run(AppCommand.SAVE);
         driver.await("the notification is shown", () -> showsText("banner.conflict.title.v3"));

@@ -121,8 +121,7 @@ class RealEtcdWindowIT {
         driver.click("#save");
         driver.await("the conflict", () -> driver.showsPartly("Not saved: modified by another client"));
         assertThat(get("/app/greeting")).isEqualTo("theirs");
-        driver.click("Keep mine");
-        driver.click("#save");
+        driver.click("Overwrite with mine");
         driver.awaitCluster("mine", () -> get("/app/greeting").equals("mine"));
 
         driver.click("#delete");
@@ -259,7 +258,7 @@ class RealEtcdWindowIT {
                         .nextUndo()))
                 .isEmpty();
         driver.reveal("/k");
-        driver.await("the draft", () -> driver.isUsable("#save") && driver.showsPartly("Your draft is unchanged"));
+        driver.await("the draft", () -> driver.isUsable("#save") && driver.isUsable("#editor-notice"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.SAVE));
         driver.await("the conflict", () -> driver.showsPartly("Not saved"));
         assertThat(etcdctl(ROOT, "get", "/k")).contains("theirs");

@@ -180,6 +180,7 @@ class RestoreLeasesWindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("mine");
         cluster.expireLease(lock);
+        driver.click("#editor-notice");
         driver.expect("the banner", () -> driver.shows("Recreate key"));
 
         driver.robot().clickOn(driver.label("Recreate key"));

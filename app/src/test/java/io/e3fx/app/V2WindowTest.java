@@ -309,8 +309,7 @@ class V2WindowTest extends KitWindow {
         driver.click("#save");
         driver.expect("the conflict", () -> driver.showsPartly("Not saved: modified by another client"));
         assertThat(getV2("/race")).contains("\"value\":\"theirs\"");
-        driver.robot().clickOn("Keep mine");
-        driver.click("#save");
+        driver.click("Overwrite with mine");
         assertThat(getV2("/race")).contains("\"value\":\"mine\"");
     }
 

@@ -76,6 +76,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand PASTE = new AppCommand("paste", "Shortcut+V", Place.WINDOW);
     public static final AppCommand COPY_PATH = new AppCommand("copyPath", Icon.COPY, Place.PAGE);
     public static final AppCommand COPY_VALUE = new AppCommand("copyValue", "Shortcut+Shift+C", Place.PAGE);
+    public static final AppCommand SAVE_VALUE = new AppCommand("saveValue", Place.PAGE);
     public static final AppCommand COPY_CURL = new AppCommand("copyCurl", "Shortcut+Alt+C", Place.PAGE);
     public static final AppCommand COPY_ETCDCTL = new AppCommand("copyEtcdctl", Place.PAGE);
     public static final AppCommand COPY_HTTPIE = new AppCommand("copyHttpie", Place.PAGE);

@@ -28,7 +28,6 @@ public final class Banners extends HBox {
 
     /** The origin of a banner, most urgent first. An informational banner ranks below a warning from any source. */
     public enum Source {
-        EDITOR,
         /**
          * A running experiment. Its banner ranks above those of the outages that it causes, so that its Cancel button
          * stays visible.

@@ -140,7 +140,7 @@ final class MenuModel {
                 "file",
                 items(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER, AppCommand.FILES),
                 items(Place.KEYS),
-                items(AppCommand.LOCAL_COPY),
+                items(AppCommand.SAVE_VALUE, AppCommand.LOCAL_COPY),
                 items(AppCommand.CONNECT, AppCommand.OPEN_SNAPSHOT, AppCommand.CLOSE_TAB),
                 items(AppCommand.PREFERENCES, AppCommand.QUIT));
     }
@@ -152,8 +152,8 @@ final class MenuModel {
                 items(Place.EDIT),
                 items(AppCommand.CUT, AppCommand.COPY, AppCommand.PASTE),
                 List.of(
-                        item(AppCommand.COPY_PATH),
                         item(AppCommand.COPY_VALUE),
+                        item(AppCommand.COPY_PATH),
                         menu("copyAs", MenuItems.copyAs(this::item))),
                 List.of(menu(
                         "findMenu",

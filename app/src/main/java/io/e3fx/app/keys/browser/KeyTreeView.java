@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.control.ContextMenu;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 
@@ -98,10 +97,6 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
 
     public void bind(Flag flag, ObservableValue<? extends Collection<TreePath>> keys) {
         subscriptions.add(keys.subscribe(now -> show(flag, now)));
-    }
-
-    public void setMenu(ContextMenu menu) {
-        list.setMenu(menu);
     }
 
     /** Sets the callback for a key that is opened with a double click or Enter. */

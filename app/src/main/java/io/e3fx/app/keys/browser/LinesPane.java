@@ -8,11 +8,8 @@ import io.e3fx.client.tree.TreePath;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import javafx.geometry.Bounds;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
-import javafx.scene.control.ContextMenu;
-import javafx.scene.input.ContextMenuEvent;
 import org.jspecify.annotations.Nullable;
 
 /** The scrolling pane that draws the visible lines of the key tree. Confined to the FX thread. */
@@ -20,7 +17,6 @@ public final class LinesPane extends LineFlow<KeyCell> {
 
     private final Supplier<KeyCell> cellFactory;
     private TreeLines lines = TreeLines.none();
-    private Optional<ContextMenu> menu = Optional.empty();
 
     /** A line to scroll into view as soon as it exists and the pane's size is known. */
     private Optional<LineId> awaited = Optional.empty();
@@ -29,15 +25,10 @@ public final class LinesPane extends LineFlow<KeyCell> {
         this.cellFactory = cellFactory;
         getStyleClass().add("key-lines");
         setAccessibleRole(AccessibleRole.TREE_VIEW);
-        addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::showMenu);
     }
 
     public TreeLines lines() {
         return lines;
-    }
-
-    void setMenu(ContextMenu menu) {
-        this.menu = Optional.of(menu);
     }
 
     /** The key or directory of the line at a y coordinate. */
@@ -108,16 +99,5 @@ public final class LinesPane extends LineFlow<KeyCell> {
 
     private Optional<KeyCell> cursorCell() {
         return cells().stream().filter(KeyCell::isCursor).findFirst();
-    }
-
-    private void showMenu(ContextMenuEvent request) {
-        Optional<Bounds> cursor = cursorCell().map(cell -> cell.localToScreen(cell.getLayoutBounds()));
-        if (request.isKeyboardTrigger() && cursor.isPresent()) {
-            menu.ifPresent(shown -> shown.show(
-                    this, cursor.get().getMinX() + lineHeight(), cursor.get().getMaxY()));
-        } else {
-            menu.ifPresent(shown -> shown.show(this, request.getScreenX(), request.getScreenY()));
-        }
-        request.consume();
     }
 }

@@ -46,7 +46,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
      *
      * @param ttl the TTL pane, which this view closes
      * @param history the history pane, which this view closes; absent if the API has no history
-     * @param copyItems the items of the "Copy as" menu
+     * @param copyItems the items of the Copy menu
      * @param mailbox used to show the details one JavaFX pulse after the value, because showing both at once would
      *     stall the UI
      */
@@ -62,7 +62,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         this.ttl = ttl;
         this.history = history;
         this.access = access;
-        copyAs = new Controls(texts, "menu").named("copyAs", new MenuButton(), Styles.SMALL);
+        copyAs = new Controls(texts, "menu").named("copy", new MenuButton(), Styles.SMALL);
         copyAs.setId("copy-as");
         copyAs.getItems().setAll(copyItems);
 
@@ -105,9 +105,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         isPast = isPastRevision;
         copyAs.setDisable(node.isEmpty());
         properties.getChildren().clear();
-        node.ifPresentOrElse(
-                this::addProperties,
-                () -> properties.getChildren().add(Nodes.paragraph(texts.get("details.nothing"), "remark")));
+        node.ifPresent(this::addProperties);
 
         // Show the TTL only for keys and v2 directories. A v3 directory is only a prefix, and has no TTL.
         Optional<KeyNode> expiring =

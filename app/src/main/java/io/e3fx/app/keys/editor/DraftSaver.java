@@ -47,13 +47,13 @@ final class DraftSaver {
         TreePath key = editing.base().path();
         Runnable send = () -> send(new Attempt(key, editing.draft(), charset, 0), input);
         // A save over a known change only confirms the conflict, unless it can merge again.
-        boolean onlyConfirms = editing.theirs() instanceof EditState.Theirs.Changed && !editor.isMerged(key);
-        if (onlyConfirms || !(editing.next(input) instanceof EditState.Saving)) {
+        if (!(editing.next(input) instanceof EditState.Saving saving)
+                || (saving.theirs() instanceof EditState.Theirs.Changed && !editor.isMerged(key))) {
             send.run();
             return;
         }
         boolean isRemoved = editing.theirs() instanceof EditState.Theirs.Removed;
-        Bytes before = editing.base().value().filter(_ -> !isRemoved).orElse(Bytes.EMPTY);
+        Bytes before = saving.base().value().filter(_ -> !isRemoved).orElse(Bytes.EMPTY);
         editor.listener()
                 .review(key, EncodedText.toUtf8(before, charset), EncodedText.toUtf8(editing.draft(), charset), send);
     }

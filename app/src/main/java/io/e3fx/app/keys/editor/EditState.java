@@ -257,8 +257,8 @@ public sealed interface EditState {
         /** The user discarded the draft in favour of the server's value. */
         record TakeTheirs() implements Input {}
 
-        /** The user kept the draft, so the next save overwrites the server's current value. */
-        record KeepMine() implements Input {}
+        /** The user asked to save the draft over {@code seen}. A later version is still a conflict. */
+        record Overwrite(KeyNode seen, Charset charset) implements Input {}
 
         /**
          * The user completed a merge.

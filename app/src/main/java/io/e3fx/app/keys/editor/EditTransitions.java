@@ -78,7 +78,7 @@ final class EditTransitions {
             case Input.ServerRemoved removed -> serverRemoved(state, removed);
             case Input.Revert _ -> revert(state);
             case Input.TakeTheirs _ -> revert(state);
-            case Input.KeepMine _ -> keepMine(state);
+            case Input.Overwrite(KeyNode seen, Charset charset) -> overwrite(state, seen, charset);
             case Input.Merged merged -> merged(state, merged);
         };
     }
@@ -397,9 +397,9 @@ final class EditTransitions {
         };
     }
 
-    private static EditState keepMine(EditState state) {
-        return state instanceof Editing editing && editing.theirs() instanceof Theirs.Changed changed
-                ? new Editing(asBase(changed.node()), editing.draft(), sameAs(changed.node()), NONE)
+    private static EditState overwrite(EditState state, KeyNode seen, Charset charset) {
+        return state instanceof Editing editing
+                ? save(merged(editing, new Input.Merged(editing.draft(), seen)), charset)
                 : state;
     }
 

@@ -55,7 +55,7 @@ record EditedKey(EditState state, Optional<UnfinishedMerge> merge, boolean isMer
         if (input instanceof Input.Written(WriteOutcome.Applied _, var _)) {
             return new EditedKey(next, merge, false, false);
         }
-        boolean staysMerged = isMerged && !(input instanceof Input.KeepMine);
+        boolean staysMerged = isMerged && !(input instanceof Input.Overwrite);
         return new EditedKey(next, merge, staysMerged || input instanceof Input.Merged, isRestored);
     }
 

@@ -14,15 +14,19 @@ import io.e3fx.app.ui.diff.MergeViewModel;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.util.Subscription;
 
 /** The editor's banner, which shows conflicts, warnings and errors with the actions that resolve them. */
@@ -33,12 +37,19 @@ final class EditorBanner {
     private final OwnChanges own;
     private final Texts texts;
     private final Function<EtcdException, String> failureMessages;
-    private final Banner banner = new Banner();
+    private final EditorMessage banner = new EditorMessage();
+    private final Runnable focusEditor;
+
+    /** The buttons by their text's name. They are reused, so that they keep the focus while the key changes. */
+    private final Map<String, Button> buttons = new HashMap<>();
+
+    private final Button overwrite;
     private final Latest summarizing;
 
     /** The concurrent change that is shown, and its summary once that has been computed. */
     private Optional<ChangeSummaries.Values> theirChange = Optional.empty();
 
+    private Optional<TreePath> shownKey = Optional.empty();
     private String summary = "";
     private Subscription unresolved = Subscription.EMPTY;
     private final BooleanProperty isSavingDenied = new SimpleBooleanProperty();
@@ -48,13 +59,21 @@ final class EditorBanner {
             EditorPages pages,
             OwnChanges own,
             ValueContext context,
-            Function<EtcdException, String> failureMessages) {
+            Function<EtcdException, String> failureMessages,
+            Runnable focusEditor) {
         this.model = model;
         this.pages = pages;
         this.own = own;
         this.texts = context.texts();
         summarizing = new Latest(context.background());
         this.failureMessages = failureMessages;
+        this.focusEditor = focusEditor;
+        overwrite = disableWhenSavingDenied(smallButton("banner.overwrite", model::overwrite));
+        overwrite.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ENTER) {
+                press.consume();
+            }
+        });
     }
 
     void close() {
@@ -62,7 +81,7 @@ final class EditorBanner {
         summarizing.cancel();
     }
 
-    Banner pane() {
+    EditorMessage pane() {
         return banner;
     }
 
@@ -70,7 +89,7 @@ final class EditorBanner {
         isSavingDenied.bind(isDenied);
     }
 
-    private Node disableWhenSavingDenied(Node button) {
+    private Button disableWhenSavingDenied(Button button) {
         button.disableProperty().bind(isSavingDenied);
         return button;
     }
@@ -78,6 +97,10 @@ final class EditorBanner {
     /** Shows the message for this state, or hides the banner if there is none. */
     void show(EditState state, EditorPages.Page page) {
         unresolved.unsubscribe();
+        if (!state.path().equals(shownKey)) {
+            shownKey = state.path();
+            banner.hide();
+        }
         if (page instanceof EditorPages.Page.Merging merging) {
             showMerging(state, merging);
             return;
@@ -92,6 +115,10 @@ final class EditorBanner {
                     EditState.Saving _,
                     EditState.Comparing _,
                     EditState.Resolving _ -> banner.hide();
+        }
+        boolean isUnprompted = state instanceof EditState.Editing editing && editing.note() instanceof Note.None;
+        if (!isUnprompted) {
+            banner.open();
         }
     }
 
@@ -111,6 +138,7 @@ final class EditorBanner {
                 Banner.Tone.WARNING,
                 texts.get("banner.unresolved.title", ready.text().unresolvedCount()),
                 texts.get("banner.unresolved.sentence", name));
+        banner.open();
         unresolved.unsubscribe();
         unresolved = merge.stateProperty()
                 .subscribe((_, _) ->
@@ -123,7 +151,7 @@ final class EditorBanner {
                 && now.modRevision() > merging.theirs().modRevision()) {
             banner.display(
                     Banner.Tone.WARNING,
-                    texts.get("banner.changedAgain.title", Texts.number(now.modRevision())),
+                    texts.get("banner.changedAgain.title"),
                     texts.get("banner.changedAgain.sentence"),
                     smallButton("banner.mergeAgain", pages::merge));
         } else {
@@ -179,7 +207,7 @@ final class EditorBanner {
     }
 
     private void showWarning(ValueWarning warning) {
-        Node saveAnyway = disableWhenSavingDenied(smallButton("banner.saveAnyway", model::saveAnyway));
+        Button saveAnyway = disableWhenSavingDenied(smallButton("banner.saveAnyway", model::saveAnyway));
         switch (warning) {
             case ValueWarning.LostBytes(int count) ->
                 banner.display(
@@ -221,20 +249,21 @@ final class EditorBanner {
 
     private void showChanged(EditState.Editing editing, KeyNode now) {
         boolean isConflict = editing.note() instanceof Note.Conflict;
-        String what = isConflict ? "banner.conflict" : "banner.changed";
-        String advice = !isConflict && model.isMerged(now.path()) ? "banner.changedAgain.sentence" : what + ".sentence";
         Optional<String> changeSource = own.changeSource(now.path(), now.modRevision());
+        String author = changeSource.isPresent() ? ".own" : ".title";
+        String advice = !isConflict && model.isMerged(now.path()) ? texts.get("banner.changedAgain.sentence") : "";
         banner.display(
                 isConflict ? Banner.Tone.DANGER : Banner.Tone.WARNING,
-                texts.get(what + (changeSource.isPresent() ? ".own" : ".title"), Texts.number(now.modRevision())),
-                texts.join(
-                        summaryOf(editing.base(), now),
-                        changeSource
-                                .map(words -> texts.get("banner.own.sentence", words))
-                                .orElseGet(() -> texts.get(advice))),
-                smallButton("banner.showTheirs", pages::showTheirChange),
+                isConflict
+                        ? texts.get("banner.conflict" + author, Texts.number(now.modRevision()))
+                        : texts.get("banner.changed" + author),
+                Optional.of(summaryOf(editing.base(), now)),
+                changeSource
+                        .map(words -> texts.get("banner.own.sentence", words))
+                        .orElse(advice),
                 mergeButton(editing, now),
-                smallButton("banner.keepMine", model::keepMine),
+                smallButton("banner.showTheirs", pages::showTheirChange),
+                overwrite,
                 smallButton(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs", model::takeTheirs));
     }
 
@@ -242,12 +271,14 @@ final class EditorBanner {
     private String summaryOf(KeyNode base, KeyNode now) {
         Optional<ChangeSummaries.Values> change = ChangeSummaries.Values.of(base.value(), now.value());
         if (!change.equals(theirChange)) {
+            // A click that began before this change must not overwrite it.
+            overwrite.disarm();
             theirChange = change;
             summary = "";
             summarizing.cancel();
             change.ifPresent(both ->
                     summarizing.run(() -> ChangeText.between(both.before(), both.after(), texts), text -> {
-                        summary = texts.get("banner.summary", text);
+                        summary = text;
                         show(model.stateProperty().get(), pages.pageProperty().get());
                     }));
         }
@@ -262,7 +293,7 @@ final class EditorBanner {
                         Banner.Tone.DANGER,
                         texts.get("banner.conflict.unread.title"),
                         texts.get("banner.conflict.sentence"),
-                        smallButton("retry", model::reload));
+                        smallButton("banner.readAgain", model::reload));
             case Note.Renewed _ ->
                 display(
                         Banner.Tone.WARNING,
@@ -289,21 +320,29 @@ final class EditorBanner {
                 disableWhenSavingDenied(smallButton("retry", model::save)));
     }
 
-    private Node mergeButton(EditState.Editing editing, KeyNode theirs) {
-        Node button = smallButton("banner.merge", pages::merge, Styles.ACCENT);
+    private Button mergeButton(EditState.Editing editing, KeyNode theirs) {
+        Button button = smallButton("banner.merge", pages::merge, Styles.ACCENT);
         button.setId("merge");
         Nodes.show(button, EditorPages.canMerge(editing.base(), editing.draft(), theirs));
         return button;
     }
 
-    private Node smallButton(String name, Runnable action, String... styleClasses) {
-        Button button = Nodes.button(texts.get(name), action, Styles.SMALL);
-        button.getStyleClass().addAll(styleClasses);
-        return button;
+    private Button smallButton(String name, Runnable action, String... styleClasses) {
+        return buttons.computeIfAbsent(name, _ -> {
+            Button button = Nodes.button(
+                    texts.get(name),
+                    () -> {
+                        action.run();
+                        focusEditor.run();
+                    },
+                    Styles.SMALL);
+            button.getStyleClass().addAll(styleClasses);
+            return button;
+        });
     }
 
-    private void display(Banner.Tone tone, String name, Node... buttons) {
+    private void display(Banner.Tone tone, String name, Button... choices) {
         banner.display(
-                tone, texts.get("banner." + name + ".title"), texts.get("banner." + name + ".sentence"), buttons);
+                tone, texts.get("banner." + name + ".title"), texts.get("banner." + name + ".sentence"), choices);
     }
 }

@@ -18,7 +18,7 @@ import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 
 /** Shows the path of the current key and the editor's buttons. */
 final class EditorHeader extends HBox {
@@ -40,6 +40,7 @@ final class EditorHeader extends HBox {
     /**
      * Creates an empty header.
      *
+     * @param notice takes the place of the path while it is visible, so that no button moves
      * @param begin starts editing
      * @param focusValue returns the focus to the value, so that typing continues there after a click on a button
      */
@@ -48,7 +49,9 @@ final class EditorHeader extends HBox {
             EditorPages pages,
             EditorActions actions,
             Texts texts,
+            Button notice,
             Runnable begin,
+            Runnable saveDraft,
             Runnable focusValue) {
         this.model = model;
         this.actions = actions;
@@ -56,14 +59,13 @@ final class EditorHeader extends HBox {
         getStyleClass().add("pane-header");
         setAlignment(Pos.CENTER_LEFT);
         breadcrumb = new Breadcrumb(actions::open);
-        HBox.setHgrow(breadcrumb, Priority.SOMETIMES);
         edit = Nodes.button(Icon.EDIT, texts.get("editor.edit"), begin, Styles.ACCENT);
         save = Nodes.button(
                 Icon.SAVE,
                 texts.get("editor.save"),
                 () -> {
                     focusValue.run();
-                    model.save();
+                    saveDraft.run();
                 },
                 Styles.ACCENT);
         revert = Nodes.button(Icon.REVERT, texts.get("editor.revert"), () -> {
@@ -77,7 +79,7 @@ final class EditorHeader extends HBox {
         save.setId("save");
         save.disableProperty()
                 .bind(model.stateProperty()
-                        .map(state -> !(state instanceof EditState.Editing editing && editing.canSave())));
+                        .map(state -> !(state instanceof EditState.Editing editing && editing.isChanged())));
         revert.setId("revert");
         delete.setId("delete");
         isNotViewing = BooleanExpression.booleanExpression(
@@ -90,16 +92,14 @@ final class EditorHeader extends HBox {
             button.setAccessibleText(button.getText());
         }
         widthProperty().map(width -> width.doubleValue() < NARROW).subscribe(this::arrange);
-        getChildren()
-                .addAll(
-                        breadcrumb,
-                        Nodes.iconButton(Icon.COPY, texts.get("editor.copyPath"), this::copyPath),
-                        Nodes.spacer(),
-                        compare,
-                        revert,
-                        save,
-                        edit,
-                        delete);
+        HBox path = Nodes.row(
+                "editor-path", breadcrumb, Nodes.iconButton(Icon.COPY, texts.get("editor.copyPath"), this::copyPath));
+        path.visibleProperty().bind(notice.visibleProperty().not());
+        StackPane lead = Nodes.grow(new StackPane(path, notice));
+        lead.setAlignment(Pos.CENTER_LEFT);
+        lead.setMinSize(0, 0);
+        lead.setPrefSize(0, 0);
+        getChildren().addAll(lead, compare, revert, save, edit, delete);
     }
 
     /** In a narrow header, reduces the less used buttons to icons to leave space for the path. */

@@ -4,7 +4,6 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.keys.editor.EditorPages.Page;
-import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
@@ -31,6 +30,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
 
 /**
  * The editor for one key. It is read-only until the user starts a draft. If the key changes concurrently, the user can
@@ -67,8 +67,9 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         this.texts = values.texts();
         this.failureMessages = failureMessages;
         pages = new EditorPages(model, values.background());
-        header = new EditorHeader(model, pages, actions, texts, this::edit, this::focus);
-        banner = new EditorBanner(model, pages, own, values, failureMessages);
+        banner = new EditorBanner(model, pages, own, values, failureMessages, this::focus);
+        header = new EditorHeader(
+                model, pages, actions, texts, banner.pane().notice(), this::edit, this::save, this::focus);
         footer = new EditorFooter(texts);
         getStyleClass().add("editor");
         value = new ValuePane(texts.get("editor.value.accessible"), values);
@@ -82,7 +83,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         mergeFinder.setEditable(true);
         merge.setFindBar(mergeFinder.bar());
         merge.addEventHandler(KeyEvent.KEY_PRESSED, mergeFinder::escape);
-        setTop(header);
+        setTop(new VBox(header, banner.pane()));
         setBottom(footer);
         value.deferLayout();
         model.setTypingFinisher(value::finishTyping);
@@ -103,9 +104,14 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         subscriptions.add(own.recordedChanges().subscribe(_ -> refreshAuthor()));
     }
 
-    /** The banner for conflicts and errors, which the tab shows in the status line. */
-    public Banner banner() {
-        return banner.pane();
+    /** Whether there is a conflict or an error to show, even if its banner is not open yet. */
+    public BooleanExpression hasBanner() {
+        return banner.pane().visibleProperty().or(banner.pane().notice().visibleProperty());
+    }
+
+    /** Opens and focuses the banner. */
+    public void focusBanner() {
+        banner.pane().focus();
     }
 
     public ValuePane value() {
@@ -160,6 +166,9 @@ public final class EditorView extends BorderPane implements AutoCloseable {
             pages.useMerged(result.get());
         }
         model.save();
+        if (model.stateProperty().get() instanceof EditState.Editing editing && !editing.canSave()) {
+            banner.pane().open();
+        }
     }
 
     /** Switches between showing the value and showing a diff of the unsaved changes. */

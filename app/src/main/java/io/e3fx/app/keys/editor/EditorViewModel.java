@@ -338,10 +338,12 @@ public final class EditorViewModel {
         }
     }
 
-    /** Keeps the draft; the next save overwrites the server's current value. */
-    public void keepMine() {
-
-        handleShown(new Input.KeepMine());
+    /** Saves the draft over the concurrent change that is shown, guarded by that change's revision. */
+    public void overwrite() {
+        if (state.get() instanceof EditState.Editing editing
+                && editing.theirs() instanceof EditState.Theirs.Changed(KeyNode seen)) {
+            write(new Input.Overwrite(seen, charset));
+        }
     }
 
     /**

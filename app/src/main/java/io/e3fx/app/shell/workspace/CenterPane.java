@@ -19,6 +19,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
+import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -82,7 +83,16 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     void register(CommandTable table, Banners banners) {
         editor.value().setOnTyping(() -> table.run(AppCommand.EDIT));
         ChangesTool.bindShortcuts(directory, table);
-        banners.add(Banners.Source.EDITOR, editor.banner(), sceneProperty().isNotNull());
+        BooleanExpression editorHasBanner =
+                editor.hasBanner().and(editor.sceneProperty().isNotNull());
+        table.on(AppCommand.FOCUS_BANNER, () -> {
+                    if (editorHasBanner.get()) {
+                        editor.focusBanner();
+                    } else {
+                        banners.focus();
+                    }
+                })
+                .enableWhen(AppCommand.FOCUS_BANNER, editorHasBanner.or(banners.visibleProperty()));
         banners.add(Banners.Source.PERMISSION, denial, sceneProperty().isNotNull());
 
         table.on(AppCommand.FIT_COLUMNS, directory::fitColumns)

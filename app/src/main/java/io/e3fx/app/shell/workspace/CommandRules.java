@@ -228,8 +228,10 @@ final class CommandRules {
                         selection),
                 AppCommand.DELETE);
         require(state.map(now -> now instanceof EditState.Editing), AppCommand.REVERT);
-        require(state.map(now -> now instanceof EditState.Editing editing && editing.isChanged()), AppCommand.COMPARE);
-        require(state.map(now -> now instanceof EditState.Editing editing && editing.canSave()), AppCommand.SAVE);
+        require(
+                state.map(now -> now instanceof EditState.Editing editing && editing.isChanged()),
+                AppCommand.COMPARE,
+                AppCommand.SAVE);
     }
 
     private void require(ObservableValue<Boolean> condition, AppCommand... affected) {

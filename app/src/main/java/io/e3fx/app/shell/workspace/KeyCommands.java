@@ -60,6 +60,8 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         table.on(AppCommand.NEW_KEY, () -> newKey(cluster.selectedDirectory()))
                 .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.selectedDirectory()))
                 .on(AppCommand.DELETE, this::deleteSelected)
+                .on(AppCommand.SAVE_VALUE, () -> page.withSelectedNode(this::saveValue))
+                .enableWhen(AppCommand.SAVE_VALUE, table.enabledProperty(AppCommand.COPY_VALUE))
                 .on(AppCommand.REFRESH, this::refresh)
                 .on(AppCommand.LOAD_SAMPLES, this::loadSamples);
         if (hasDirectories()) {
@@ -125,6 +127,10 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     /** Opens the history of the selected key at the version of this revision. */
     void showVersion(long modRevision) {
         history.ifPresent(commands -> commands.showVersions(modRevision));
+    }
+
+    private void saveValue(KeyNode node) {
+        node.value().ifPresent(value -> new SaveValueDialog(page, node, value).show());
     }
 
     /** Reloads the tree, the editor, the permissions and the search results. */

@@ -77,6 +77,13 @@ public final class MenuItems {
         return item;
     }
 
+    /** Creates the items of the Copy menu in Details. A snapshot has no command lines. */
+    List<MenuItem> copy(boolean isSnapshot) {
+        return separated(List.of(
+                List.of(item(AppCommand.COPY_VALUE), item(AppCommand.COPY_PATH), item(AppCommand.SAVE_VALUE)),
+                isSnapshot ? List.of() : copyAs(this::item)));
+    }
+
     /** Creates the items of the "Copy as" menu. */
     public static List<MenuItem> copyAs(Function<AppCommand, MenuItem> item) {
         return separated(CopyCommands.groups().stream()

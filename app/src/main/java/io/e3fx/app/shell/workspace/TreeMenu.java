@@ -16,15 +16,23 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.geometry.Bounds;
+import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
@@ -42,6 +50,13 @@ final class TreeMenu {
     private static final KeyCombination COPY = new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
     private static final KeyCombination CUT = new KeyCodeCombination(KeyCode.X, KeyCombination.SHORTCUT_DOWN);
     private static final KeyCombination PASTE = new KeyCodeCombination(KeyCode.V, KeyCombination.SHORTCUT_DOWN);
+    private static final KeyCombination MENU = new KeyCodeCombination(KeyCode.F10, KeyCombination.SHIFT_DOWN);
+
+    private enum Subject {
+        KEY,
+        DIRECTORY,
+        SEVERAL
+    }
 
     private final ShownCluster cluster;
     private final OperationCommands operations;
@@ -50,12 +65,8 @@ final class TreeMenu {
     private final MenuItems factory;
     private final TreeClipboard clipboard;
     private final Texts texts;
-    private final ContextMenu popup;
-    private final MenuItem open;
-    private final MenuItem paste;
-    private final MenuItem openAll;
-    private final MenuItem closeAll;
-    private final MenuItem cut;
+    private final Map<Subject, ContextMenu> popups = new EnumMap<>(Subject.class);
+    private final BooleanProperty hasNothingToPaste = new SimpleBooleanProperty();
     private Runnable copyRows = () -> {};
 
     /** The row on which the mouse opened the menu. It may be any one of several selected rows. */
@@ -75,30 +86,13 @@ final class TreeMenu {
         this.texts = texts;
         factory = new MenuItems(texts, commands);
         this.clipboard = clipboard;
-        open = item("tree.menu.open", this::open);
-        paste = item("tree.menu.paste", PASTE, this::paste);
-        openAll = item("tree.menu.openAll", () -> selectedDirectory().ifPresent(model::openLoaded));
-        closeAll = item("tree.menu.closeAll", () -> selectedDirectory().ifPresent(model::closeAll));
-        cut = item("tree.menu.cut", CUT, this::cut);
-        popup = cluster.session().isSnapshot() ? snapshotMenu() : clusterMenu();
-        popup.setOnShowing(_ -> {
-            update();
-            MenuItems.hideRedundantItems(popup.getItems());
-        });
-        tree.setMenu(popup);
-        noteClicks(tree.control(), request -> tree.control().keyAt(request.getY()));
+        offerIn(tree.control(), request -> tree.control().keyAt(request.getY()), () -> true);
         tree.control().addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
 
     /** Offers the tree's context menu for the selected search results. */
     void attachTo(ListView<Hit> results) {
-        noteClicks(results, TreeMenu::resultAt);
-        results.setOnContextMenuRequested(request -> {
-            if (!results.getSelectionModel().isEmpty()) {
-                popup.show(results, request.getScreenX(), request.getScreenY());
-            }
-        });
-        results.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> popup.hide());
+        offerIn(results, TreeMenu::resultAt, () -> !results.getSelectionModel().isEmpty());
         results.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
             if (!results.getSelectionModel().isEmpty()) {
                 pressed(press);
@@ -110,12 +104,7 @@ final class TreeMenu {
     void attachTo(DirectoryView directory) {
         copyRows = directory::copyRows;
         ChildTable table = directory.table();
-        noteClicks(table, request -> table.keyAt(request.getY()));
-        table.setOnContextMenuRequested(request -> {
-            popup.show(table, request.getScreenX(), request.getScreenY());
-            request.consume();
-        });
-        table.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> popup.hide());
+        offerIn(table, request -> table.keyAt(request.getY()), () -> true);
         table.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
             if (model.selection().isInTable() || PASTE.match(press)) {
                 pressed(press);
@@ -132,10 +121,49 @@ final class TreeMenu {
         });
     }
 
-    private void noteClicks(Node list, Function<ContextMenuEvent, Optional<TreePath>> rowAt) {
-        list.addEventFilter(
-                ContextMenuEvent.CONTEXT_MENU_REQUESTED,
-                request -> clicked = request.isKeyboardTrigger() ? Optional.empty() : rowAt.apply(request));
+    private void offerIn(Node list, Function<ContextMenuEvent, Optional<TreePath>> rowAt, BooleanSupplier applies) {
+        list.setOnContextMenuRequested(request -> {
+            request.consume();
+            if (!applies.getAsBoolean()) {
+                return;
+            }
+            if (request.isKeyboardTrigger()) {
+                showAtCursor(list);
+            } else {
+                clicked = rowAt.apply(request);
+                show(list, request.getScreenX(), request.getScreenY());
+            }
+        });
+        // JavaFX does not turn these keys into a request on every system.
+        list.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+            boolean isMenuKey = press.getCode() == KeyCode.CONTEXT_MENU || MENU.match(press);
+            if (isMenuKey && applies.getAsBoolean()) {
+                press.consume();
+                showAtCursor(list);
+            }
+        });
+        list.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> popups.values().forEach(ContextMenu::hide));
+    }
+
+    /** Opens the menu below the focused row, or at the top of the list if that row is not in view. */
+    private void showAtCursor(Node list) {
+        Bounds area = list.localToScreen(list.getLayoutBounds());
+        double y = area.getMinY();
+        if (list.queryAccessibleAttribute(AccessibleAttribute.FOCUS_ITEM) instanceof Node row
+                && row.getScene() != null) {
+            y = Math.clamp(row.localToScreen(row.getLayoutBounds()).getMaxY(), y, area.getMaxY());
+        }
+        clicked = Optional.empty();
+        show(list, area.getMinX() + area.getWidth() / 4, y);
+    }
+
+    private void show(Node list, double screenX, double screenY) {
+        ContextMenu popup = popups.computeIfAbsent(
+                subject(),
+                subject -> new ContextMenu(MenuItems.separated(groups(subject)).toArray(MenuItem[]::new)));
+        hasNothingToPaste.set(clipboard.isEmpty());
+        MenuItems.hideRedundantItems(popup.getItems());
+        popup.show(list, screenX, screenY);
     }
 
     private static Optional<TreePath> resultAt(ContextMenuEvent request) {
@@ -166,108 +194,96 @@ final class TreeMenu {
         }
     }
 
-    private ContextMenu clusterMenu() {
+    private Subject subject() {
+        if (model.selection().count() > 1) {
+            return Subject.SEVERAL;
+        }
+        return selectedDirectory().isPresent() || cluster.selection().paths().isEmpty()
+                ? Subject.DIRECTORY
+                : Subject.KEY;
+    }
+
+    private List<List<MenuItem>> groups(Subject subject) {
+        MenuItem open = item("tree.menu.open", this::open);
+        if (cluster.session().isSnapshot()) {
+            return List.of(
+                    List.of(open, item(AppCommand.OPEN_IN_TAB), item(SearchTool.BELOW)),
+                    items(AppCommand.COPY_VALUE, AppCommand.COPY_PATH, AppCommand.SAVE_VALUE),
+                    items(AppCommand.RESTORE_KEYS, AppCommand.COMPARE_WITH, AppCommand.EXPORT),
+                    items(AppCommand.HISTORY, AppCommand.DELETED, AppCommand.BROWSE_REVISION),
+                    folding(subject));
+        }
         MenuItem delete = item(AppCommand.DELETE);
         delete.setAccelerator(Shortcuts.DELETE);
-        ContextMenu menu = new ContextMenu();
-        menu.getItems()
-                .addAll(
-                        open,
-                        item(AppCommand.OPEN_IN_TAB),
+        Menu create = menu(
+                "tree.menu.new",
+                items(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER, AppCommand.FILES));
+        Menu copyAs = menu("menu.copyAs", MenuItems.copyAs(this::item));
+        if (subject == Subject.DIRECTORY) {
+            return List.of(
+                    List.of(open, create, menu("tree.menu.find", items(AppCommand.Place.FIND))),
+                    List.of(item(AppCommand.COPY_PATH), copyAs),
+                    clipboardItems(),
+                    items(AppCommand.COMPARE_WITH, AppCommand.EXPORT, AppCommand.IMPORT_HERE),
+                    List.of(
+                            item(AppCommand.RENAME),
+                            item(AppCommand.DUPLICATE),
+                            history(),
+                            more(subject, List.of(item(AppCommand.OPEN_IN_TAB), item(AppCommand.TTL)))),
+                    List.of(delete));
+        }
+        boolean isSeveral = subject == Subject.SEVERAL;
+        MenuItem toFile = item(isSeveral ? AppCommand.EXPORT : AppCommand.SAVE_VALUE);
+        Menu more = more(
+                subject,
+                List.of(
                         item(AppCommand.EDIT),
-                        new SeparatorMenuItem(),
-                        menu("tree.menu.find", items(AppCommand.Place.FIND)),
-                        menu(
-                                "tree.menu.new",
-                                item(AppCommand.NEW_KEY),
-                                item(AppCommand.NEW_DIRECTORY),
-                                item(AppCommand.NEW_IN_ORDER),
-                                item(AppCommand.FILES)),
-                        new SeparatorMenuItem(),
-                        cut,
-                        item("tree.menu.copy", COPY, this::copy),
-                        paste,
-                        copyAs(),
-                        new SeparatorMenuItem(),
-                        item(AppCommand.RENAME),
-                        item(AppCommand.DUPLICATE),
-                        item(AppCommand.TTL),
-                        item(AppCommand.EXPORT),
-                        history(),
-                        more(),
-                        new SeparatorMenuItem(),
-                        delete);
-        return menu;
+                        item(isSeveral ? AppCommand.SAVE_VALUE : AppCommand.EXPORT),
+                        menu("tree.menu.find", items(AppCommand.Place.FIND))));
+        return List.of(
+                List.of(open, item(AppCommand.OPEN_IN_TAB), create),
+                List.of(item(AppCommand.COPY_VALUE), item(AppCommand.COPY_PATH), copyAs, toFile),
+                clipboardItems(),
+                List.of(item(AppCommand.RENAME), item(AppCommand.DUPLICATE), item(AppCommand.TTL), history(), more),
+                List.of(delete));
     }
 
-    private ContextMenu snapshotMenu() {
-        return new ContextMenu(
-                open,
-                item(AppCommand.OPEN_IN_TAB),
-                item(SearchTool.BELOW),
-                new SeparatorMenuItem(),
-                item(AppCommand.RESTORE_KEYS),
-                item(AppCommand.COMPARE_WITH),
-                item(AppCommand.EXPORT),
-                new SeparatorMenuItem(),
-                item(AppCommand.COPY_PATH),
-                item(AppCommand.COPY_VALUE),
-                new SeparatorMenuItem(),
-                item(AppCommand.HISTORY),
-                item(AppCommand.DELETED),
-                item(AppCommand.BROWSE_REVISION),
-                new SeparatorMenuItem(),
-                openAll,
-                closeAll);
-    }
-
-    private Menu copyAs() {
-        Menu copyAs = menu("menu.copyAs");
-        copyAs.getItems().setAll(MenuItems.copyAs(this::item));
-        copyAs.getItems()
-                .addAll(
-                        new SeparatorMenuItem(),
-                        item(AppCommand.COPY_PATH),
-                        item("tree.menu.copyName", () -> TreeClipboard.copyNames(cluster.selection())),
-                        item(AppCommand.COPY_VALUE));
-        return copyAs;
+    private List<MenuItem> clipboardItems() {
+        MenuItem cut = item("tree.menu.cut", CUT, this::cut);
+        cut.disableProperty().bind(commands.enabledProperty(AppCommand.MOVE_TO).not());
+        MenuItem paste = item("tree.menu.paste", PASTE, this::paste);
+        paste.disableProperty()
+                .bind(hasNothingToPaste.or(
+                        commands.enabledProperty(AppCommand.NEW_KEY).not()));
+        return List.of(cut, item("tree.menu.copy", COPY, this::copy), paste);
     }
 
     private Menu history() {
         Menu history = menu(
                 "menu.past",
-                item(AppCommand.HISTORY),
-                item(AppCommand.DELETED),
-                item(AppCommand.BROWSE_REVISION),
-                item(AppCommand.RESTORE_KEYS));
+                items(AppCommand.HISTORY, AppCommand.DELETED, AppCommand.BROWSE_REVISION, AppCommand.RESTORE_KEYS));
         history.getItems().addAll(items(AppCommand.Place.PAST));
         return history;
     }
 
-    private Menu more() {
-        Menu more = menu("tree.menu.more", items(AppCommand.Place.MARK));
-        more.getItems()
-                .addAll(
-                        new SeparatorMenuItem(),
-                        item(AppCommand.MOVE_TO),
-                        item(AppCommand.COPY_TO),
-                        item(AppCommand.COPY_TO_OTHER_API),
-                        item(AppCommand.WRITE),
-                        new SeparatorMenuItem(),
-                        item("tree.menu.refresh", this::refresh),
-                        openAll,
-                        closeAll);
-        return more;
+    private Menu more(Subject subject, List<MenuItem> first) {
+        MenuItem copyName = item("tree.menu.copyName", () -> TreeClipboard.copyNames(cluster.selection()));
+        List<List<MenuItem>> groups = List.of(
+                first,
+                items(AppCommand.Place.MARK),
+                items(AppCommand.MOVE_TO, AppCommand.COPY_TO, AppCommand.COPY_TO_OTHER_API, AppCommand.WRITE),
+                List.of(copyName, item("tree.menu.refresh", this::refresh)),
+                folding(subject));
+        return menu("tree.menu.more", MenuItems.separated(groups));
     }
 
-    private void update() {
-        cut.setDisable(!commands.enabledProperty(AppCommand.MOVE_TO).get());
-        boolean isDirectory = selectedDirectory().isPresent();
-
-        openAll.setDisable(!isDirectory);
-        closeAll.setDisable(!isDirectory);
-        paste.setDisable(clipboard.isEmpty()
-                || !commands.enabledProperty(AppCommand.NEW_KEY).get());
+    private List<MenuItem> folding(Subject subject) {
+        if (subject != Subject.DIRECTORY) {
+            return List.of();
+        }
+        return List.of(
+                item("tree.menu.openAll", () -> selectedDirectory().ifPresent(model::openLoaded)),
+                item("tree.menu.closeAll", () -> selectedDirectory().ifPresent(model::closeAll)));
     }
 
     private void pressed(KeyEvent press) {
@@ -307,8 +323,12 @@ final class TreeMenu {
         return model.selectedProperty().get().filter(model::isDirectory);
     }
 
-    private MenuItem[] items(AppCommand.Place place) {
-        return Tools.commands(place).stream().map(this::item).toArray(MenuItem[]::new);
+    private List<MenuItem> items(AppCommand.Place place) {
+        return Tools.commands(place).stream().map(this::item).toList();
+    }
+
+    private List<MenuItem> items(AppCommand... group) {
+        return Stream.of(group).map(this::item).toList();
     }
 
     private MenuItem item(AppCommand command) {
@@ -324,8 +344,8 @@ final class TreeMenu {
         return item;
     }
 
-    private Menu menu(String name, MenuItem... items) {
-        Menu menu = new Menu(texts.get(name), null, items);
+    private Menu menu(String name, List<MenuItem> items) {
+        Menu menu = new Menu(texts.get(name), null, items.toArray(MenuItem[]::new));
         menu.setMnemonicParsing(false);
         return menu;
     }

@@ -350,10 +350,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private List<MenuItem> copyItems() {
-        MenuItems items = new MenuItems(texts, commands);
-        return isSnapshot()
-                ? List.of(items.item(AppCommand.COPY_PATH), items.item(AppCommand.COPY_VALUE))
-                : MenuItems.copyAs(items::item);
+        return new MenuItems(texts, commands).copy(isSnapshot());
     }
 
     private SnapshotStrip snapshotStrip(SnapshotSummary snapshot, PageContext context, PagesHost host) {
@@ -421,8 +418,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .on(AppCommand.FOCUS_TREE, treePane::focusTree)
                 .on(AppCommand.FOCUS_EDITOR, center::focusValue)
                 .on(AppCommand.FOCUS_MEMBERS, membersView::focus)
-                .on(AppCommand.FOCUS_BANNER, banners()::focus)
-                .enableWhen(AppCommand.FOCUS_BANNER, banners().visibleProperty())
                 .on(AppCommand.FOCUS_TOOLS, this::focusTools);
     }
 

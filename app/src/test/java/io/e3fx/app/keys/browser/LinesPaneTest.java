@@ -19,10 +19,7 @@ import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Scene;
-import javafx.scene.control.ContextMenu;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollBar;
-import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -52,7 +49,6 @@ class LinesPaneTest {
             keys,
             new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
             Object::toString);
-    private ContextMenu menu;
     private KeyTreeView view;
     private LinesPane lines;
 
@@ -60,8 +56,6 @@ class LinesPaneTest {
     void start(Stage stage) {
         keys.putMany(KEYS, i -> "/k%03d".formatted(i), "v");
         view = new KeyTreeView(model, Texts.load(), kit.clock());
-        menu = new ContextMenu(new MenuItem("something"));
-        view.setMenu(menu);
         lines = view.control();
         stage.setScene(new Scene(view, 300, HEIGHT));
         stage.show();
@@ -132,16 +126,9 @@ class LinesPaneTest {
     }
 
     @Test
-    void opensContextMenuByKeyboardAndMouse(FxRobot robot) {
-        robot.push(KeyCode.DOWN);
-        robot.interact(() ->
-                lines.fireEvent(new ContextMenuEvent(ContextMenuEvent.CONTEXT_MENU_REQUESTED, 5, 5, 5, 5, true, null)));
-        assertThat(menu.isShowing()).isTrue();
-        robot.interact(menu::hide);
+    void rightClickSelectsTheRow(FxRobot robot) {
         robot.clickOn("/k002", MouseButton.SECONDARY);
-        assertThat(menu.isShowing()).isTrue();
         assertThat(selected()).containsExactly("/k002");
-        robot.interact(menu::hide);
     }
 
     @Test

@@ -82,9 +82,10 @@ class EditStateTest {
     }
 
     @Test
-    void revertShowsDirectoryThatReplacedKeyEvenAfterChoosingKeepMine() {
+    void revertShowsDirectoryThatReplacedKeyEvenAfterAMerge() {
         KeyNode directory = directory("/k", 8);
-        EditState kept = typed.next(new Input.ServerChanged(directory)).next(new Input.KeepMine());
+        EditState kept =
+                typed.next(new Input.ServerChanged(directory)).next(new Input.Merged(Bytes.of("mine"), directory));
 
         assertThat(kept.typed()).contains(Bytes.of("mine"));
         assertThat(kept.next(new Input.Revert())).isEqualTo(new EditState.Viewing(directory));
@@ -134,9 +135,10 @@ class EditStateTest {
     }
 
     @Test
-    void choosingKeepMineRebasesDraftOnServerRevision() {
+    void overwriteSavesOnTheSeenRevision() {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
-        assertThat(conflict.next(new Input.KeepMine())).isEqualTo(new Editing(NEWER, Bytes.of("mine"), SAME, NONE));
+        assertThat(conflict.next(new Input.Overwrite(NEWER, UTF_8)))
+                .isEqualTo(new EditState.Saving(NEWER, Bytes.of("mine"), SAME));
     }
 
     @Test

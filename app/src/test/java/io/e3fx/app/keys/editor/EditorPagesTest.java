@@ -50,7 +50,7 @@ class EditorPagesTest {
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
         pages.showTheirChange();
         assertThat(page()).isInstanceOf(Page.TheirChange.class);
-        editor.keepMine();
+        editor.overwrite();
         assertThat(page()).isInstanceOf(Page.Value.class);
     }
 

@@ -88,8 +88,7 @@ class EditorViewModelTest {
         editor.save();
         assertThat(keys.value("/k")).contains("theirs");
         assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
-        editor.keepMine();
-        editor.save();
+        editor.overwrite();
         assertThat(keys.value("/k")).contains("mine");
     }
 
@@ -103,8 +102,7 @@ class EditorViewModelTest {
 
         assertThat(keys.takeWrites()).isEmpty();
         assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
-        editor.keepMine();
-        editor.save();
+        editor.overwrite();
         assertThat(keys.value("/k")).contains("mine");
     }
 

@@ -24,7 +24,6 @@ import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
-import javafx.scene.layout.BorderPane;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -51,7 +50,7 @@ class EditorViewTest implements EditorActions {
     void start(Stage stage) {
         ValueContext values = new ValueContext(Texts.load(), background, new ValueChoices());
         view = new EditorView(model, this, values, Object::toString, own);
-        stage.setScene(new Scene(new BorderPane(view, null, null, view.banner(), null), 700, 500));
+        stage.setScene(new Scene(view, 700, 500));
         stage.show();
     }
 
@@ -90,7 +89,7 @@ class EditorViewTest implements EditorActions {
     void mergesDraftWithConcurrentChangeAndSavesResult(FxRobot robot) {
         edit(robot, "1\nb\nc\nd\n2\n", "1 mine\nb\nc\nd\n2 mine\n");
         theyWrite(robot, "1 theirs\nb\nC\nd\n2 theirs\n");
-        robot.clickOn("Merge\u2026");
+        robot.clickOn("#editor-notice").clickOn("Merge\u2026");
         assertThat(robot.lookup("#use-merged").queryButton().isDisabled()).isTrue();
         assertThat(shown(robot)).contains("Conflict 1 of 2, 2 unresolved");
         robot.clickOn("#resolution-BOTH");
@@ -106,7 +105,10 @@ class EditorViewTest implements EditorActions {
     void mergeSupportsUndoDiscardAndSave(FxRobot robot) {
         edit(robot, "base\n", "mine\n");
         theyWrite(robot, "theirs\n");
-        robot.clickOn("#merge").clickOn("#resolution-MINE").push(KeyCode.SHORTCUT, KeyCode.Z);
+        robot.clickOn("#editor-notice")
+                .clickOn("#merge")
+                .clickOn("#resolution-MINE")
+                .push(KeyCode.SHORTCUT, KeyCode.Z);
         robot.interact(view::save);
         assertThat(shown(robot)).contains("Not saved: 1 conflict is unresolved");
         robot.clickOn("#resolution-BOTH").interact(model::revert).push(KeyCode.SHORTCUT, KeyCode.Z);
@@ -119,7 +121,7 @@ class EditorViewTest implements EditorActions {
     void mergeResultIsEditable(FxRobot robot) {
         edit(robot, "base\n", "mine\n");
         theyWrite(robot, "theirs\n");
-        robot.clickOn("Merge\u2026").clickOn("#merge-result");
+        robot.clickOn("#editor-notice").clickOn("Merge\u2026").clickOn("#merge-result");
         robot.push(KeyCode.SHORTCUT, KeyCode.A).write("by hand");
         assertThat(shown(robot)).contains("all resolved");
         robot.clickOn("#use-merged");
@@ -130,7 +132,10 @@ class EditorViewTest implements EditorActions {
     void cancelledMergeKeepsDraft(FxRobot robot) {
         edit(robot, "base\n", "mine\n");
         theyWrite(robot, "theirs\n");
-        robot.clickOn("Merge\u2026").clickOn("#resolution-THEIRS").clickOn("#cancel-merge");
+        robot.clickOn("#editor-notice")
+                .clickOn("Merge\u2026")
+                .clickOn("#resolution-THEIRS")
+                .clickOn("#cancel-merge");
         assertThat(model.stateProperty().get().typed()).contains(Bytes.of("mine\n"));
         assertThat(robot.lookup("#use-merged").tryQuery()).isEmpty();
     }
@@ -174,7 +179,7 @@ class EditorViewTest implements EditorActions {
     void findAndReplaceDuringMergeChangesOnlyMergedText(FxRobot robot) {
         edit(robot, "x\nb\nc\n", "x\nb\nc mine\n");
         theyWrite(robot, "x\nb\nc theirs\n");
-        robot.clickOn("Merge\u2026").clickOn("#resolution-BOTH");
+        robot.clickOn("#editor-notice").clickOn("Merge\u2026").clickOn("#resolution-BOTH");
         robot.interact(() -> view.shownFinder().orElseThrow().replace());
         robot.write("c ");
         assertThat(shown(robot)).contains("1 of 2");
@@ -189,8 +194,8 @@ class EditorViewTest implements EditorActions {
         own.recordOwnChange(keys.put("/k", "blue"), "with a request");
         robot.interact(model::reload);
         assertThat(shown(robot))
-                .contains("Modified by you at index 3", "Use new value")
-                .contains("green \u2192 blue. You set it with a request. Your draft is unchanged.");
+                .contains("Modified by you", "Use new value")
+                .contains("green \u2192 blue", "You set it with a request.");
     }
 
     @Test
@@ -198,9 +203,9 @@ class EditorViewTest implements EditorActions {
         edit(robot, "green", "red");
         Event event = keys.put("/k", "blue");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(event))));
-        assertThat(shown(robot)).contains("Modified by another client at index 3");
+        assertThat(shown(robot)).contains("Modified by another client");
         robot.interact(() -> own.recordOwnChange(event, "with Undo"));
-        assertThat(shown(robot)).contains("Modified by you at index 3");
+        assertThat(shown(robot)).contains("Modified by you");
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.e3fx.testkit.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -33,13 +34,11 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the directory", () -> driver.isInTree("/app"));
         driver.reveal("/app");
         driver.expect("the key is selected", () -> driver.isInTree("/app/a"));
-        run(AppCommand.IMPORT);
+        run(AppCommand.IMPORT_HERE);
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
-        driver.expect(
-                "the preview",
-                () -> driver.shows("1 new, 2 changed, 1 identical. The new and changed keys have 27 B in total."));
+        driver.expect("the preview", () -> driver.shows("1 new, 2 changed, 1 identical. Size: 27 B"));
         driver.expect("the totals", () -> driver.shows("Create 1 key, update 2 keys"));
         assertThat(driver.showsPartly("\u2192 it is 2")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
@@ -65,7 +64,7 @@ class ImportExportWindowTest extends KitWindow {
         Path file = Files.writeString(
                 home.resolve("app.env"), "order='{\"b\":2,\"a\":1}'\nspacing='[1, 2]'\ndata='[2,1]'\n");
         openPage(ApiVersion.V3);
-        run(AppCommand.IMPORT);
+        run(AppCommand.IMPORT_HERE);
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
@@ -76,7 +75,7 @@ class ImportExportWindowTest extends KitWindow {
     void importStoresListsAsSelected() throws Exception {
         Path file = Files.writeString(home.resolve("app.yaml"), "hosts: [a, b]\n");
         openPage(ApiVersion.V3);
-        run(AppCommand.IMPORT);
+        run(AppCommand.IMPORT_HERE);
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
@@ -92,9 +91,10 @@ class ImportExportWindowTest extends KitWindow {
     void importsSelectedDocumentsAndListsSkippedEntries() throws Exception {
         Path file = Files.writeString(home.resolve("app.yaml"), "port: 1\na:\nb:\nc:\nfourth:\n---\nport: 2\n");
         openPage(ApiVersion.V3);
-        run(AppCommand.IMPORT);
+        run(AppCommand.IMPORT_HERE);
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
+        driver.press(KeyCode.ENTER);
         driver.click("#import-documents");
         driver.type("1,2");
         driver.press(KeyCode.ENTER);
@@ -174,7 +174,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
-        driver.expect("the size", () -> driver.showsPartly("96 KiB in total"));
+        driver.expect("the size", () -> driver.showsPartly("Size: 96 KiB"));
         driver.click("#dialog-action");
         driver.expect("the refusal", () -> driver.showsPartly("its quota is 97 KiB"));
         assertThat(get("large")).isEmpty();
@@ -200,7 +200,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
-        driver.expect("the size", () -> driver.showsPartly("in total"));
+        driver.expect("the size", () -> driver.showsPartly("Size: "));
         cluster.traffic()
                 .beforeNext(
                         request -> request.isWrite()
@@ -219,6 +219,99 @@ class ImportExportWindowTest extends KitWindow {
         driver.click("Continue");
         kit.clock().advance(Duration.ofSeconds(1));
         driver.expect("all keys", () -> cluster.entries().size() == 601);
+    }
+
+    @Test
+    void importKeepsFullNamesAndOffersOnlyOptionsThatMatter() throws Exception {
+        put("/svc/name", "web");
+        connect();
+        driver.reveal("/svc/name");
+        run(AppCommand.IMPORT);
+        preview("ttl.csv", "key,value,ttl\n/svc/name,web,60\n");
+        assertThat(driver.isUsable("#import-ttls")).isTrue();
+        preview("relative.yaml", "hosts: [a]\n");
+        assertThat(driver.isUsable("#import-lists")).isTrue();
+        assertThat(driver.showsPartly("do not start with /")).isTrue();
+
+        preview("keys.yaml", "/app/host: db\n");
+        assertThat(List.of("#import-lists", "#import-documents", "#import-ttls"))
+                .noneMatch(driver::isUsable);
+        driver.click("Create 1 key");
+        assertThat(get("/app/host")).isEqualTo("db");
+    }
+
+    @Test
+    void exportFollowsTheTypedExtensionAndIsImportedWhereItCameFrom() throws Exception {
+        put("/app/host", "db1");
+        put("/svc/names/0", "web");
+        connect();
+        driver.reveal("/app");
+        run(AppCommand.EXPORT);
+        Path file = Files.createDirectory(home.resolve("out")).resolve("app.yml");
+        driver.enter("#export-place", file.toString());
+        assertThat(driver.isUsable("#export-lists")).isFalse();
+        driver.click("#dialog-action");
+        assertThat(file).hasContent("host: \"db1\"");
+
+        driver.reveal("/svc");
+        run(AppCommand.EXPORT);
+        assertThat(FxExtension.onFx(() -> driver.robot()
+                        .lookup("#export-place")
+                        .queryTextInputControl()
+                        .getText()))
+                .isEqualTo(file.resolveSibling("svc.json").toString());
+        driver.expect("the option for lists", () -> driver.isUsable("#export-lists"));
+        driver.click("#dialog-cancel");
+        run(AppCommand.IMPORT);
+        preview("out/app.yml", "host: db2\n");
+        driver.click("Update 1 key");
+        assertThat(get("/app/host")).isEqualTo("db2");
+    }
+
+    @Test
+    void exportMentionsTheOtherKeyspaceOnlyIfItHasKeys() {
+        cluster.http("PUT", "/v2/keys/a", "value=1");
+        openPage(ApiVersion.V2);
+        run(AppCommand.EXPORT);
+        driver.expect("the keys", () -> driver.showsPartly("1 key."));
+        assertThat(driver.showsPartly("The v3 keys")).isFalse();
+        driver.click("#dialog-cancel");
+
+        put("/b", "1");
+        driver.advance(Duration.ofSeconds(10));
+        run(AppCommand.EXPORT);
+        driver.expect("the warning", () -> driver.showsPartly("The v3 keys"));
+    }
+
+    @Test
+    void swappedComparisonChangesTheOtherClusterUnderItsSafeguards() {
+        TestCluster production = cluster;
+        put("/app/a", "old");
+        connect();
+        driver.choose(AppCommand.PRODUCTION);
+        cluster = kit.cluster();
+        put("/staging/a", "new");
+        connect();
+        driver.reveal("/staging");
+        run(AppCommand.COMPARE_WITH);
+        driver.enter("#compare-directory", "/app");
+        driver.click("#compare-swap");
+        driver.expect("the direction", () -> driver.showsPartly("old \u2192 new"));
+        driver.click("Update 1 key");
+        assertThat(get("/staging/a")).isEqualTo("new");
+
+        cluster = production;
+        assertThat(get("/app/a")).as("before the production confirmation").isEqualTo("old");
+        driver.enter("#production-word", "production");
+        driver.click("#dialog-action");
+        assertThat(get("/app/a")).isEqualTo("new");
+    }
+
+    private void preview(String name, String content) throws Exception {
+        driver.enter(
+                "#import-file", Files.writeString(home.resolve(name), content).toString());
+        driver.click("Show differences");
+        driver.expect("the preview", () -> driver.isUsable("#differences-table"));
     }
 
     @Test

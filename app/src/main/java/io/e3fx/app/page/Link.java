@@ -17,4 +17,7 @@ public sealed interface Link {
 
     /** A link to the preview that precedes restoring keys from a snapshot. */
     record Restore(ShownCluster snapshot, List<TreePath> paths) implements Link {}
+
+    /** A link to a comparison that would change the cluster which opens it. The directories are as typed. */
+    record Compare(ShownCluster source, String sourceDirectory, String targetDirectory) implements Link {}
 }

@@ -5,6 +5,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.stage.Window;
 
@@ -51,6 +52,15 @@ public interface PageHost {
     default List<MemberLayout> localMembers() {
         return List.of();
     }
+
+    /** Whether the cluster's tab currently allows changes to its keys. */
+    boolean isWritable(ShownCluster cluster);
+
+    /** Shows the cluster's tab, and opens the link there. */
+    void follow(ShownCluster cluster, Link link);
+
+    /** The files that were exported last; saved when they change. */
+    ObjectProperty<RecentExports> recentExports();
 
     /** The title of the cluster's tab. */
     String title(ShownCluster cluster);

@@ -9,6 +9,8 @@ import io.e3fx.app.ui.PopoverButton;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
@@ -174,8 +176,14 @@ public final class Safeguard {
                         change);
     }
 
+    /** Runs a write that replaces a key's TTL, asking for confirmation first if the key has a lease. */
+    public void beforeDetaching(Write write, Runnable change) {
+        boolean removesTtl = write instanceof Write.Put put && put.ttl().equals(Ttl.NONE);
+        beforeDetaching(List.of(cluster.session().access().path(write.key())), removesTtl, change);
+    }
+
     /** Runs a TTL change, asking for confirmation first if it may detach any of the keys from a lease. */
-    public void beforeDetaching(List<TreePath> paths, Runnable change) {
+    public void beforeDetaching(List<TreePath> paths, boolean removesTtl, Runnable change) {
         if (cluster.session().leases().isEmpty()) {
             change.run();
             return;
@@ -185,7 +193,7 @@ public final class Safeguard {
                         () -> ExpiringKeys.find(cluster.access(), paths),
                         leased -> {
                             if (leased.mayExist()) {
-                                confirmDetach(leased, change);
+                                confirmDetach(leased, removesTtl, change);
                             } else {
                                 change.run();
                             }
@@ -193,12 +201,13 @@ public final class Safeguard {
                         this::warn);
     }
 
-    private void confirmDetach(ExpiringKeys leased, Runnable change) {
+    private void confirmDetach(ExpiringKeys leased, boolean removesTtl, Runnable change) {
         Optional<String> named = leased.first().map(key -> text("detach.key", key.path(), Lease.hexId(key.lease())));
-        new Form(host.window(), Icon.WARNING, context.texts(), "detach")
+        new Form(host.window(), Icon.WARNING, context.texts(), removesTtl ? "detach.remove" : "detach")
                 .destructive()
                 .paragraph(named.orElse(text("detach.any")))
                 .paragraph(named.isPresent() && leased.hasUnread() ? text("detach.others") : "")
+                .paragraph(removesTtl ? "" : text("detach.unrenewed"))
                 .confirm(change);
     }
 

@@ -35,21 +35,19 @@ public record KeyCounts(Map<ApiVersion, Optional<KeyCount>> served) {
         return Optional.of(access.api().other()).filter(this::serves).map(ApiVersion::toString);
     }
 
-    /** Like {@link #otherKeyspace}, unless that is known to be empty. */
+    /** Like {@link #otherKeyspace}, if keys have been found in it. */
     public Optional<String> otherKeyspaceInUse(ConnectionSettings access) {
-        return otherKeyspace(access).filter(_ -> mayHaveKeys(access.api().other(), access));
+        return of(access.api().other())
+                .filter(count -> count.keys() > 0 || count.precision() == KeyCount.Precision.AT_LEAST)
+                .flatMap(_ -> otherKeyspace(access));
     }
 
     /** Whether the cluster has, or may have, keys that etcd's snapshot format cannot hold. */
     public boolean snapshotOmitsKeys(ConnectionSettings access) {
-        return mayHaveKeys(ApiVersion.V2, access);
-    }
-
-    private boolean mayHaveKeys(ApiVersion api, ConnectionSettings access) {
         // A count covers only the connection's start directory.
-        boolean isEmpty =
-                access.start().isRoot() && of(api).equals(Optional.of(new KeyCount(0, KeyCount.Precision.EXACT)));
-        return serves(api) && !isEmpty;
+        boolean isEmpty = access.start().isRoot()
+                && of(ApiVersion.V2).equals(Optional.of(new KeyCount(0, KeyCount.Precision.EXACT)));
+        return serves(ApiVersion.V2) && !isEmpty;
     }
 
     KeyCounts without(ApiVersion api) {

@@ -12,8 +12,10 @@ import io.e3fx.app.local.LocalNotifications;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.RecentExports;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
@@ -47,6 +49,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
@@ -387,6 +390,31 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     @Override
     public String title(ShownCluster cluster) {
         return tabs.title(cluster);
+    }
+
+    @Override
+    public boolean isWritable(ShownCluster cluster) {
+        return workspaceOf(cluster).filter(Workspace::isWritable).isPresent();
+    }
+
+    @Override
+    public void follow(ShownCluster cluster, Link link) {
+        workspaceOf(cluster).ifPresent(page -> {
+            tabs.show(cluster);
+            page.follow(link);
+        });
+    }
+
+    private Optional<Workspace> workspaceOf(ShownCluster cluster) {
+        return tabs.all().stream()
+                .flatMap(pages -> pages.all().stream())
+                .filter(page -> page.cluster().equals(cluster))
+                .findFirst();
+    }
+
+    @Override
+    public ObjectProperty<RecentExports> recentExports() {
+        return settingsStore.exportsProperty();
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.TextField;
 import javafx.stage.Window;
@@ -141,5 +142,11 @@ public final class Form extends RequestDialog {
             action().setDisable(true);
             work.begin(problem -> problem.ifPresentOrElse(this::showError, this::close));
         });
+    }
+
+    /** Labels the action with a text that depends on the input. */
+    public Form labelledBy(ObservableValue<String> text) {
+        action().textProperty().bind(text);
+        return this;
     }
 }

@@ -41,6 +41,20 @@ public final class PathField extends HBox {
         applySelection(new FileChooser().showOpenDialog(owner));
     }
 
+    /** Opens the chooser in a folder, if that exists. */
+    public void openFile(Window owner, File folder) {
+        applySelection(chooserIn(folder).showOpenDialog(owner));
+    }
+
+    /** JavaFX throws an exception if the initial folder is missing. */
+    static FileChooser chooserIn(File folder) {
+        FileChooser chooser = new FileChooser();
+        if (folder.isDirectory()) {
+            chooser.setInitialDirectory(folder);
+        }
+        return chooser;
+    }
+
     public void openFolder(Window owner) {
         applySelection(new DirectoryChooser().showDialog(owner));
     }

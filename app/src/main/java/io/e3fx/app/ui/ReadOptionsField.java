@@ -22,19 +22,35 @@ public final class ReadOptionsField extends VBox {
     }
 
     private final ComboBox<ListMode> lists;
+    private final PathField file;
+    private final VBox selection;
     private final TextField documents = new TextField();
 
     public ReadOptionsField(PathField file, Texts texts) {
         Controls ui = new Controls(texts, "import");
         lists = ui.choice("lists", List.of(ListMode.values()));
-        VBox selection = ui.field("documents", documents);
+        this.file = file;
+        selection = ui.field("documents", documents);
         file.textField().textProperty().subscribe(_ -> {
             documents.clear();
-            Optional<FileFormat> format = file.path().map(Path::toString).flatMap(FileFormat::ofName);
-            Nodes.show(selection, format.equals(Optional.of(FileFormat.YAML)));
+            lists.setValue(ListMode.KEYS);
+            offerForFormat();
         });
         getStyleClass().add("read-options");
         getChildren().addAll(lists, selection);
+    }
+
+    /** Shows the options that a file with this name may need. */
+    public void offerForFormat() {
+        Optional<FileFormat> format = file.path().map(Path::toString).flatMap(FileFormat::ofName);
+        offer(format.map(FileFormat::supportsLists).orElse(true), format.equals(Optional.of(FileFormat.YAML)));
+    }
+
+    /** Shows only the options that the file needs, and those that the user has set. */
+    public void offer(boolean hasLists, boolean hasDocuments) {
+        Nodes.show(lists, hasLists || lists.getValue() != ListMode.KEYS);
+        Nodes.show(selection, hasDocuments || !documents.getText().isEmpty());
+        Nodes.show(this, lists.isVisible() || selection.isVisible());
     }
 
     public Input input() {

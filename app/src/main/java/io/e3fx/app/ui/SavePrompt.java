@@ -54,7 +54,11 @@ public final class SavePrompt implements AutoCloseable {
 
     /** Shows the system's Save dialog, and puts the selected path in the field. */
     public void choose(PathField field) {
-        FileChooser chooser = new FileChooser();
+        FileChooser chooser = field.path()
+                .map(Path::getParent)
+                .map(Path::toFile)
+                .map(PathField::chooserIn)
+                .orElseGet(FileChooser::new);
         field.path().map(Path::getFileName).ifPresent(name -> chooser.setInitialFileName(name.toString()));
         choose(chooser, path -> field.textField().setText(path.toString()));
     }

@@ -12,8 +12,10 @@ import io.e3fx.app.local.logs.LogsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Drawer;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.RecentExports;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.KeyCounts;
@@ -47,6 +49,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Scene;
@@ -267,6 +270,19 @@ class WorkspaceTest {
 
         @Override
         public void onOtherApi(Consumer<Workspace> action) {}
+
+        @Override
+        public boolean isWritable(ShownCluster cluster) {
+            return true;
+        }
+
+        @Override
+        public void follow(ShownCluster cluster, Link link) {}
+
+        @Override
+        public ObjectProperty<RecentExports> recentExports() {
+            return new SimpleObjectProperty<>(RecentExports.NONE);
+        }
 
         @Override
         public void onOtherCluster(Workspace page, Consumer<Workspace> action) {}

@@ -6,7 +6,6 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.TtlRequests;
 import io.e3fx.keyspace.tree.TtlRun.Notice;
 import java.time.Duration;
@@ -41,7 +40,7 @@ public final class TtlViewModel {
     private final Background background;
     private final InstantSource clock;
     private final Runnable reload;
-    private final BiConsumer<TreePath, Runnable> confirmDetach;
+    private final BiConsumer<Write, Runnable> confirmDetach;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Idle());
     private Optional<KeyNode> shown = Optional.empty();
     private Optional<Instant> expiration = Optional.empty();
@@ -57,7 +56,7 @@ public final class TtlViewModel {
             Background background,
             InstantSource clock,
             Runnable reload,
-            BiConsumer<TreePath, Runnable> confirmDetach) {
+            BiConsumer<Write, Runnable> confirmDetach) {
         this.confirmDetach = confirmDetach;
         this.access = access;
         this.background = background;
@@ -134,7 +133,7 @@ public final class TtlViewModel {
 
     private void send(KeyNode node, Write write) {
         if (node.lease() != 0) {
-            confirmDetach.accept(node.path(), () -> sendConfirmed(write));
+            confirmDetach.accept(write, () -> sendConfirmed(write));
         } else {
             sendConfirmed(write);
         }

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
@@ -17,6 +18,7 @@ import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -33,25 +35,34 @@ final class ClusterSide implements ComparisonSide {
     private final Texts texts;
     private final ComboBox<ShownCluster> cluster = new ComboBox<>();
     private final TextField directory = new TextField();
+    private final String initialTarget;
 
-    /**
-     * Preselects another cluster if one is open.
-     *
-     * @param host provides all open clusters, including the current one
-     */
-    ClusterSide(ShownCluster currentCluster, PageHost host, Texts texts) {
+    ClusterSide(ShownCluster currentCluster, Link.Compare initial, PageHost host, Texts texts) {
+        initialTarget = initial.targetDirectory();
         this.currentCluster = currentCluster;
         this.host = host;
         this.texts = texts;
         cluster.setId("compare-cluster");
         cluster.getItems().setAll(host.clusters());
         cluster.setConverter(Controls.converter(this::title));
-        cluster.setValue(host.clusters().stream()
-                .filter(other -> !other.equals(currentCluster))
-                .findFirst()
-                .orElse(currentCluster));
+        cluster.setValue(initial.source());
         directory.setId("compare-directory");
-        directory.setText(suggestedDirectory(currentCluster));
+        directory.setText(initial.sourceDirectory());
+    }
+
+    @Override
+    public void suggestDirectory(StringProperty target) {
+        target.set(initialTarget);
+    }
+
+    /** Whether the source can become the side that is changed. */
+    boolean canSwap() {
+        return host.isWritable(cluster.getValue());
+    }
+
+    /** Opens the reverse comparison in the source's tab, so that its safeguards and its undo apply. */
+    void swap(String targetDirectory) {
+        host.follow(cluster.getValue(), new Link.Compare(currentCluster, targetDirectory, directory.getText()));
     }
 
     @Override
@@ -62,7 +73,7 @@ final class ClusterSide implements ComparisonSide {
                         other.source() instanceof KeySource.Past past
                                 ? texts.get("compare.with.past", past.revision())
                                 : ""));
-        Label scope = Nodes.label(describeScope(), "remark");
+        Label scope = Nodes.paragraph(describeScope(), "remark");
         onChange(() -> scope.setText(describeScope()));
         return List.of(
                 Nodes.column("field", RequestDialog.field(texts.get("compare.with.cluster"), cluster), note),

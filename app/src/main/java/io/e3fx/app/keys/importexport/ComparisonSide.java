@@ -1,13 +1,12 @@
 package io.e3fx.app.keys.importexport;
 
-import io.e3fx.app.keys.operations.KeyScope;
-import io.e3fx.app.page.ShownCluster;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 
 /** The part of the differences dialog that selects the source to compare with. Confined to the FX thread. */
@@ -32,10 +31,16 @@ interface ComparisonSide {
      */
     String subject(String directory);
 
-    /** Returns the destination directory that the dialog suggests. */
-    default String suggestedDirectory(ShownCluster cluster) {
-        return KeyScope.of(cluster.selection()).directory().toString();
+    /** Sets the initial destination directory. A source may change it later, unless the user has. */
+    default void suggestDirectory(StringProperty directory) {}
+
+    /** Returns the controls that appear between the fields and the differences. */
+    default List<Node> options() {
+        return List.of();
     }
+
+    /** Adapts the options to what a comparison has found. */
+    default void show(DifferencesViewModel.State state) {}
 
     /** Whether the source is predetermined, so that the dialog shows the differences without asking for input. */
     default boolean isFixed() {

@@ -24,6 +24,7 @@ import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -75,14 +76,20 @@ final class DifferencesDialog extends RequestDialog {
         DifferencesView view =
                 Nodes.grow(new DifferencesView(model, page.session().access().separator(), context, comparison));
         directory.setId("differences-directory");
-        directory.setText(side.suggestedDirectory(page.cluster()));
+        side.suggestDirectory(directory.textProperty());
         includeTargetOnly = page.controls("differences").checkBox("both", scope == Scope.BOTH);
         HBox fields = new HBox(side.fields().toArray(Node[]::new));
         fields.getStyleClass().add("differences-fields");
         append(fields);
         if (!side.isFixed()) {
             fields.getChildren().add(field(texts.get(side.name() + ".here"), directory));
-            append(includeTargetOnly);
+            FlowPane options = new FlowPane(includeTargetOnly);
+            options.getChildren().addAll(side.options());
+            options.getStyleClass().add("differences-options");
+            append(options);
+        }
+        if (side instanceof ClusterSide other && !isReadOnly) {
+            addSwap(other);
         }
         fields.getChildren().forEach(field -> HBox.setHgrow(field, Priority.ALWAYS));
         VBox.setVgrow(content(), Priority.ALWAYS);
@@ -113,6 +120,16 @@ final class DifferencesDialog extends RequestDialog {
         }
     }
 
+    private void addSwap(ClusterSide other) {
+        Node swap = addButton(texts.get("compare.with.swap"), () -> {
+            close();
+            other.swap(directory.getText());
+        });
+        swap.setId("compare-swap");
+        swap.setVisible(other.canSwap());
+        other.onChange(() -> swap.setVisible(other.canSwap()));
+    }
+
     @Override
     protected Node firstFocus() {
         return side.isFixed() ? action() : content().lookup(".text-field");
@@ -135,6 +152,7 @@ final class DifferencesDialog extends RequestDialog {
     }
 
     private void show(State state) {
+        side.show(state);
         Optional<Plan> plan = state instanceof State.Found found
                 ? Optional.of(found.differences().plan())
                 : Optional.empty();

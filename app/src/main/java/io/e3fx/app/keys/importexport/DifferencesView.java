@@ -96,7 +96,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
             all.setSelected(cleared.isEmpty());
             table.redraw();
         }));
-        getChildren().addAll(summary, losses, all, table, comparison);
+        getChildren().addAll(losses, Nodes.row("differences-totals", all, summary), table, comparison);
         subscriptions.add(model.stateProperty().subscribe(this::show));
         subscriptions.add(model.progressProperty()
                 .subscribe((_, progress) ->

@@ -25,6 +25,7 @@ import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.keyspace.kubernetes.ExportReport;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.os.OperatingSystem;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +69,7 @@ final class ExportDialog extends RequestDialog {
         lists.selectedProperty().bindBidirectional(model.writesListsProperty());
         objects = new ObjectOptions(model, context.values(), scope());
         format.valueProperty().subscribe(selected -> {
-            Nodes.show(lists, selected.supportsLists());
+            Nodes.show(lists, selected.supportsLists() && !lists.isSelected());
             Nodes.show(objects, selected == FileFormat.KUBERNETES);
             preview.setWrapText(selected == FileFormat.KUBERNETES);
             preview.setPrefRowCount(selected == FileFormat.KUBERNETES ? 7 : 10);
@@ -86,15 +87,15 @@ final class ExportDialog extends RequestDialog {
         }
         append(
                 field(texts.get("export.format"), format),
-                lists,
+                field(texts.get("export.place"), destination),
                 objects,
-                ui.id("summary", summary),
+                Nodes.row("differences-totals", ui.id("summary", summary), Nodes.spacer(), lists),
                 losses,
-                ui.field("beginning", preview, "code-input"),
-                field(texts.get("export.place"), destination));
+                ui.field("beginning", preview, "code-input"));
         onClosed(model::close);
         onClosed(prompt::close);
         scope().add(format.valueProperty().subscribe(this::suggestPath));
+        scope().add(destination.textField().textProperty().subscribe((_, _) -> followExtension()));
         scope().add(model.stateProperty().subscribe(state -> show(state)));
         content().getStyleClass().add("exchange");
         widen();
@@ -128,6 +129,7 @@ final class ExportDialog extends RequestDialog {
         switch (result) {
             case Written.Done(Path file) -> {
                 State last = model.stateProperty().get();
+                host.recentExports().set(host.recentExports().get().with(file, model.importPrefix()));
                 close();
                 if (last instanceof State.ObjectsReady ready) {
                     showNextSteps(ready.report(), file);
@@ -157,13 +159,36 @@ final class ExportDialog extends RequestDialog {
         form.confirm(() -> host.copy(steps, texts.get("export.steps.copied")));
     }
 
+    private Optional<FileFormat> typedFormat() {
+        return destination.path().map(Path::getFileName).map(Path::toString).flatMap(FileFormat::ofName);
+    }
+
+    private boolean hasExtensionOf(FileFormat wanted) {
+        return typedFormat()
+                .filter(typed -> typed.extension().equals(wanted.extension()))
+                .isPresent();
+    }
+
+    /** Selects the format of a typed extension. A folder can have any name. */
+    private void followExtension() {
+        if (format.getValue() != FileFormat.FOLDER && !hasExtensionOf(format.getValue())) {
+            typedFormat().ifPresent(format::setValue);
+        }
+    }
+
     /** Changes the destination's file extension to match the format, and keeps the rest of the path. */
     private void suggestPath(FileFormat wanted) {
-        Path path = destination.path().orElseGet(() -> Path.of(System.getProperty("user.home"), name));
+        if (hasExtensionOf(wanted)) {
+            return;
+        }
+        String path = destination
+                .path()
+                .map(Path::toString)
+                .orElseGet(() -> new File(host.recentExports().get().folder(), name).getPath());
         String end = wanted.extension().isEmpty() ? "" : "." + wanted.extension();
         destination
                 .textField()
-                .setText(path.toString().replaceFirst("(?<=[^/\\\\])\\.(json|ya?ml|env|properties|csv)$", "") + end);
+                .setText(path.replaceFirst("(?i)(?<=[^/\\\\])\\.(json|ya?ml|env|properties|csv)$", "") + end);
     }
 
     private static String name(List<TreePath> paths) {
@@ -175,6 +200,7 @@ final class ExportDialog extends RequestDialog {
         action().setDisable(true);
         format.setDisable(state instanceof State.Writing);
         lists.setDisable(state instanceof State.Writing);
+        destination.setDisable(state instanceof State.Writing);
         objects.setDisable(state instanceof State.Writing);
         switch (state) {
             case State.Reading(int count, long total) -> {
@@ -190,6 +216,9 @@ final class ExportDialog extends RequestDialog {
             case State.Writing(int written, int count) -> summary.setText(texts.get("export.writing", written, count));
             case State.Ready ready -> {
                 summary.setText(summary(ready));
+                if (ready.hasLists()) {
+                    Nodes.show(lists, true);
+                }
                 losses.show(ready.losses());
                 preview.setText(ready.preview());
                 if (ready.keyCount() > 0) {

@@ -61,7 +61,8 @@ public final class ExportViewModel implements AutoCloseable {
          * @param revision the revision at which they were read; absent for the v2 API
          * @param preview a preview of the start of the file
          */
-        record Ready(int keyCount, OptionalLong revision, Losses losses, String preview) implements State {}
+        record Ready(int keyCount, OptionalLong revision, Losses losses, String preview, boolean hasLists)
+                implements State {}
 
         /** Kubernetes objects are ready to be written. The preview lists them. */
         record ObjectsReady(int count, long revision, ExportReport report, Optional<LostNamespace> lost, String preview)
@@ -132,6 +133,11 @@ public final class ExportViewModel implements AutoCloseable {
 
     public ReadOnlyObjectProperty<State> stateProperty() {
         return state.getReadOnlyProperty();
+    }
+
+    /** The import destination that gives the exported keys their names again. */
+    String importPrefix() {
+        return source.map(all -> all.strippedPrefix().toString()).orElse("");
     }
 
     /** Reads the given keys and directories recursively. They must not overlap. */
@@ -217,6 +223,7 @@ public final class ExportViewModel implements AutoCloseable {
                     .orElseGet(() -> ExportAdapter.adaptKeepingAllKeys(all, separator));
             Export prepared = withLists ? ExportLists.apply(adapted) : adapted;
             String preview = prepared.preview();
+            boolean hasLists = ExportLists.areIn(prepared);
             return () -> {
                 export = Optional.of(prepared);
                 format.set(prepared.format());
@@ -224,7 +231,7 @@ public final class ExportViewModel implements AutoCloseable {
                     // Read the keys again, so that they and their TTLs are from the same time.
                     read(true);
                 } else {
-                    state.set(new State.Ready(prepared.keyCount(), revision, prepared.losses(), preview));
+                    state.set(new State.Ready(prepared.keyCount(), revision, prepared.losses(), preview, hasLists));
                 }
             };
         });

@@ -1,8 +1,13 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
 import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.KeyTree;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.RecentExports;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
@@ -10,7 +15,9 @@ import io.e3fx.app.ui.ReadOptionsField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.tree.TreePlanner;
@@ -19,10 +26,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
-import javafx.scene.layout.VBox;
+import javafx.scene.control.Tooltip;
 import javafx.stage.Window;
 
 /** The side of a comparison that is read from a file or a folder of files. */
@@ -33,23 +41,64 @@ final class FileSide implements ComparisonSide {
     private final ReadOptionsField options;
     private final KeyNaming naming;
     private final Texts texts;
+    private final ShownCluster cluster;
+    private final RecentExports exports;
+    private final Optional<TreePath> into;
+    private final Label relativeNames;
 
-    FileSide(Window owner, KeyNaming naming, Texts texts) {
-        this.naming = naming;
-        this.texts = texts;
+    /** Imports into a directory or, if that is absent, under the keys' full names. */
+    FileSide(Page page, Optional<TreePath> into) {
+        this.into = into;
+        cluster = page.cluster();
+        exports = page.host().recentExports().get();
+        texts = page.context().texts();
+        ConnectionSettings access = page.session().access();
+        naming = new KeyNaming(access.has(Trait.TEXT_PATHS), access.separator());
+        Window owner = page.host().window();
+        relativeNames = RequestDialog.message(texts.get("import.relative", String.valueOf(naming.separator())));
         setsTtls = new Controls(texts, "import").checkBox("ttls", false);
         pathField = new PathField("import-file", texts);
         options = new ReadOptionsField(pathField, texts);
-        pathField.addChooser("connect.choose", () -> pathField.openFile(owner));
+        pathField.addChooser("connect.choose", () -> pathField.openFile(owner, exports.folder()));
         pathField.addChooser("import.folder", () -> pathField.openFolder(owner));
+        pathField.textField().setPromptText(texts.get("import.file.prompt"));
+        pathField.textField().setTooltip(new Tooltip(texts.get("import.kinds")));
+        pathField.textField().textProperty().subscribe(_ -> {
+            options.offer(false, false);
+            setsTtls.setSelected(false);
+            Nodes.show(setsTtls, false);
+        });
     }
 
     @Override
     public List<Node> fields() {
-        Label kinds = Nodes.paragraph(texts.get("import.kinds"), "remark");
-        VBox field = RequestDialog.field(texts.get("import.file"), pathField);
-        field.getChildren().addAll(kinds, options, setsTtls);
+        Node field = RequestDialog.field(texts.get("import.file"), pathField);
+        field.getStyleClass().add("file-field");
         return List.of(field);
+    }
+
+    @Override
+    public List<Node> options() {
+        return List.of(relativeNames, options, setsTtls);
+    }
+
+    @Override
+    public void show(State state) {
+        Nodes.show(relativeNames, false);
+        if (state instanceof State.Found found) {
+            Differences differences = found.differences();
+            options.offer(
+                    differences.fileTraits().hasLists(), differences.losses().count(Loss.MERGED) > 0);
+            Nodes.show(setsTtls, setsTtls.isSelected() || differences.plan().dependsOnTtlOption());
+            Nodes.show(
+                    relativeNames,
+                    differences.fileTraits().lacksLeadingSeparators()
+                            && !destination(TreePath.ROOT).isEmpty());
+        } else if (state instanceof State.InvalidFile(var failure)
+                && failure.fault() != InvalidFileException.Fault.UNREADABLE) {
+            // An option may skip the invalid part.
+            options.offerForFormat();
+        }
     }
 
     @Override
@@ -68,10 +117,26 @@ final class FileSide implements ComparisonSide {
                 .map(file -> () -> planner.compareFile(file, input.parse(), naming, directory, kind, scope));
     }
 
-    /** For the root, suggests what its export strips: the separator if every key starts with it, or else nothing. */
     @Override
-    public String suggestedDirectory(ShownCluster cluster) {
-        TreePath selected = cluster.selectedDirectory();
+    public void suggestDirectory(StringProperty directory) {
+        if (into.isPresent()) {
+            directory.set(destination(into.get()));
+            return;
+        }
+        pathField.textField().textProperty().map(_ -> exportedPrefix()).subscribe((before, now) -> {
+            if (directory.get().equals(before)) {
+                directory.set(now);
+            }
+        });
+    }
+
+    /** The names in an export are relative, so they need their former prefix to be full names again. */
+    private String exportedPrefix() {
+        return pathField.path().flatMap(exports::prefixOf).orElse("");
+    }
+
+    /** For the root, returns what its export strips: the separator if every key starts with it, or else nothing. */
+    private String destination(TreePath selected) {
         if (!selected.isRoot() || naming.hasTextPaths()) {
             return selected.toString();
         }

@@ -19,12 +19,12 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.FileFormat;
-import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Provides export, import and directory comparison for one cluster. Confined to the FX thread. */
@@ -55,9 +55,15 @@ public final class ImportExportTool implements Tool {
             restore(link.snapshot(), link.paths());
         });
         commands.on(AppCommand.EXPORT, this::export)
-                .on(AppCommand.IMPORT, () -> show(fileSide(), Scope.SOURCE_ONLY, Activity.FILES))
-                .on(AppCommand.IMPORT_HERE, () -> show(fileSide(), Scope.SOURCE_ONLY, Activity.FILES))
-                .on(AppCommand.COMPARE_WITH, () -> show(clusterSide(), Scope.BOTH, Activity.COMPARE));
+                .on(AppCommand.IMPORT, () -> importFile(Optional.empty()))
+                .on(
+                        AppCommand.IMPORT_HERE,
+                        () -> importFile(Optional.of(page.cluster().selectedDirectory())))
+                .on(AppCommand.COMPARE_WITH, this::compare);
+        panes.onLink(Link.Compare.class, link -> {
+            panes.showKeys();
+            compare(link).send();
+        });
         if (page.cluster().session().past().isPresent()
                 && !page.cluster().session().isSnapshot()) {
             commands.on(
@@ -123,38 +129,49 @@ public final class ImportExportTool implements Tool {
                         page.counts()
                                 .getValue()
                                 .otherKeyspaceInUse(page.session().access())
+                                .filter(_ -> scope.paths()
+                                        .contains(page.cluster().keys().top()))
                                 .map(other -> page.text("export.otherKeyspace", other))
                                 .orElse(""),
                         page.context())
                 .show();
     }
 
-    private ComparisonSide fileSide() {
-        ConnectionSettings access = page.session().access();
-        return new FileSide(
-                page.host().window(),
-                new KeyNaming(access.has(Trait.TEXT_PATHS), access.separator()),
-                page.context().texts());
+    private void importFile(Optional<TreePath> into) {
+        show(new FileSide(page, into), Scope.SOURCE_ONLY, Activity.FILES);
     }
 
-    private ComparisonSide clusterSide() {
-        return new ClusterSide(page.cluster(), page.host(), page.context().texts());
+    /** Preselects another cluster if one is open. */
+    private void compare() {
+        ShownCluster source = page.host().clusters().stream()
+                .filter(other -> !other.equals(page.cluster()))
+                .findFirst()
+                .orElse(page.cluster());
+        String directory = KeyScope.of(page.cluster().selection()).directory().toString();
+        compare(new Link.Compare(source, directory, directory));
     }
 
-    private void show(ComparisonSide side, Scope scope, Activity activity) {
+    private DifferencesDialog compare(Link.Compare sides) {
+        return show(
+                new ClusterSide(
+                        page.cluster(), sides, page.host(), page.context().texts()),
+                Scope.BOTH,
+                Activity.COMPARE);
+    }
+
+    private DifferencesDialog show(ComparisonSide side, Scope scope, Activity activity) {
         TreePlanner planner = new TreePlanner(
                 page.cluster().access(),
                 OperationCommands.limits(),
                 page.context().clock());
-        new DifferencesDialog(page, side, scope, planner, (subject, plan) -> {
-                    if (side.isFixed()) {
-                        page.cluster().readLive();
-                    }
-                    operations.run(
-                            new TaskLabel(activity, subject),
-                            plan,
-                            page.cluster().editor()::reload);
-                })
-                .show();
+        DifferencesDialog dialog = new DifferencesDialog(page, side, scope, planner, (subject, plan) -> {
+            if (side.isFixed()) {
+                page.cluster().readLive();
+            }
+            operations.run(
+                    new TaskLabel(activity, subject), plan, page.cluster().editor()::reload);
+        });
+        dialog.show();
+        return dialog;
     }
 }

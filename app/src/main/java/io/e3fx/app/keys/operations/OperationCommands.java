@@ -253,7 +253,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void showResult(TaskLabel label, TaskReport report, long number) {
-        String message = context.texts().get("tasks.summary", texts.task(label), texts.report(report));
+        String message = texts.result(label, report);
         if (report.isAllDone()) {
             done(message, number);
         } else if (report.doneCount() > 0 && canUndo(number)) {

@@ -147,9 +147,8 @@ final class PlanPane extends VBox implements AutoCloseable {
                             plan.unreadable().files().size(),
                             String.join(", ", plan.unreadable().files().subList(0, named)))));
         }
-        if (plan.hasPrefixes() && !isFiles) {
-            String omitted = plan.unreadable().hasHiddenKeys() ? "plan.hidden." : "plan.later.";
-            getChildren().add(message(texts.get(omitted + (plan.kind() == Plan.Kind.MOVE ? "move" : "copy"))));
+        if (plan.hasPrefixes() && !isFiles && plan.unreadable().hasHiddenKeys()) {
+            getChildren().add(message(texts.get("plan.hidden." + (plan.kind() == Plan.Kind.MOVE ? "move" : "copy"))));
         }
     }
 

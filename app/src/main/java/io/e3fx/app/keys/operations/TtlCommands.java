@@ -113,6 +113,7 @@ public final class TtlCommands {
         page.safeguard()
                 .beforeDetaching(
                         paths,
+                        change instanceof Change.Remove,
                         () -> operations.run(label, KeyTally.of(KeyTally.Effect.UPDATE, paths.size()), work, () -> {}));
     }
 

@@ -68,6 +68,8 @@ final class TtlDialog {
                 .add(Nodes.column("dialog-choices", set, extend, remove))
                 .input(texts.get("ttl.typed"), time)
                 .add(quiet)
+                .labelledBy(remove.selectedProperty()
+                        .map(removes -> ui.text(removes ? "removeAction" : "action", paths.size())))
                 .add(notAtomic)
                 .require(time, () -> change.get().isPresent(), texts.get("ttl.wrong"))
                 .confirm(() ->

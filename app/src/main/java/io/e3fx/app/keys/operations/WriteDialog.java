@@ -136,8 +136,7 @@ final class WriteDialog extends RequestDialog {
                 page.safeguard()
                         .confirmIfProduction(page.text("activity.DELETE", TreePath.deletedBy(tree)), () -> send(tree));
             case WriteForm.Parsed.Ready(Write write)
-            when replacesTtl(write) ->
-                page.safeguard().beforeDetaching(List.of(page.session().access().path(write.key())), () -> send(write));
+            when replacesTtl(write) -> page.safeguard().beforeDetaching(write, () -> send(write));
             case WriteForm.Parsed.Ready(Write write) -> send(write);
         }
     }

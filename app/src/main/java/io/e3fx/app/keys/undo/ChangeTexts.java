@@ -75,6 +75,15 @@ public final class ChangeTexts {
         return texts.get("tasks.summary", task(label), texts.get("report.done", planned.plannedText(texts)));
     }
 
+    /** Names a task and its result. The verb is omitted from the name if the result has it. */
+    public String result(TaskLabel label, TaskReport report) {
+        boolean repeatsVerb =
+                label.activity() == TaskLabel.Activity.DELETE || label.activity() == TaskLabel.Activity.MOVE;
+        return repeatsVerb && report.doneCount() > 0
+                ? texts.get("tasks.result", label.subject(), report(report))
+                : texts.get("tasks.summary", task(label), report(report));
+    }
+
     /** Summarizes the result of a task. */
     public String report(TaskReport report) {
         return texts.join(

@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.settings;
 
 import io.e3fx.app.keys.browser.ColumnWidths;
+import io.e3fx.app.page.RecentExports;
 import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 
@@ -18,6 +19,7 @@ public record Settings(
         Dividers dividers,
         Wrapping wrapping,
         boolean formatsJson,
+        RecentExports exports,
         KnownClusters clusters) {
 
     /**
@@ -88,6 +90,12 @@ public record Settings(
 
     public static Settings defaults() {
         return new Settings(
-                Preferences.defaults(), Optional.empty(), Dividers.defaults(), Wrapping.ON, true, KnownClusters.none());
+                Preferences.defaults(),
+                Optional.empty(),
+                Dividers.defaults(),
+                Wrapping.ON,
+                true,
+                RecentExports.NONE,
+                KnownClusters.none());
     }
 }

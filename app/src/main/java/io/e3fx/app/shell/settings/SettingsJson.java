@@ -7,6 +7,7 @@ import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
+import io.e3fx.app.page.RecentExports;
 import io.e3fx.app.session.connection.Format1;
 import io.e3fx.app.shell.settings.KnownClusters.Marks;
 import io.e3fx.client.ApiVersion;
@@ -72,6 +73,13 @@ final class SettingsJson {
                 .with("leftOnV2", clusters.lastUsedWith(ApiVersion.V2))
                 .with("leftOnV3", clusters.lastUsedWith(ApiVersion.V3))
                 .with("tabs", tabs)
+                .with(
+                        "exports",
+                        settings.exports().files().stream()
+                                .map(each -> JsonObject.EMPTY
+                                        .with("file", each.file())
+                                        .with("prefix", each.prefix()))
+                                .toList())
                 .with("bookmarks", marks)
                 .with(
                         "browsing",
@@ -214,6 +222,9 @@ final class SettingsJson {
                 dividers(json, defaults.dividers()),
                 text(json, "wrapping").map(Settings.Wrapping::valueOf).orElse(defaults.wrapping()),
                 !json.isTrue("jsonAsStored"),
+                new RecentExports(json.objects("exports").stream()
+                        .map(each -> new RecentExports.Exported(each.text("file"), each.text("prefix")))
+                        .toList()),
                 new KnownClusters(
                         connections(json, "connections"),
                         Connections.oneTabPerCluster(connections(json, "open")),

@@ -4,6 +4,7 @@ import io.e3fx.app.connect.Connection;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
+import io.e3fx.app.page.RecentExports;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Screens;
@@ -42,6 +43,7 @@ public final class SettingsStore {
     private final ObjectProperty<Character> separator;
     private final ObjectProperty<Settings.Wrapping> wrapping;
     private final ObjectProperty<Boolean> formatsJson;
+    private final ObjectProperty<RecentExports> exports;
     private final ObjectProperty<Optional<Settings.Bounds>> windowBounds;
     private final ObjectProperty<Settings.Dividers> dividers;
     private final ObjectProperty<KnownClusters> clusters;
@@ -65,6 +67,7 @@ public final class SettingsStore {
         keepsClustersRunning = stored(settings.preferences().keepsClustersRunning());
         wrapping = stored(settings.wrapping());
         formatsJson = stored(settings.formatsJson());
+        exports = stored(settings.exports());
         windowBounds = stored(settings.bounds());
         dividers = stored(settings.dividers());
         columns = stored(settings.dividers().columns());
@@ -79,6 +82,10 @@ public final class SettingsStore {
     /** The column widths of the directory table, shared by all pages; saved when they change. */
     public ObjectProperty<ColumnWidths> columnsProperty() {
         return columns;
+    }
+
+    public ObjectProperty<RecentExports> exportsProperty() {
+        return exports;
     }
 
     public Settings settings() {
@@ -303,6 +310,7 @@ public final class SettingsStore {
                 dividers.get().with(columns.get()),
                 wrapping.get(),
                 formatsJson.get(),
+                exports.get(),
                 clusters.get());
         background.run(this::write, problem -> {
             problem.filter(_ -> !hasWarned).ifPresent(warn);

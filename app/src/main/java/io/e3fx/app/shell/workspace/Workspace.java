@@ -379,11 +379,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     private TtlPane ttlPane(PageContext context) {
         TtlViewModel model = new TtlViewModel(
-                cluster.access(),
-                context.background(),
-                context.clock(),
-                editor()::reload,
-                (key, change) -> safeguard.beforeDetaching(List.of(key), change));
+                cluster.access(), context.background(), context.clock(), editor()::reload, safeguard::beforeDetaching);
         cluster.onRecovery(model::recover);
         TtlPane pane =
                 new TtlPane(model, context.texts(), context.failureMessages(), cluster.leaseClock(), context.clock());
@@ -470,12 +466,16 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         }
     }
 
-    private void follow(Link link) {
+    public void follow(Link link) {
         panes.follow(link);
     }
 
     private void showStatus(ConnectionStatus now) {
         Nodes.toggleStyleClass(split, "stale", now.state() == ConnectionStatus.State.STALE);
         stale.show(now);
+    }
+
+    public boolean isWritable() {
+        return !isSnapshot() && !isWaiting() && !availability.isDenied(Need.DELETE);
     }
 }

@@ -178,7 +178,7 @@ class ExportViewModelTest {
         retried.formatProperty().set(FileFormat.ENV);
         retried.read(List.of(TreePath.of("/app")));
         assertThat(retried.stateProperty().get())
-                .isEqualTo(new State.Ready(1, OptionalLong.empty(), Losses.NONE, "a=1\n"));
+                .isEqualTo(new State.Ready(1, OptionalLong.empty(), Losses.NONE, "a=1\n", false));
     }
 
     @Test

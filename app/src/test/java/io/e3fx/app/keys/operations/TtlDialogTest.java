@@ -73,7 +73,7 @@ class TtlDialogTest {
 
     @Test
     void removesTtlWithoutRequiringADuration(FxRobot robot) {
-        robot.clickOn("#ttl-dialog-remove").clickOn("#dialog-action");
+        robot.clickOn("#ttl-dialog-remove").clickOn("Remove 2 TTLs");
         assertThat(decided).containsExactly(new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY);
     }
 

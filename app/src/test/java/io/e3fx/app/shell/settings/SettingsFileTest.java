@@ -9,6 +9,7 @@ import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
+import io.e3fx.app.page.RecentExports;
 import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.client.ApiVersion;
@@ -142,6 +143,7 @@ class SettingsFileTest {
                 new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS, false),
                 Settings.Wrapping.OFF,
                 false,
+                RecentExports.NONE.with(Path.of("/exports/app.yaml"), "/app/"),
                 new KnownClusters(
                         List.of(ORDERS),
                         List.of(ORDERS.named(""), ORDERS),
@@ -303,6 +305,7 @@ class SettingsFileTest {
                                         true),
                                 Settings.Wrapping.OFF,
                                 true,
+                                RecentExports.NONE,
                                 new KnownClusters(
                                         List.of(),
                                         List.of(),
@@ -352,6 +355,7 @@ class SettingsFileTest {
     }
 
     private static Settings with(Settings base, KnownClusters clusters) {
-        return new Settings(base.preferences(), base.bounds(), base.dividers(), base.wrapping(), true, clusters);
+        return new Settings(
+                base.preferences(), base.bounds(), base.dividers(), base.wrapping(), true, base.exports(), clusters);
     }
 }

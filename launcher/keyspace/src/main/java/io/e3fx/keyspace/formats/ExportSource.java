@@ -192,7 +192,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      *     exported prefix
      */
     void forEach(Naming naming, Consumer<FileEntry> named, Consumer<Bytes> unnamed) {
-        Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : exactPrefix.orElseGet(this::prefix);
+        Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : strippedPrefix();
         for (Spool.Item<FileEntry> item : spool) {
             Bytes key = item.entry().name();
             if (discarded.get((int) item.rank())) {
@@ -204,6 +204,11 @@ public final class ExportSource implements TreeSink, AutoCloseable {
                 unnamed.accept(key);
             }
         }
+    }
+
+    /** Returns the prefix that relative names lack. */
+    public Bytes strippedPrefix() {
+        return exactPrefix.orElseGet(this::prefix);
     }
 
     /**

@@ -36,6 +36,7 @@ public final class SpooledFile implements AutoCloseable {
     private final List<Key> listEnds;
     private final Predicate<TreePath> mayOmit;
     private long keyCount;
+    private boolean hasLeadingSeparator;
 
     /** The positions of the keys that stand for empty mappings. */
     private final BitSet emptyMappings = new BitSet();
@@ -132,6 +133,7 @@ public final class SpooledFile implements AutoCloseable {
             } else {
                 emptyMappings.set(Math.toIntExact(keyCount), item.entry().isEmptyMapping());
                 keyCount++;
+                hasLeadingSeparator |= previous.has(0, separator);
             }
         }
         if (previous == null) {
@@ -146,6 +148,10 @@ public final class SpooledFile implements AutoCloseable {
     /** Warns of list items at the destination that follow the last item in the file. Blocks. */
     public Losses leftoverItems(BulkReads<?> destination) throws EtcdException, InterruptedException {
         return LeftoverItems.find(destination, listEnds, separator);
+    }
+
+    public FileTraits traits() {
+        return new FileTraits(!listEnds.isEmpty(), keyCount > 0 && !hasLeadingSeparator);
     }
 
     public Losses losses() {

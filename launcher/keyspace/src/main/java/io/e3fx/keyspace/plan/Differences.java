@@ -10,6 +10,7 @@ import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanItemCodec;
 import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.disk.LazyList;
+import io.e3fx.keyspace.formats.FileTraits;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
@@ -37,10 +38,16 @@ public final class Differences implements AutoCloseable {
     private final BitSet blankedRows;
     private final int[] rowsByKey;
     private final Losses losses;
+    private final FileTraits traits;
 
     /** Creates a comparison that does not list the keys found only at the destination. */
     public Differences(Plan plan, Losses losses) {
-        this(plan, List.of(), 0, new BitSet(), IntStream.range(0, plan.keyCount()), losses);
+        this(plan, losses, FileTraits.NONE);
+    }
+
+    /** Creates such a comparison with a file. */
+    public Differences(Plan plan, Losses losses, FileTraits traits) {
+        this(plan, List.of(), 0, new BitSet(), IntStream.range(0, plan.keyCount()), losses, traits);
     }
 
     private Differences(
@@ -49,7 +56,8 @@ public final class Differences implements AutoCloseable {
             long extraKeyBytes,
             BitSet uncertainRows,
             IntStream rowsByKey,
-            Losses losses) {
+            Losses losses,
+            FileTraits traits) {
         this.plan = plan;
         this.puts = plan.puts();
         this.extras = extras;
@@ -57,6 +65,7 @@ public final class Differences implements AutoCloseable {
         this.uncertainRows = uncertainRows;
         this.rowsByKey = rowsByKey.toArray();
         this.losses = losses;
+        this.traits = traits;
         blankedRows = blankedRows(plan, losses);
     }
 
@@ -113,7 +122,7 @@ public final class Differences implements AutoCloseable {
         }
         IntStream.range(row, puts.size()).forEach(order);
         return new Differences(
-                plan.withUnreadableTargets(unreadable), found, keyBytes, uncertain, order.build(), losses);
+                plan.withUnreadableTargets(unreadable), found, keyBytes, uncertain, order.build(), losses, traits);
     }
 
     private Optional<Key> target(int row) {
@@ -128,6 +137,10 @@ public final class Differences implements AutoCloseable {
     /** Returns the parts of a file that cannot be imported. */
     public Losses losses() {
         return losses;
+    }
+
+    public FileTraits fileTraits() {
+        return traits;
     }
 
     /** Returns one difference per key, sorted by key. */

@@ -367,6 +367,11 @@ public final class Plan implements AutoCloseable {
         return count(Mark.IGNORED_TTL);
     }
 
+    /** Whether {@code FROM_FILE_WITH_TTLS} may have another result than this import. */
+    public boolean dependsOnTtlOption() {
+        return ignoredTtlCount() > 0 || count(Mark.EXISTING_EXPIRES) > 0;
+    }
+
     public int keyCount() {
         return puts.selected().cardinality();
     }

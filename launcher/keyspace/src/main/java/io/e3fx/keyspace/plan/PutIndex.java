@@ -28,6 +28,7 @@ final class PutIndex {
         DETACHED,
         KEEPS_TTL,
         IGNORED_TTL,
+        EXISTING_EXPIRES,
         RESTORED_LEASE,
         CHANGES_LEASE,
         LEASE_DROPPED,
@@ -75,6 +76,10 @@ final class PutIndex {
         mark(row, Mark.UNRENEWED, origin.kind() == Plan.Kind.IMPORT && item.isWritable() && source.lease() != 0);
         mark(row, Mark.DETACHED, item.isWritable() && hasOtherLease && !origin.keepsTtl(item));
         mark(row, Mark.CHANGES_LEASE, origin.changesLease(item));
+        mark(
+                row,
+                Mark.EXISTING_EXPIRES,
+                item.existing().filter(KeyEntry::expires).isPresent());
         mark(row, Mark.KEEPS_TTL, origin.keepsTtl(item));
         mark(row, Mark.IGNORED_TTL, origin.kind() == Plan.Kind.FROM_FILE && isSame && source.expires());
         mark(row, Mark.RESTORED_LEASE, origin.restoredLease(item, Set.of()).isPresent());

@@ -22,6 +22,7 @@ import io.e3fx.keyspace.destination.tree.TreeSource;
 import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.FileContents;
+import io.e3fx.keyspace.formats.FileTraits;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyFiles;
 import io.e3fx.keyspace.formats.KeyNaming;
@@ -178,7 +179,7 @@ public final class TreePlanner {
             try (SpooledFile spooled = new SpooledFile(file, directory, naming.separator(), options)) {
                 Losses losses = spooled.losses().plus(spooled.leftoverItems(keys.inBulk()));
                 return DiskLists.fill(files -> {
-                    Differences found = new Differences(planImport(spooled, kind, files), losses);
+                    Differences found = new Differences(planImport(spooled, kind, files), losses, spooled.traits());
                     return scope == Scope.BOTH ? withDestination(found, top, spooled::mayOmit, files) : found;
                 });
             }
@@ -188,7 +189,10 @@ public final class TreePlanner {
         WantedEntries entries = new WantedEntries(List.of(wanted.subtree()), List.of());
         return DiskLists.fill(files -> {
             Plan plan = plan(Transfer.to(kind, top, top), entries, clock.instant(), files);
-            Differences found = new Differences(plan, contents.losses().plus(wanted.losses()));
+            Differences found = new Differences(
+                    plan,
+                    contents.losses().plus(wanted.losses()),
+                    new FileTraits(!contents.listEnds().isEmpty(), false));
             return scope == Scope.BOTH ? withDestination(found, top, wanted.mayOmit(), files) : found;
         });
     }

@@ -98,6 +98,7 @@ class TlsWindowIT {
         member.awaitReady();
         showDialog();
         enter(certificates);
+        driver.click("#connect-general");
         driver.enter("#connection-name", "orders");
         driver.press(KeyCode.ENTER);
         driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
@@ -119,6 +120,7 @@ class TlsWindowIT {
     }
 
     private void enter(Certificates certificates) {
+        driver.click("#connect-tls");
         driver.enter("#connect-ca", certificates.file("ca.crt").toString());
         driver.enter("#connect-certificate", certificates.file("client.crt").toString());
         driver.enter("#connect-key", certificates.file("client.key").toString());

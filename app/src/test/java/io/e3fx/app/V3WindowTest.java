@@ -101,7 +101,7 @@ class V3WindowTest extends KitWindow {
         put("app:db:port", "5432");
         put("web/one", "1");
         driver.click("#connect-options");
-        driver.expect("the dialog", () -> driver.count("#connect-separator") == 1);
+        driver.click("#connect-advanced");
         driver.robot()
                 .interact(() -> driver.robot()
                         .lookup("#connect-separator")

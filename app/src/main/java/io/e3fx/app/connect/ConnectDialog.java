@@ -1,6 +1,5 @@
 package io.e3fx.app.connect;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ssh.Tunnels;
@@ -16,7 +15,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.control.Button;
-import javafx.scene.control.MenuButton;
+import javafx.scene.control.Menu;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
@@ -31,7 +31,8 @@ public final class ConnectDialog extends RequestDialog {
     private final Button cancelCheck;
     private final Button openAnyway;
     private final Button useAddresses;
-    private final MenuButton saved = new MenuButton();
+    private final HBox remedies = Nodes.row("connect-row");
+    private final HBox buttons;
 
     /** Receives the result of the dialog. */
     public interface Actions {
@@ -60,16 +61,17 @@ public final class ConnectDialog extends RequestDialog {
         cancelCheck = ui.button("cancel", Icon.STOP, model::cancel);
         openAnyway = ui.button("anyway", Icon.CONNECT, this::openAnyway);
         useAddresses = ui.id("use-addresses", ui.button("useAddresses", Icon.LINK, this::useAddresses));
-        Nodes.show(new Controls(texts, "connection").named("choose", saved, Styles.SMALL), false);
         addButton(texts.get("connection.save"), this::save).setId("connection-save");
-        append(fields, list, Nodes.row("connect-row", saved, cancelCheck, useAddresses, openAnyway));
+        buttons = Nodes.row("connect-row", remedies, cancelCheck, useAddresses, openAnyway);
+        append(fields, list, buttons);
         // On a short screen, scroll the fields instead of clipping their last line.
         content().setMinHeight(VBox.USE_PREF_SIZE);
         addStyleClass("connect-dialog");
         hideHead();
         onClosed(fields::clearPasswords);
         onClosed(model::close);
-        fields.onResize(this::update);
+        scope().add(model.fieldErrorProperty()
+                .subscribe(error -> error.ifPresent(wrong -> fields.reveal(Setting.of(wrong.field())))));
         scope().onChange(this::update, model.resultProperty(), model.phaseProperty(), model.fieldErrorProperty());
     }
 
@@ -79,10 +81,13 @@ public final class ConnectDialog extends RequestDialog {
      * @param onSelected receives the connection that the user selects
      */
     public void offer(List<Connection> connections, Consumer<Connection> onSelected) {
+        Menu saved = new Menu(texts.get("connection.choose"));
         for (Connection connection : connections) {
             saved.getItems().add(Nodes.menuItem(connection.name(), () -> onSelected.accept(connection)));
         }
-        Nodes.show(saved, !connections.isEmpty());
+        if (!connections.isEmpty()) {
+            fields.offer(saved);
+        }
     }
 
     public void fill(Connection connection) {
@@ -96,21 +101,16 @@ public final class ConnectDialog extends RequestDialog {
         fields.focus();
     }
 
-    /** Opens the expanded dialog, ready for another address to be typed. */
+    /** Opens the dialog, ready for another address to be typed. */
     public void showAtAddresses(Connection connection) {
-        showExpanded(connection);
-        fields.focusAddressEnd();
-    }
-
-    /** Opens the dialog with the advanced fields expanded. */
-    public void showExpanded(Connection connection) {
-        fields.setExpanded(true);
         show(connection);
+        fields.focusAddressEnd();
     }
 
     public void showAndCheck(Connection connection) {
         show(connection);
         if (!PastedScript.isCommand(connection.form().addresses())) {
+            fields.reveal(Setting.ADDRESS);
             send();
         }
     }
@@ -145,6 +145,7 @@ public final class ConnectDialog extends RequestDialog {
 
     private boolean reportMissingAddress() {
         if (fields.lacksAddress()) {
+            fields.reveal(Setting.ADDRESS);
             showError(texts.get("connect.fill.noAddress"));
         }
         return fields.lacksAddress();
@@ -156,6 +157,7 @@ public final class ConnectDialog extends RequestDialog {
             return;
         }
         if (typed.name().isEmpty()) {
+            fields.reveal(Setting.NAME);
             showError(texts.get("connection.nameless"));
             action().setDisable(model.phaseProperty().get() == ConnectViewModel.Phase.CHECKING);
             return;
@@ -164,16 +166,11 @@ public final class ConnectDialog extends RequestDialog {
         actions.save(typed);
     }
 
-    /**
-     * Starts the connection check. Collapses the advanced fields first, so that the list of check steps fits on a small
-     * screen.
-     */
     @Override
     protected void send() {
         if (pasteIfCommand(fields.connection()) || reportMissingAddress()) {
             return;
         }
-        fields.setExpanded(false);
         model.check(fields.connection().form(), this::open);
     }
 
@@ -191,18 +188,26 @@ public final class ConnectDialog extends RequestDialog {
         actions.open(typed.api().map(access::with).orElse(access), typed);
     }
 
+    private Button remedy(Setting setting) {
+        return new Controls(texts, "check").button("edit." + setting, Icon.EDIT, () -> fields.reveal(setting));
+    }
+
     private void update() {
         boolean isChecking = model.phaseProperty().get() == ConnectViewModel.Phase.CHECKING;
         boolean isDone = model.phaseProperty().get() == ConnectViewModel.Phase.DONE;
 
         list.show(model.resultProperty().get(), isChecking, model.usesTunnel());
-        Nodes.show(list, (isChecking || isDone) && !fields.isExpanded());
+        Nodes.show(list, isChecking || isDone);
+        Nodes.show(buttons, isChecking || isDone);
         Nodes.show(cancelCheck, isChecking);
         Nodes.show(openAnyway, model.accessIgnoringFindings().isPresent());
         Nodes.show(useAddresses, isDone && model.suggestedMapping().isPresent());
         var error = model.fieldErrorProperty().get();
-        error.ifPresent(wrong -> fields.setExpanded(
-                wrong.field() != ConnectForm.Field.ADDRESS && wrong.field() != ConnectForm.Field.SSH));
+        List<Setting> advised = model.advisedSettings();
+        remedies.getChildren().setAll(advised.stream().map(this::remedy).toList());
+        Nodes.show(remedies, !advised.isEmpty());
+        fields.markInvalid(error.map(wrong -> Setting.of(wrong.field()))
+                .or(() -> advised.stream().findFirst()));
         showError(error.map(wrong -> texts.get("connect.wrong." + wrong.field(), wrong.details()))
                 .orElse(""));
         action().setDisable(isChecking);

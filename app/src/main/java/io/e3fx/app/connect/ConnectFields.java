@@ -13,7 +13,6 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.icons.Icon;
 import io.e3fx.text.GoFormat;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,15 +24,16 @@ import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
-import javafx.scene.control.ToggleButton;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The input fields of a connection. The advanced fields are shown on demand. */
+/** The input fields of a connection, in sections. */
 final class ConnectFields extends VBox {
 
     private static final String DEFAULT_ADDRESS = "http://127.0.0.1:2379";
@@ -62,8 +62,8 @@ final class ConnectFields extends VBox {
     private final ComboBox<Character> separator;
     private final TextArea mapping = new FormArea();
     private final CheckBox readOnly;
-    private final ToggleButton more = new ToggleButton();
-    private final Label hint;
+    private final Sections sections;
+    private final MenuButton presets;
     private final Label pastedNotes;
     private String offeredTunnel = "";
 
@@ -73,7 +73,7 @@ final class ConnectFields extends VBox {
         address = new AddressField(onCommand);
         readOnly = ui.id(WriteCaution.READ_ONLY.name(), ui.checkBox("caution.READ_ONLY", false));
         location = ui.choice("location", List.of(ConnectForm.Location.values()));
-        MenuButton presets = ui.named("fill", new MenuButton(), Styles.SMALL);
+        presets = ui.named("fill", new MenuButton(), Styles.SMALL);
         presets.getItems()
                 .add(Nodes.menuItem(ui.text("fill.clipboard"), () -> onCommand.accept(AddressField.clipboard())));
         for (Preset preset : Preset.values()) {
@@ -95,77 +95,84 @@ final class ConnectFields extends VBox {
         certificate = file("certificate");
         key = file("key");
         address.setPromptText(DEFAULT_ADDRESS);
-        hint = note("hint");
         pastedNotes = ui.id("pasted", RequestDialog.message(""));
         showNotes(List.of());
         start.setPromptText(TreePath.ROOT.toString());
-        mapping.setPrefRowCount(2);
-        more.graphicProperty()
-                .bind(more.selectedProperty().map(isOpen -> (isOpen ? Icon.CHEVRON_DOWN : Icon.CHEVRON_RIGHT).view()));
-        VBox details = Nodes.column(
-                "connect-details",
-                row(
-                        ui.field("user", user),
-                        ui.field("password", password),
-                        ui.field("start", start),
-                        narrow(separator),
-                        narrow(api)),
-                saved.named("keychain", keychain),
-                note("user.remark"),
-                RequestDialog.field(ui.text("ca"), ca),
-                RequestDialog.field(ui.text("certificate"), certificate),
-                RequestDialog.field(ui.text("key"), key),
-                row(
-                        ui.field("key.password", keyPassword),
-                        ui.field("server.name", serverName),
-                        ui.field("metrics", metrics)),
-                ui.named("unchecked", skipTlsVerify),
-                ui.field("command", command),
-                ui.field("mapping", mapping),
-                note("mapping.remark"));
-        getStyleClass().add("connect-details");
-        getChildren()
-                .addAll(
-                        row(ui.field("address", address), ui.field("ssh", ssh)),
-                        hint,
-                        pastedNotes,
-                        row(saved.field("name", name), saved.field("group", group), narrow(kind), narrow(colour)),
-                        Nodes.row(
-                                "connect-cautions",
-                                readOnly,
-                                Nodes.spacer(),
-                                Nodes.shownWhen(location, ssh.textProperty().isNotEmpty())),
-                        Nodes.row(
-                                "connect-row", ui.named("more", more, "flat", "connect-more"), Nodes.spacer(), presets),
-                        Nodes.shownWhen(details, more.selectedProperty()));
+        mapping.setPrefRowCount(4);
+        sections = new Sections(ui);
+        addSections(saved);
+        getChildren().addAll(sections, pastedNotes);
         address.setId("address");
     }
 
-    boolean isExpanded() {
-        return more.isSelected();
+    private void addSections(Controls saved) {
+        sections.add(
+                "general",
+                ui.field("url", address),
+                row(ui.field("user", user), ui.field("password", password)),
+                saved.named("keychain", keychain),
+                row(saved.field("name", name), saved.field("group", group), narrow(kind), narrow(colour)),
+                Nodes.row("connect-row", readOnly, Nodes.spacer(), presets));
+        sections.add(
+                "tls",
+                RequestDialog.field(ui.text("ca"), ca),
+                RequestDialog.field(ui.text("certificate"), certificate),
+                RequestDialog.field(ui.text("key"), key),
+                row(ui.field("key.password", keyPassword), ui.field("server.name", serverName)),
+                ui.named("unchecked", skipTlsVerify));
+        sections.add(
+                "tunnel",
+                ui.field("ssh", ssh),
+                ui.field("command", command),
+                Nodes.shownWhen(location, ssh.textProperty().isNotEmpty()));
+        sections.add(
+                "advanced",
+                row(ui.field("start", start), narrow(separator), narrow(api)),
+                ui.field("metrics", metrics),
+                ui.field("mapping", mapping));
     }
 
-    void setExpanded(boolean isExpanded) {
-        more.setSelected(isExpanded);
+    /** Adds a submenu to the sources from which the fields can be filled. */
+    void offer(Menu source) {
+        presets.getItems().addFirst(source);
     }
 
-    /** Runs the action when the advanced fields are expanded or collapsed. */
-    void onResize(Runnable action) {
-        more.selectedProperty().subscribe(_ -> action.run());
+    /** Opens the setting's section, and focuses its input. */
+    void reveal(Setting setting) {
+        sections.reveal(input(setting));
+    }
+
+    void markInvalid(Optional<Setting> setting) {
+        sections.markInvalid(setting.map(this::input));
+    }
+
+    private TextInputControl input(Setting setting) {
+        return switch (setting) {
+            case ADDRESS -> address;
+            case USER -> user;
+            case PASSWORD -> password;
+            case NAME -> name;
+            case CA -> ca.textField();
+            case CERTIFICATE -> certificate.textField();
+            case SERVER_NAME -> serverName;
+            case TUNNEL -> command.getText().isBlank() ? ssh : command;
+            case START -> start;
+            case METRICS -> metrics;
+            case MAPPING -> mapping;
+        };
     }
 
     /** Focuses the first field that still needs input. */
     void focus() {
-        TextField first = address;
-        if (more.isSelected() && !address.getText().isBlank()) {
-            first = user.getText().isBlank() ? user : password;
+        if (address.getText().isBlank()) {
+            reveal(Setting.ADDRESS);
+        } else {
+            reveal(user.getText().isBlank() ? Setting.USER : Setting.PASSWORD);
         }
-        first.requestFocus();
-        first.selectAll();
     }
 
     void focusAddressEnd() {
-        address.requestFocus();
+        reveal(Setting.ADDRESS);
         address.end();
     }
 
@@ -178,8 +185,7 @@ final class ConnectFields extends VBox {
     /** Replaces the member address mapping and focuses its field. */
     void setMapping(String lines) {
         mapping.setText(lines);
-        more.setSelected(true);
-        mapping.requestFocus();
+        reveal(Setting.MAPPING);
     }
 
     private void fill(Preset preset) {
@@ -223,7 +229,6 @@ final class ConnectFields extends VBox {
         pastedNotes.setText(ui.texts()
                 .join(notes.stream().map(note -> ui.text("pasted." + note.name(), note.subject(), note.address()))));
         Nodes.show(pastedNotes, !notes.isEmpty());
-        Nodes.show(hint, notes.isEmpty());
     }
 
     private void useRemoteFiles() {
@@ -264,7 +269,6 @@ final class ConnectFields extends VBox {
                         skipTlsVerify.setSelected(GoFormat.parseBoolean(value).orElse(false)));
         Optional.ofNullable(options.get(ConnectionOption.API))
                 .ifPresent(value -> api.setValue(Optional.of(value.equals("2") ? ApiVersion.V2 : ApiVersion.V3)));
-        setExpanded(true);
     }
 
     void show(Connection connection) {
@@ -337,10 +341,6 @@ final class ConnectFields extends VBox {
         return Set.copyOf(cautions);
     }
 
-    private Label note(String text) {
-        return Nodes.paragraph(ui.text(text), "remark");
-    }
-
     private static HBox row(Node... fields) {
         List.of(fields).forEach(Nodes::grow);
         return Nodes.row("connect-row", fields);
@@ -353,6 +353,7 @@ final class ConnectFields extends VBox {
 
     private PathField file(String text) {
         PathField path = new PathField("connect-" + text, ui.texts());
+        path.textField().setPromptText(ui.text(text + ".prompt"));
         path.addChooser("connect.choose", () -> path.openFile(getScene().getWindow()))
                 .setAccessibleText(ui.text("choose.accessible", ui.text(text)));
         return path;

@@ -12,6 +12,8 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -104,6 +106,21 @@ public final class ConnectViewModel implements AutoCloseable {
                 .filter(step -> step instanceof CheckResult.Step.Passed)
                 .isPresent();
         return checked.filter(_ -> isEtcd && phase.get() == Phase.DONE);
+    }
+
+    /** Returns the settings that may resolve what the finished check has found. */
+    List<Setting> advisedSettings() {
+        if (phase.get() != Phase.DONE) {
+            return List.of();
+        }
+        List<Setting> advised = new ArrayList<>();
+        result.get().failure().ifPresent(finding -> advised.addAll(Setting.resolving(finding)));
+        for (CheckResult.Step step : result.get().steps().values()) {
+            if (step instanceof CheckResult.Step.Warned warned) {
+                advised.addAll(Setting.resolving(warned.finding()));
+            }
+        }
+        return advised.stream().distinct().toList();
     }
 
     /** Suggests address mapping lines for members that do not respond at their advertised URLs. */

@@ -5,9 +5,10 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.util.Optional;
 import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 
-/** The input for the memory limit of each member, with a hint below it. An empty field means the default. */
+/** The input for the memory limit of each member. An empty field means the default. */
 public final class MemoryField extends VBox {
 
     private final TextField input = new TextField();
@@ -16,10 +17,8 @@ public final class MemoryField extends VBox {
         input.setId("cluster-memory");
         input.setText(memory.map(MemberMemory::toString).orElse(""));
         input.setPromptText(texts.get("clusterMemory.default"));
-        getChildren()
-                .addAll(
-                        RequestDialog.field(texts.get("clusterMemory.field"), input),
-                        RequestDialog.message(texts.get("clusterMemory.hint")));
+        input.setTooltip(new Tooltip(texts.get("clusterMemory.hint")));
+        getChildren().add(RequestDialog.field(texts.get("clusterMemory.field"), input));
         getStyleClass().add("field");
     }
 

@@ -92,7 +92,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     @Override
     public void showOptions(String addresses) {
-        dialog(Optional.empty()).showExpanded(newConnection(addresses));
+        dialog(Optional.empty()).show(newConnection(addresses));
     }
 
     @Override
@@ -134,7 +134,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     @Override
     public void edit(Connection connection) {
-        dialog(nameOf(connection)).showExpanded(connection);
+        dialog(nameOf(connection)).show(connection);
     }
 
     /** Edits the connection of an open tab. Both Connect and Save pass the new settings to {@code apply}. */

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
@@ -208,24 +209,62 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void dialogGrowsWithItsFields(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.show(Connection.of(ConnectForm.of(""))));
-        robot.clickOn("#connect-more");
-        expect(() -> isFullyVisible(robot, "#connect-mapping") && isFullyVisible(robot, "#dialog-action"));
-        robot.clickOn("#connect-more");
-        expect(() -> isFullyVisible(robot, "#dialog-action"));
+    void sectionsShowWhetherTheyHaveSettings(FxRobot robot) {
+        robot.interact(() -> {
+            dialog.show(Connection.of(SshConnectionTest.form("node")));
+            robot.lookup("#connect-fill")
+                    .queryAs(MenuButton.class)
+                    .getItems()
+                    .get(1)
+                    .fire();
+            assertThat(mark(robot, "tls")).isEqualTo("Has settings");
+            assertThat(mark(robot, "tunnel")).isEqualTo("Has settings");
+            type(robot, "#connect-ssh", "");
+            type(robot, "#connect-metrics", "");
+            assertThat(mark(robot, "tunnel")).isNull();
+            assertThat(mark(robot, "advanced")).isNull();
+        });
     }
 
     @Test
-    void opensExpandedWithFocusOnFirstEmptyField(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.showExpanded(Connection.of(ConnectForm.of("http://127.0.0.1:1"))));
-        expect(() -> isFullyVisible(robot, "#connect-mapping") && isFullyVisible(robot, "#dialog-action"));
+    void invalidFieldOpensAndMarksItsSectionUntilItIsEdited(FxRobot robot) {
+        robot.interact(() -> {
+            dialog.show(Connection.of(ConnectForm.of(kit.freeEndpoint().toString())));
+            type(robot, "#connect-metrics", "ftp://h");
+            robot.lookup("#dialog-action").queryButton().fire();
+        });
+        expect(() -> robot.lookup("#connect-metrics").query().isFocused());
+        assertThat(mark(robot, "advanced")).isEqualTo("Has an error");
+        robot.interact(() -> type(robot, "#connect-metrics", ""));
+        assertThat(mark(robot, "advanced")).isNull();
+    }
+
+    @Test
+    void adviceOpensItsField(FxRobot robot) {
+        TestCluster cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
+        cluster.enableAuth();
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(cluster.url()))));
+        expect(() -> mark(robot, "general").equals("Has an error"));
+        robot.clickOn("#connect-tls");
+        robot.interact(() -> robot.lookup("#check-edit-USER").queryButton().fire());
+        expect(() -> robot.lookup("#connect-user").query().isFocused());
+    }
+
+    private static String mark(FxRobot robot, String section) {
+        return robot.lookup("#connect-" + section + " .section-mark").query().getAccessibleText();
+    }
+
+    @Test
+    void opensWithFocusOnFirstEmptyField(FxRobot robot) throws Exception {
+        robot.interact(() -> dialog.show(Connection.of(ConnectForm.of("http://127.0.0.1:1"))));
+        expect(() -> isFullyVisible(robot, "#connect-password") && isFullyVisible(robot, "#dialog-action"));
         assertThat(robot.lookup("#connect-user").query().isFocused()).isTrue();
     }
 
     @Test
     void tabKeyMovesFocusOutOfMappingField(FxRobot robot) {
-        robot.interact(() -> dialog.showExpanded(Connection.of(ConnectForm.of(""))));
+        robot.interact(() -> dialog.show(Connection.of(ConnectForm.of(""))));
+        robot.clickOn("#connect-advanced");
         TextArea mapping = robot.lookup("#connect-mapping").queryAs(TextArea.class);
         robot.interact(mapping::requestFocus);
         robot.push(KeyCode.TAB);
@@ -241,7 +280,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
 
     @Test
     void savesAllFieldsOnceConnectionIsNamed(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.showExpanded(Connection.of(ConnectForm.of("https://a:2379"))));
+        robot.interact(() -> dialog.show(Connection.of(ConnectForm.of("https://a:2379"))));
         robot.interact(() -> robot.lookup("#connection-save").queryButton().fire());
         assertThat(robot.lookup("#dialog-problem").query().isVisible()).isTrue();
         assertThat(saved).isEmpty();
@@ -278,8 +317,8 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
             Connection kept = Connection.of(ConnectForm.of("http://kept:1")).named("kept");
             dialog.offer(List.of(kept), dialog::fill);
             dialog.show(Connection.of(ConnectForm.of("")));
-            MenuButton choice = robot.lookup("#connection-choose").queryAs(MenuButton.class);
-            choice.getItems().getFirst().fire();
+            MenuButton choice = robot.lookup("#connect-fill").queryAs(MenuButton.class);
+            ((Menu) choice.getItems().getFirst()).getItems().getFirst().fire();
             assertThat(robot.lookup("#address").queryAs(TextField.class).getText())
                     .isEqualTo("http://kept:1");
         });

@@ -28,6 +28,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -211,6 +212,9 @@ final class AccountFields {
                 .filter(EtcdException::mayNeedLogin)
                 .map(failure -> failure.needsLogin() ? "problem.login" : "stale.denied.why")
                 .orElse("accounts.SIGN_IN.newTab");
+        if (page.cluster().loginAdvice().isPresent()) {
+            password.setTooltip(new Tooltip(ui.text("password.local")));
+        }
         form.paragraph(page.cluster().loginAdvice().orElseGet(() -> page.text(reason)))
                 .input(ui.text("name.user"), name)
                 .input(ui.text("password"), ui.id("password", password))

@@ -174,7 +174,7 @@ class AppLocalClusterIT {
         try (LocalCluster theirs = LocalCluster.open(data, NodeRuntime.find(), _ -> {})) {
             theirs.start();
             theirs.awaitReady(START);
-            driver.await("the app has found it", () -> driver.hasWorkspace() || driver.shows("3 of 3 members running"));
+            driver.await("the app has found it", () -> driver.hasWorkspace() || driver.shows("3 of 3 running"));
             driver.choose(AppCommand.START_LOCAL);
             driver.await("live", START, () -> driver.shows("Live"));
         }

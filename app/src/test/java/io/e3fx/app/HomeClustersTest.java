@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,16 +40,19 @@ class HomeClustersTest extends KitWindow {
 
     @Test
     void showsEachClusterOnceByName() throws Exception {
-        assertThat(names()).containsExactly("Start a local cluster");
+        assertThat(names()).containsExactly("default");
+        assertThat(driver.shows("Start a local cluster")).isTrue();
 
         create("demo");
-        assertThat(names()).containsExactly("Start a local cluster", "demo");
+        assertThat(names()).containsExactly("default", "demo");
+        assertThat(states()).containsExactly("Not created yet", "Stopped");
+        assertThat(driver.shows("Start a local cluster")).isFalse();
 
         create("default");
         assertThat(names()).containsExactly("default", "demo");
-        assertThat(states()).containsExactly("Stopped, 3 members", "Stopped, 3 members");
-        assertThat(List.of("#start-local", "#settings-local", "#delete-local", "#new-local"))
-                .allMatch(driver::isUsable);
+        assertThat(states()).containsExactly("Stopped", "Stopped");
+        assertThat(enabledItems("#menu-local")).contains("Settings\u2026", "Delete\u2026");
+        assertThat(List.of("#start-local", "#new-local")).allMatch(driver::isUsable);
 
         driver.press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.P);
         driver.type("demo");
@@ -63,22 +69,24 @@ class HomeClustersTest extends KitWindow {
         assertThat(states()).containsExactly("Not ready: the seed or auth is not in place yet, detached");
 
         Files.delete(files.setupFile());
-        assertThat(states()).containsExactly("3 of 3 members running, detached");
+        assertThat(states()).containsExactly("3 of 3 running, detached");
         assertThat(List.of("#show-local", "#stop-local", "#new-local")).allMatch(driver::isUsable);
-        assertThat(List.of("#start-local", "#delete-local")).noneMatch(driver::isUsable);
+        assertThat(driver.isUsable("#start-local")).isFalse();
+        assertThat(enabledItems("#menu-local")).noneMatch(item -> item.matches("(Start|Delete).*"));
 
         members.get(0).destroyForcibly().waitFor();
-        assertThat(states()).containsExactly("2 of 3 members running, detached");
+        assertThat(states()).containsExactly("2 of 3 running, detached");
+        assertThat(enabledItems("#menu-local")).contains("Start all members");
 
         Signals.pause(members.get(1).pid());
-        assertThat(states()).containsExactly("No quorum: 1 of 3 members running, 1 paused, detached");
+        assertThat(states()).containsExactly("No quorum: 1 of 3 running, 1 paused, detached");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
         members.get(2).destroyForcibly().waitFor();
-        assertThat(states()).containsExactly("Paused: 0 of 3 members running, detached");
+        assertThat(states()).containsExactly("Paused: 0 of 3 running, detached");
 
         members.get(1).destroyForcibly().waitFor();
-        assertThat(states()).containsExactly("Stopped, 3 members");
+        assertThat(states()).containsExactly("Stopped");
         assertThat(driver.isUsable("#start-local")).isTrue();
     }
 
@@ -92,10 +100,7 @@ class HomeClustersTest extends KitWindow {
         create("default");
 
         assertThat(names()).containsExactly("default", "alpha", "shop");
-        assertThat(textsAfterRefresh(".local-card .choice-fact"))
-                .filteredOn(text -> text.startsWith("Client ports"))
-                .hasSize(3)
-                .doesNotHaveDuplicates();
+        assertThat(textsAfterRefresh(".home-address")).hasSize(3).doesNotHaveDuplicates();
         assertThat(driver.robot().lookup("#start-local-shop").query().isFocused())
                 .isTrue();
     }
@@ -105,35 +110,40 @@ class HomeClustersTest extends KitWindow {
     void offersCommandsOnlyForARunningCluster() throws Exception {
         create("default");
         ClusterFiles demo = create("demo");
-        assertThat(textsAfterRefresh(".first-steps .command-text")).isEmpty();
+        assertThat(enabledItems("#menu-local-demo")).doesNotContain("Use in a terminal\u2026");
 
         demo.markDetached();
         runMembers(demo);
-        assertThat(textsAfterRefresh(".first-steps .section-title")).containsExactly("Get started in a terminal: demo");
-        assertThat(textsAfterRefresh(".first-steps .command-text")).hasSize(5);
+        assertThat(enabledItems("#menu-local-demo")).contains("Use in a terminal\u2026");
+        driver.click("#menu-local-demo");
+        driver.click("#terminal-local-demo");
+        driver.expect("only etcdctl", () -> driver.showsPartly("put hello world") && driver.count(".command") == 2);
+        driver.click("curl for v2");
+        driver.expect("only curl", () -> driver.showsPartly("/v2/keys/hello") && driver.count(".command") == 2);
+        driver.press(KeyCode.ESCAPE);
 
         for (Process member : members) {
             member.destroyForcibly().waitFor();
         }
-        assertThat(textsAfterRefresh(".first-steps .command-text")).isEmpty();
+        assertThat(enabledItems("#menu-local-demo")).doesNotContain("Use in a terminal\u2026");
     }
 
     @Test
     void stoppedClusterMentionsItsUnfinishedSeed() throws Exception {
         Files.writeString(create("default").seedingMarker(), "");
 
-        assertThat(states()).containsExactly("Stopped, 3 members; Start finishes the seed");
+        assertThat(states()).containsExactly("Stopped; Start finishes the seed");
     }
 
     @Test
     void scrollsToTheFailureOfTheLastCluster() throws Exception {
-        for (String name : List.of("a", "b", "c", "d")) {
+        for (String name : List.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n")) {
             create(name);
         }
         Path lock = create("z").lock();
         Files.delete(lock);
         Files.createDirectory(lock);
-        assertThat(names()).hasSize(6);
+        assertThat(names()).hasSize(16);
         Button start = driver.robot().lookup("#start-local-z").queryButton();
 
         driver.robot().interact(start::fire);
@@ -150,12 +160,45 @@ class HomeClustersTest extends KitWindow {
         Path folder = Files.createDirectories(new ClusterHome(home).folder("default"));
         Files.writeString(folder.resolve("cluster.json"), "{");
         assertThat(states()).containsExactly("Cannot read the cluster file");
-        assertThat(List.of("#start-local", "#settings-local")).noneMatch(driver::isUsable);
+        assertThat(driver.isUsable("#start-local")).isFalse();
+        assertThat(enabledItems("#menu-local")).containsExactly("Delete\u2026");
 
+        driver.click("#menu-local");
         driver.click("#delete-local");
         driver.click("#dialog-action");
 
-        assertThat(names()).containsExactly("Start a local cluster");
+        assertThat(names()).containsExactly("default");
+        assertThat(driver.shows("Start a local cluster")).isTrue();
+    }
+
+    @Test
+    void addressCopiesAllEndpoints() throws Exception {
+        create("default");
+        String first = textsAfterRefresh(".home-address").getFirst();
+
+        driver.click(".home-address");
+
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString())
+                        .split(",", -1))
+                .hasSize(3)
+                .startsWith("http://" + first);
+    }
+
+    @Test
+    void emptyClusterOffersTerminalCommands() {
+        connect();
+
+        driver.click("Use in a terminal\u2026");
+
+        driver.expect("the command", () -> driver.showsPartly(cluster.url() + " put hello world"));
+    }
+
+    private List<String> enabledItems(String menu) {
+        driver.advance(Duration.ofSeconds(2));
+        return FxExtension.onFx(() -> driver.robot().lookup(menu).queryAs(MenuButton.class).getItems().stream()
+                .filter(item -> item.getText() != null && !item.isDisable())
+                .map(MenuItem::getText)
+                .toList());
     }
 
     private ClusterFiles create(String name) throws Exception {
@@ -175,7 +218,7 @@ class HomeClustersTest extends KitWindow {
     }
 
     private List<String> names() {
-        return textsAfterRefresh(".local-card .choice-title");
+        return textsAfterRefresh(".local-row .home-name .label");
     }
 
     private List<String> states() {
@@ -185,8 +228,8 @@ class HomeClustersTest extends KitWindow {
     private List<String> textsAfterRefresh(String... selectors) {
         driver.advance(Duration.ofSeconds(2));
         return FxExtension.onFx(() -> Stream.of(selectors)
-                .flatMap(selector -> driver.robot().lookup(selector).queryAllAs(Label.class).stream())
-                .map(Label::getText)
+                .flatMap(selector -> driver.robot().lookup(selector).queryAllAs(Labeled.class).stream())
+                .map(Labeled::getText)
                 .toList());
     }
 }

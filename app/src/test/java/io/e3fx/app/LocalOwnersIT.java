@@ -30,7 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javafx.scene.control.CheckBox;
+import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.MenuButton;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,18 +66,18 @@ class LocalOwnersIT {
     /** An action as a command and as clicks, and what Home and {@code ps} say afterwards. */
     private record Step(String command, String clicks, String home, String members) {}
 
-    private static final String ALL = "3 of 3 members running";
-    private static final String TWO = "2 of 3 members running";
+    private static final String ALL = "3 of 3 running";
+    private static final String TWO = "2 of 3 running";
     private static final List<Step> STEPS = List.of(
-            new Step("add", "#add-member,#dialog-action", "4 of 4 members running", "up up up up"),
-            new Step("stop etcd3", "#stop-etcd3", "3 of 4 members running", "up up stopped up"),
-            new Step("start etcd3", "#start-etcd3", "4 of 4 members running", "up up up up"),
+            new Step("add", "#add-member,#dialog-action", "4 of 4 running", "up up up up"),
+            new Step("stop etcd3", "#stop-etcd3", "3 of 4 running", "up up stopped up"),
+            new Step("start etcd3", "#start-etcd3", "4 of 4 running", "up up up up"),
             new Step("remove etcd1 --yes", "#menu-etcd1,Remove\u2026,#dialog-action", ALL, "up up up"),
             new Step("pause etcd4", "#menu-etcd4,Pause", TWO + ", 1 paused", "up up paused"),
             new Step("resume etcd4", "#menu-etcd4,Resume", ALL, "up up up"),
             new Step("kill etcd2", "#kill-etcd2", TWO, "died up up"),
             new Step("start etcd2", "#start-etcd2", ALL, "up up up"),
-            new Step("down", "#stop-all", "Stopped, 3 members", "stopped stopped stopped"),
+            new Step("down", "#stop-all", "Stopped", "stopped stopped stopped"),
             new Step("up --detach", "Start cluster", ALL, "up up up"));
 
     @TempDir
@@ -155,12 +156,12 @@ class LocalOwnersIT {
             }
             case EARLIER_APP -> {
                 openApp();
+                driver.click("#menu-local");
                 driver.click("#keep-local");
                 driver.await(
                         "the option is stored",
-                        () -> robot.lookup("#keep-local")
-                                .queryAs(CheckBox.class)
-                                .isSelected());
+                        () -> robot.lookup("#menu-local").queryAs(MenuButton.class).getItems().stream()
+                                .anyMatch(item -> item instanceof CheckMenuItem keep && keep.isSelected()));
                 driver.click("#start-local");
                 driver.awaitRestart();
                 driver.close();

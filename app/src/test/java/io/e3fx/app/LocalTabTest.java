@@ -138,7 +138,8 @@ class LocalTabTest extends KitWindow {
         stop();
         assertThat(draftFileCount()).isEqualTo(2);
         driver.click("Home");
-        driver.click("Delete\u2026");
+        driver.click("#menu-local");
+        driver.click("#delete-local");
         driver.expect("the drafts", () -> driver.shows("Its 2 unsaved drafts are deleted too: /k"));
 
         driver.click("Delete default");

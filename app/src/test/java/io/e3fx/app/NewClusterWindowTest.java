@@ -34,6 +34,7 @@ class NewClusterWindowTest extends KitWindow {
         try (PortReservation ports = PortReservation.acquire()) {
             LocalClusterControl.create(cluster.folder(), ClusterSpec.of(3, ports.basePort()));
             restart(() -> {});
+            driver.click("#menu-local-demo");
             driver.click("#settings-local-demo");
             driver.enter("#cluster-port", "80");
             driver.click("#dialog-action");
@@ -42,7 +43,8 @@ class NewClusterWindowTest extends KitWindow {
             int first = ports.basePort() + 50;
             driver.enter("#cluster-port", Integer.toString(first));
             driver.click("#dialog-action");
-            driver.expect("the new ports", () -> driver.showsPartly(first + ", " + (first + 10)));
+            driver.expect("the new ports", () -> driver.shows("127.0.0.1:" + first));
+            assertThat(cluster.readStatus().layout().endpoints().get(1).port()).isEqualTo(first + 10);
         }
     }
 

@@ -19,11 +19,12 @@ import org.junit.jupiter.api.Test;
 class ShellWindowTest extends KitWindow {
 
     @Test
-    void welcomePageListsKnownClustersFirst() {
+    void addressFieldStaysAboveTheLists() {
+        double before = top("#address");
         assertThat(top("#start-local")).isLessThan(top("#connections-add"));
         connect();
         showHome();
-        assertThat(top(".recent-row")).isLessThan(top(".connect-card"));
+        assertThat(top("#address")).isEqualTo(before).isLessThan(top(".home-recent"));
     }
 
     @Test
@@ -31,9 +32,10 @@ class ShellWindowTest extends KitWindow {
         connect();
         showHome();
 
-        driver.click(".recent-remove");
+        driver.click(".home-recent .menu-button");
+        driver.click("Remove from the list");
 
-        driver.expect("no address", () -> driver.count(".recent-row") == 0);
+        driver.expect("no address", () -> driver.count(".home-recent") == 0);
         assertThat(Wiring.settingsFile(Optional.of(home))
                         .load()
                         .settings()

@@ -1,26 +1,26 @@
 package io.e3fx.app.connect;
 
 import atlantafx.base.theme.Styles;
-import atlantafx.base.theme.Tweaks;
+import io.e3fx.app.ui.ClusterRow;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import javafx.geometry.Pos;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** Lists the saved connections by group, each with a menu of actions. */
+/** Lists the saved connections by group, and then the recent addresses. */
 public final class ConnectionsView extends VBox {
 
     /** The actions that the view delegates to the window. */
@@ -42,30 +42,36 @@ public final class ConnectionsView extends VBox {
     }
 
     private final Actions actions;
+    private final Consumer<String> copy;
     private final Texts texts;
+    private final VBox saved = new VBox();
+    private final VBox recent = new VBox();
 
-    public ConnectionsView(Actions actions, Texts texts) {
+    /**
+     * Creates an empty list.
+     *
+     * @param openSnapshot a button for the heading
+     * @param copy copies endpoints to the clipboard
+     */
+    public ConnectionsView(Actions actions, Button openSnapshot, Consumer<String> copy, Texts texts) {
         this.actions = actions;
+        this.copy = copy;
         this.texts = texts;
-        getStyleClass().add("connections");
-        show(List.of());
+        MenuButton menu = ClusterRow.menuButton(
+                texts.get("connections.more"),
+                item("connections.takeFile", actions::importFile),
+                item("connections.giveFile", actions::exportFile));
+        menu.setId("connections-more");
+        Button add = Nodes.button(Icon.ADD, texts.get("welcome.new"), actions::add, Styles.FLAT);
+        add.setAccessibleText(texts.get("connections.add"));
+        add.setId("connections-add");
+        getChildren()
+                .setAll(ClusterRow.heading(texts.get("connections.title"), openSnapshot, add, menu), saved, recent);
     }
 
     /** Shows the connections, sorted by group and name. */
     public void show(List<Connection> connections) {
-        MenuButton menu = menu(
-                texts.get("connections.more"),
-                item("connections.takeFile", Icon.DIRECTORY_OPEN, actions::importFile),
-                item("connections.giveFile", Icon.SAVE, actions::exportFile));
-        menu.setId("connections-more");
-        Button add = Nodes.iconButton(Icon.ADD, texts.get("connections.add"), actions::add);
-        add.setId("connections-add");
-        HBox title = new HBox(Nodes.label(texts.get("connections.title"), "section-title"), Nodes.spacer(), add, menu);
-        title.setAlignment(Pos.CENTER_LEFT);
-        getChildren().setAll(title);
-        if (connections.isEmpty()) {
-            getChildren().add(Nodes.paragraph(texts.get("connections.none"), "remark"));
-        }
+        saved.getChildren().clear();
         List<Connection> sorted = new ArrayList<>(connections);
         sorted.sort(Comparator.comparing(ConnectionsView::groupOrder)
                 .thenComparing(each -> each.name().toLowerCase(Locale.ROOT)));
@@ -73,9 +79,26 @@ public final class ConnectionsView extends VBox {
         for (Connection connection : sorted) {
             if (!connection.group().equals(group)) {
                 group = connection.group();
-                getChildren().add(Nodes.label(group, "connection-group"));
+                saved.getChildren().add(Nodes.label(group, "connection-group"));
             }
-            getChildren().add(row(connection));
+            saved.getChildren().add(row(connection));
+        }
+    }
+
+    /** Shows the recent addresses in the given order. */
+    public void showRecent(List<String> addresses, Consumer<String> connect, Consumer<String> forget) {
+        recent.getChildren().setAll(Nodes.label(texts.get("recent.title"), "connection-group"));
+        Nodes.show(recent, !addresses.isEmpty());
+        for (String endpoints : addresses) {
+            String first = ClusterRow.firstAddress(endpoints);
+            String host = first.replaceFirst(":\\d+$", "");
+            ClusterRow row = new ClusterRow(host, Optional.empty(), copy, texts);
+            row.getStyleClass().addAll("home-entry", "home-recent");
+            row.setMark(Icon.HISTORY.view());
+            row.setAddress(first, endpoints);
+            row.setButtons(List.of(openButton(host, endpoints, () -> connect.accept(endpoints))), List.of());
+            row.menu().getItems().add(item("recent.remove", () -> forget.accept(endpoints)));
+            recent.getChildren().add(row);
         }
     }
 
@@ -83,40 +106,41 @@ public final class ConnectionsView extends VBox {
         return connection.group().toLowerCase(Locale.ROOT);
     }
 
-    private HBox row(Connection connection) {
-        String addresses = connection.form().addresses();
-        String first = addresses.split(",", 2)[0];
-        HBox name = Nodes.row("connection-words", Nodes.label(connection.name(), "connection-name"));
-        if (connection.kind() != Connection.Kind.OTHER) {
-            name.getChildren()
-                    .add(Nodes.label(
-                            texts.get("connection.kind." + connection.kind()),
-                            "connection-kind",
-                            "kind-" + connection.kind().name().toLowerCase(Locale.ROOT)));
+    private Optional<Node> badge(Connection.Kind kind) {
+        if (kind == Connection.Kind.OTHER) {
+            return Optional.empty();
         }
-        VBox lines = new VBox(name, Nodes.label(connection.form().withTunnel(first), "connection-address"));
-        HBox words = Nodes.row(
-                "connection-words",
-                connection.colour() == Connection.Colour.NONE ? Icon.CONNECT.view() : mark(connection.colour()),
-                lines);
-        Button open = Nodes.button("", () -> actions.open(connection), Styles.FLAT, "connection-open");
-        open.setGraphic(words);
-        open.setId("connection-" + connection.name());
-        open.setAccessibleText(texts.get(
-                "connection.open", connection.name(), connection.form().withTunnel(addresses)));
+        return Optional.of(Nodes.label(
+                texts.get("connection.kind." + kind),
+                "connection-kind",
+                "kind-" + kind.name().toLowerCase(Locale.ROOT)));
+    }
 
-        open.setAlignment(Pos.CENTER_LEFT);
-        open.setMaxWidth(Double.MAX_VALUE);
-        open.setTooltip(new Tooltip(addresses));
-        HBox.setHgrow(open, Priority.ALWAYS);
-        MenuButton menu = menu(
-                texts.get("connection.more", connection.name()),
-                item("connection.edit", Icon.EDIT, () -> actions.edit(connection)),
-                item("connection.duplicate", Icon.COPY, () -> actions.duplicate(connection)),
-                item("connection.delete", Icon.DELETE, () -> actions.delete(connection)));
-        HBox row = new HBox(open, menu);
-        row.setAlignment(Pos.CENTER_LEFT);
+    private ClusterRow row(Connection connection) {
+        ConnectForm form = connection.form();
+        ClusterRow row = new ClusterRow(connection.name(), badge(connection.kind()), copy, texts);
+        row.getStyleClass().add("home-entry");
+        row.setMark(connection.colour() == Connection.Colour.NONE ? Icon.CONNECT.view() : mark(connection.colour()));
+        row.setAddress(form.withTunnel(ClusterRow.firstAddress(form.addresses())), form.addresses());
+        Button open = openButton(connection.name(), form.withTunnel(form.addresses()), () -> actions.open(connection));
+        open.setId("connection-" + connection.name());
+        row.setButtons(List.of(open), List.of());
+        row.menu()
+                .getItems()
+                .addAll(
+                        item("connection.edit", () -> actions.edit(connection)),
+                        item("connection.duplicate", () -> actions.duplicate(connection)),
+                        new SeparatorMenuItem(),
+                        item("connection.delete", () -> actions.delete(connection)));
         return row;
+    }
+
+    private Button openButton(String name, String addresses, Runnable action) {
+        Button open = Nodes.button(texts.get("welcome.open"), action);
+        open.setAccessibleText(texts.get("connection.open", name, addresses));
+        open.setTooltip(new Tooltip(open.getAccessibleText()));
+        Nodes.ignoreDoubleClicks(open);
+        return open;
     }
 
     /** Creates the dot that shows a connection's colour. */
@@ -126,16 +150,7 @@ public final class ConnectionsView extends VBox {
         return mark;
     }
 
-    private static MenuButton menu(String name, MenuItem... items) {
-        MenuButton menu = new MenuButton("", new IconView(Icon.MORE), items);
-        menu.setAccessibleText(name);
-        menu.getStyleClass().addAll(Styles.FLAT, Styles.BUTTON_ICON, Tweaks.NO_ARROW);
-        return menu;
-    }
-
-    private MenuItem item(String text, Icon icon, Runnable action) {
-        MenuItem item = new MenuItem(texts.get(text), new IconView(icon));
-        item.setOnAction(_ -> action.run());
-        return item;
+    private MenuItem item(String textKey, Runnable action) {
+        return Nodes.menuItem(texts.get(textKey), action);
     }
 }

@@ -4,18 +4,25 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.launcher.cluster.ClusterSummary;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
 
 /** Shows the state of a local cluster in words, and in colour if it needs attention. */
 final class ClusterStateLabel extends Label {
     private static final String CALM = "remark";
 
     private final Texts texts;
+    private final Region mark = new Region();
 
     ClusterStateLabel(Texts texts) {
         this.texts = texts;
         getStyleClass().add("cluster-state");
         setWrapText(true);
         setMinHeight(USE_PREF_SIZE);
+    }
+
+    /** A dot in the colour of the state. */
+    Region mark() {
+        return mark;
     }
 
     void show(LocalState state, LocalViewModel.Pending pending) {
@@ -28,7 +35,7 @@ final class ClusterStateLabel extends Label {
             return;
         }
         switch (state) {
-            case LocalState.Absent _ -> show(texts.get("local.subtitle"), CALM);
+            case LocalState.Absent _ -> show(texts.get("localClusters.absent"), CALM);
             case LocalState.Corrupt _ -> show(texts.get("localClusters.CORRUPT"), Styles.DANGER);
             case LocalState.Present present
             when present.hasCrashed() -> show(texts.get("badge.crashed"), Styles.DANGER);
@@ -40,7 +47,8 @@ final class ClusterStateLabel extends Label {
     private void show(String text, String tone) {
         setText(text);
         getStyleClass().removeAll(CALM, Styles.WARNING, Styles.DANGER);
-        getStyleClass().add(tone);
+        getStyleClass().add(tone.equals(Styles.SUCCESS) ? CALM : tone);
+        mark.getStyleClass().setAll("connection-mark", "state-mark", tone);
     }
 
     private String describe(LocalState.Present state) {
@@ -67,7 +75,8 @@ final class ClusterStateLabel extends Label {
 
     private static String tone(ClusterSummary.Condition condition) {
         return switch (condition) {
-            case STOPPED, STOPPING, RUNNING -> CALM;
+            case STOPPED, STOPPING -> CALM;
+            case RUNNING -> Styles.SUCCESS;
             case NOT_READY, DEGRADED -> Styles.WARNING;
             case PAUSED, NO_QUORUM -> Styles.DANGER;
         };

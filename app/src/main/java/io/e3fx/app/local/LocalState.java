@@ -108,6 +108,14 @@ public sealed interface LocalState {
                         .toList());
     }
 
+    /** The client endpoint of the first member that is up. */
+    default Optional<Endpoint> runningEndpoint() {
+        return members().stream()
+                .filter(observed -> observed.state() instanceof ProcessState.Up)
+                .map(observed -> observed.member().endpoint())
+                .findFirst();
+    }
+
     /** The commands that make every member run. Resuming comes first, because a start waits for a quorum. */
     default List<ClusterCommand> startCommands() {
         List<ClusterCommand> commands = new ArrayList<>();

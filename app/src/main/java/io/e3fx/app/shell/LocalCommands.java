@@ -1,11 +1,13 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.copyas.QuickStartCommands;
+import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.local.ClusterRequest;
 import io.e3fx.app.local.FinishSeedDialog;
 import io.e3fx.app.local.FlagsField;
-import io.e3fx.app.local.LocalCard;
 import io.e3fx.app.local.LocalClusters;
+import io.e3fx.app.local.LocalRow;
 import io.e3fx.app.local.LocalState;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.MemoryField;
@@ -13,6 +15,7 @@ import io.e3fx.app.local.NewClusterDialog;
 import io.e3fx.app.local.PortField;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.PaletteAction;
+import io.e3fx.app.page.TerminalDialog;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Form;
@@ -30,7 +33,7 @@ import java.util.stream.Collectors;
 import javafx.beans.value.ObservableValue;
 
 /** The commands for local clusters. Confined to the FX thread. */
-final class LocalCommands implements LocalCard.Actions {
+final class LocalCommands implements LocalRow.Actions {
 
     /** The window operations that these commands need. */
     interface Place {
@@ -104,6 +107,14 @@ final class LocalCommands implements LocalCard.Actions {
         } else {
             place.show(title(cluster), cluster);
         }
+    }
+
+    @Override
+    public void showTerminalCommands(LocalViewModel cluster) {
+        LocalState state = cluster.state();
+        state.runningEndpoint()
+                .flatMap(member -> state.connection().map(access -> RequestText.to(access, member)))
+                .ifPresent(member -> TerminalDialog.show(host.window(), member, QuickStartCommands.ETCDCTL, texts));
     }
 
     /** Returns an action for each cluster, which opens it as its button on the welcome page does. */

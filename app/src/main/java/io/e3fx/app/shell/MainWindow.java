@@ -117,7 +117,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 local,
                 connections,
                 () -> run(AppCommand.OPEN_SNAPSHOT),
-                line -> copy(line, context.texts().get("copied.line.CURL")),
+                endpoints -> copy(endpoints, context.texts().get("copied.url")),
                 context);
         this.runningTasks = new RunningTasks(this, context);
         this.tabs = new ClusterTabs(welcome, runningTasks, context.texts());

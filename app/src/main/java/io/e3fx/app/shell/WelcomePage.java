@@ -6,8 +6,8 @@ import io.e3fx.app.connect.AddressField;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
-import io.e3fx.app.local.LocalCard;
 import io.e3fx.app.local.LocalClusters;
+import io.e3fx.app.local.LocalRow;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PageContext;
@@ -15,12 +15,11 @@ import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.ClusterRow;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.icons.AppIcon;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.HashMap;
@@ -28,12 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javafx.geometry.Pos;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.image.ImageView;
-import javafx.scene.layout.FlowPane;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -53,34 +50,27 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         void showOptions(String addresses);
     }
 
-    private static final double MARK_SIZE = 56;
     private static final String DEFAULT_ADDRESS = "http://127.0.0.1:2379";
 
     private final PageContext context;
     private final Connecting connecting;
 
     private final LocalCommands local;
-    private final VBox localColumn = Nodes.column("known-clusters");
-    private final VBox remoteColumn = Nodes.column("known-clusters");
-    private final Map<LocalViewModel, LocalCard> localCards = new HashMap<>();
+    private final Consumer<String> copy;
+    private final ObservableValue<Boolean> hasOneRow;
+    private final VBox localColumn = new VBox();
+    private final Map<LocalViewModel, LocalRow> localRows = new HashMap<>();
     private final CustomTextField address = new AddressField(this::connectTo);
     private final Button connect;
     private final Banner problem = new Banner();
     private final ConnectionsView connections;
-
-    private final VBox recent = Nodes.column("recent");
-    private final VBox known = Nodes.column("known-clusters");
-    private final VBox column = Nodes.column("welcome-column");
-    private final HBox hero;
-    private boolean hasConnections;
-    private boolean hasRecent;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
      * Creates the page.
      *
      * @param openSnapshot prompts for a snapshot to open
-     * @param copy copies a command to the clipboard
+     * @param copy copies endpoints to the clipboard
      */
     WelcomePage(
             LocalClusters clusters,
@@ -91,159 +81,103 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
             PageContext context) {
 
         this.local = local;
+        this.copy = copy;
         this.context = context;
         this.connecting = connecting;
         Texts texts = context.texts();
         getStyleClass().addAll("welcome", "edge-to-edge");
 
-        connect = Nodes.button(Icon.CONNECT, texts.get("connect.action"), this::connect, Styles.ACCENT);
+        connect = Nodes.button(texts.get("connect.action"), this::connect);
         connect.setId("connect");
-        HBox cards = new HBox(localColumn, remoteColumn);
-        cards.getStyleClass().add("choice-cards");
-        cards.setAlignment(Pos.TOP_CENTER);
-        // Never shrink the cards, so that the page scrolls when an error message makes a card taller.
-        cards.setMinHeight(USE_PREF_SIZE);
-        Label promise = Nodes.label(texts.get("welcome.promise"), "promise");
-        promise.setWrapText(true);
-        connections = new ConnectionsView(connecting, texts);
-        Button newCluster = Nodes.button(Icon.ADD, texts.get("local.choose"), local::create);
-        newCluster.setId("new-local");
-        Button snapshot =
-                Nodes.button(Icon.DIRECTORY_OPEN, texts.get(AppCommand.OPEN_SNAPSHOT.textKey()), openSnapshot);
+        Button snapshot = Nodes.button(texts.get(AppCommand.OPEN_SNAPSHOT.textKey()), openSnapshot, Styles.FLAT);
         snapshot.setId("open-snapshot");
-        FlowPane more = new FlowPane(newCluster, snapshot);
-        more.getStyleClass().add("choice-buttons");
-        localColumn.getChildren().add(more);
+        connections = new ConnectionsView(connecting, snapshot, copy, texts);
+        Button newCluster = Nodes.button(Icon.ADD, texts.get("welcome.new"), local::create, Styles.FLAT);
+        newCluster.setAccessibleText(texts.get(AppCommand.NEW_LOCAL.textKey()));
+        newCluster.setId("new-local");
+        hasOneRow = clusters.listedProperty().map(listed -> listed.size() == 1);
         subscriptions.watch(clusters.listedProperty(), this::showLocal);
-        known.getChildren().setAll(connections, recent);
-        remoteColumn.getChildren().setAll(connectCard(), known);
-        FirstSteps firstSteps = new FirstSteps(context.texts(), copy);
-        subscriptions.watch(clusters.listedProperty(), firstSteps::follow);
-        subscriptions.add(firstSteps::close);
-        hero = hero();
-        column.getChildren().setAll(hero, cards, firstSteps, promise);
-        column.setAlignment(Pos.TOP_LEFT);
+        VBox localList = new VBox(ClusterRow.heading(texts.get("localClusters.title"), newCluster), localColumn);
+        VBox column = Nodes.column("home-column", addressBar(), problem, localList, connections);
+        // Never shrink the rows, so that the page scrolls instead.
+        column.setMinHeight(USE_PREF_SIZE);
         StackPane page = new StackPane(column);
-        page.getStyleClass().add("welcome-page");
+        page.getStyleClass().add("home-page");
         setContent(page);
         setFitToWidth(true);
         setFitToHeight(true);
     }
 
-    /** Puts saved connections and recent addresses first, if there are any. */
-    private void arrange() {
-        boolean hasAny = hasConnections || hasRecent;
-        if (hasAny == hero.isVisible()) {
-            Nodes.show(hero, !hasAny);
-            remoteColumn.getChildren().remove(known);
-            remoteColumn.getChildren().add(hasAny ? 0 : 1, known);
-        }
-    }
-
-    /** Scrolls to the cluster's card, which shows the progress or failure of its start. */
+    /** Scrolls to the cluster's row, which shows the progress or failure of its start. */
     void showStart(LocalViewModel cluster) {
-        LocalCard card = localCards.get(cluster);
+        LocalRow row = localRows.get(cluster);
         applyCss();
         layout();
         double visible = getViewportBounds().getHeight();
         double hidden = getContent().getLayoutBounds().getHeight() - visible;
-        if (card != null && hidden > 0) {
+        if (row != null && hidden > 0) {
             double bottom = getContent()
-                    .sceneToLocal(card.localToScene(card.getLayoutBounds()))
+                    .sceneToLocal(row.localToScene(row.getLayoutBounds()))
                     .getMaxY();
             setVvalue(Math.clamp((bottom - visible) / hidden, 0, 1));
         }
     }
 
-    /** Adds and removes cards. The others stay, so that they lose neither the focus nor a click in progress. */
+    /** Adds and removes rows. The others stay, so that they lose neither the focus nor a click in progress. */
     private void showLocal(List<LocalViewModel> listed) {
-        Map.copyOf(localCards).forEach((cluster, card) -> {
+        Map.copyOf(localRows).forEach((cluster, row) -> {
             if (!listed.contains(cluster)) {
-                localCards.remove(cluster);
-                localColumn.getChildren().remove(card);
-                card.close();
+                localRows.remove(cluster);
+                localColumn.getChildren().remove(row);
+                row.close();
             }
         });
         for (LocalViewModel cluster : listed) {
-            if (!localCards.containsKey(cluster)) {
-                LocalCard card = new LocalCard(cluster, local, context.texts());
-                // The steps and the failure of a start make the card taller.
-                card.heightProperty().subscribe((_, _) -> {
+            if (!localRows.containsKey(cluster)) {
+                LocalRow row = new LocalRow(cluster, hasOneRow, local, copy, context.texts());
+                // The steps and the failure of a start make the row taller.
+                row.heightProperty().subscribe((_, _) -> {
                     if (cluster.isStarting() || cluster.failureProperty().get().isPresent()) {
                         context.background().mailbox().post(() -> showStart(cluster));
                     }
                 });
-                localCards.put(cluster, card);
-                localColumn.getChildren().add(listed.indexOf(cluster), card);
+                localRows.put(cluster, row);
+                localColumn.getChildren().add(listed.indexOf(cluster), row);
             }
         }
     }
 
     void showConnections(List<Connection> saved) {
         connections.show(saved);
-        hasConnections = !saved.isEmpty();
-        arrange();
     }
 
     /** Shows the recent addresses, most recent first. */
     void showRecent(List<String> addresses, Consumer<String> forget) {
-        recent.getChildren().setAll(Nodes.label(context.texts().get("recent.title"), "section-title"));
-        hasRecent = !addresses.isEmpty();
-        Nodes.show(recent, hasRecent);
-        arrange();
-        for (String text : addresses) {
-            Button row = Nodes.button(Icon.HISTORY, text, () -> connectTo(text), Styles.FLAT, "recent-row");
-            row.setAlignment(Pos.CENTER_LEFT);
-            row.setMaxWidth(Double.MAX_VALUE);
-            Button remove = Nodes.iconButton(
-                    Icon.CLOSE, context.texts().get("recent.remove", text), () -> forget.accept(text), "recent-remove");
-            Nodes.ignoreDoubleClicks(remove);
-            recent.getChildren().add(Nodes.row("choice-buttons", Nodes.grow(row), remove));
-        }
+        connections.showRecent(addresses, this::connectTo, forget);
     }
 
     @Override
     public void close() {
-        localCards.values().forEach(LocalCard::close);
+        localRows.values().forEach(LocalRow::close);
         subscriptions.close();
     }
 
-    private HBox hero() {
-        ImageView mark = new ImageView(AppIcon.image(256));
-        mark.setFitWidth(MARK_SIZE);
-        mark.setFitHeight(MARK_SIZE);
-        mark.setSmooth(true);
-        VBox words = new VBox(
-                Nodes.label(context.texts().get("welcome.title"), "hero-title"),
-                Nodes.label(context.texts().get("welcome.subtitle"), "hero-subtitle"));
-        words.setAlignment(Pos.CENTER_LEFT);
-        return Nodes.row("hero", mark, words);
-    }
-
-    private VBox connectCard() {
+    private HBox addressBar() {
         Texts texts = context.texts();
-        VBox titles = new VBox(
-                Nodes.label(texts.get("connect.title"), "choice-title"),
-                Nodes.label(texts.get("connect.subtitle"), "choice-subtitle"));
         address.setId("address");
         address.setLeft(new IconView(Icon.LINK));
-        address.setPromptText(DEFAULT_ADDRESS);
-
+        address.setPromptText(texts.get("welcome.address"));
+        address.setAccessibleText(address.getPromptText());
+        address.setTooltip(new Tooltip(texts.get("welcome.address.tip", DEFAULT_ADDRESS)));
         address.setOnAction(_ -> connect());
-        VBox field = RequestDialog.field(texts.get("connect.address"), address);
-        Label hint = Nodes.paragraph(texts.get("connect.hint"), "choice-fact");
         Button options = Nodes.button(
-                Icon.SETTINGS, texts.get("connect.options"), () -> connecting.showOptions(address.getText()));
+                texts.get("connect.options"), () -> connecting.showOptions(address.getText()), Styles.FLAT);
         options.setId("connect-options");
-        FlowPane buttons = new FlowPane(connect, options);
-        buttons.getStyleClass().add("choice-buttons");
-        VBox card = new VBox(Nodes.head(Icon.CONNECT, titles), field, hint, problem, buttons);
-        card.getStyleClass().addAll("choice-card", "connect-card");
-        return card;
+        return Nodes.row("home-address-bar", Nodes.grow(address), connect, Nodes.unshrinkable(options));
     }
 
     private void connect() {
-        connectTo(address.getText().isBlank() ? address.getPromptText() : address.getText());
+        connectTo(address.getText().isBlank() ? DEFAULT_ADDRESS : address.getText());
     }
 
     private void connectTo(String text) {

@@ -37,7 +37,6 @@ import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
-import javafx.scene.control.Label;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.KeyCode;
@@ -124,22 +123,15 @@ class MainWindowTest {
             assertThat(robot.lookup("#start-local").query().isFocused()).isTrue();
             assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty();
             assertThat(bounds(robot, "#start-local").getMaxY())
-                    .isLessThan(bounds(robot, "#new-local").getMinY());
+                    .isLessThan(bounds(robot, "#connections-add").getMinY());
         });
     }
 
     @Test
-    void welcomePageShowsCommandsAndPortsOfRunningCluster(FxRobot robot) throws Exception {
+    void welcomePageShowsAddressOfRunningCluster(FxRobot robot) throws Exception {
         robot.interact(() -> local.start(() -> {}));
-        String address = FakeControl.ENDPOINTS.getFirst().toString();
-        expect(() -> robot.lookup((Label label) -> label.getText().contains(address + "/v2/keys/hello"))
-                        .queryAll()
-                        .size()
-                == 2);
-        expect(() -> robot.lookup((Label label) -> label.getText().equals("Client port 1"))
-                        .queryAll()
-                        .size()
-                == 1);
+        String address = FakeControl.ENDPOINTS.getFirst().authority();
+        expect(() -> robot.lookup(".home-address").queryButton().getText().equals(address));
     }
 
     @Test

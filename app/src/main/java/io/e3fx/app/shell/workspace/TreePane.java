@@ -13,6 +13,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.page.TerminalDialog;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.EmptyState;
@@ -137,13 +138,20 @@ final class TreePane extends BorderPane implements AutoCloseable {
         Button samples = commands.bind(
                 AppCommand.LOAD_SAMPLES,
                 Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES)));
+        Button terminal = Nodes.button(
+                Icon.TERMINAL,
+                texts.get("terminal.open"),
+                () -> TerminalDialog.show(getScene().getWindow(), cluster, texts));
+        // The examples write a key, and a terminal has none of the connection's safeguards.
+        Nodes.show(terminal, cluster.session().access().cautions().isEmpty());
         empty.display(
                 Icon.KEY,
                 "",
                 "",
                 showOther,
                 firstKey,
-                Nodes.shownWhen(samples, commands.offeredProperty(AppCommand.LOAD_SAMPLES)));
+                Nodes.shownWhen(samples, commands.offeredProperty(AppCommand.LOAD_SAMPLES)),
+                terminal);
         if (cluster.session().isSnapshot()) {
             empty.display(Icon.KEY, "", "");
         }

@@ -1,11 +1,9 @@
-package io.e3fx.app.shell;
+package io.e3fx.app.copyas;
 
 import static io.e3fx.os.OperatingSystem.LINUX;
 import static io.e3fx.os.OperatingSystem.WINDOWS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.copyas.RequestText;
-import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import org.junit.jupiter.api.Test;
 
@@ -16,18 +14,17 @@ class QuickStartCommandsTest {
     @Test
     void overridesTheApiAndEndpointsOfTheShell() {
         String etcdctl = "ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:2379 ";
-        assertThat(QuickStartCommands.lines(ApiVersion.V3, MEMBER))
+        assertThat(QuickStartCommands.ETCDCTL.lines(MEMBER))
                 .contains(etcdctl + "put hello world", etcdctl + "get hello");
     }
 
     @Test
     void includesCurlCommandForEachApi() {
-        assertThat(QuickStartCommands.lines(ApiVersion.V3, MEMBER).getLast())
+        assertThat(QuickStartCommands.CURL_V3.lines(MEMBER).getLast())
                 .startsWith("curl -L http://127.0.0.1:2379/v3/kv/range ")
                 .endsWith(" -d '{\"key\":\"aGVsbG8=\"}'");
-        assertThat(QuickStartCommands.lines(ApiVersion.V2, MEMBER))
-                .contains("curl -L http://127.0.0.1:2379/v2/keys/hello");
-        assertThat(QuickStartCommands.lines(ApiVersion.V2, MEMBER.on(WINDOWS)))
+        assertThat(QuickStartCommands.CURL_V2.lines(MEMBER)).contains("curl -L http://127.0.0.1:2379/v2/keys/hello");
+        assertThat(QuickStartCommands.CURL_V2.lines(MEMBER.on(WINDOWS)))
                 .contains("curl.exe -L http://127.0.0.1:2379/v2/keys/hello");
     }
 }

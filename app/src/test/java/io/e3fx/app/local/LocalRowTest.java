@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
-import javafx.scene.control.CheckBox;
+import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -34,7 +36,7 @@ import org.testfx.framework.junit5.Start;
 
 @ExtendWith(FxExtension.class)
 @Tag("extended")
-class LocalCardTest implements LocalCard.Actions {
+class LocalRowTest implements LocalRow.Actions {
 
     private final FakeControl control = new FakeControl();
 
@@ -44,14 +46,14 @@ class LocalCardTest implements LocalCard.Actions {
     private final ExecutorService executor = kit.clock().executor("test");
     private final List<LocalViewModel> opened = new ArrayList<>();
     private LocalViewModel model;
-    private LocalCard card;
+    private LocalRow row;
 
     @Start
     void start(Stage stage) {
         model = new LocalViewModel(
                 control, new ClusterTexts(Texts.load()), new Background(executor, FxExtension.mailbox(kit.clock())));
-        card = new LocalCard(model, this, Texts.load());
-        Scene scene = new Scene(card, 420, 360);
+        row = new LocalRow(model, new SimpleBooleanProperty(true), this, _ -> {}, Texts.load());
+        Scene scene = new Scene(row, 680, 360);
         new Theme(Settings.Appearance.LIGHT).applyTo(scene);
         stage.setScene(scene);
         stage.show();
@@ -73,26 +75,26 @@ class LocalCardTest implements LocalCard.Actions {
     void abbreviatesPathWithTildeOnlyInsideHomeFolder() {
         Path folder = Path.of("/home/anna/data");
 
-        assertThat(LocalCard.abbreviate(folder, Path.of("/home/anna")))
+        assertThat(LocalRow.abbreviate(folder, Path.of("/home/anna")))
                 .isEqualTo(Path.of("~/data").toString());
-        assertThat(LocalCard.abbreviate(folder, Path.of("/home/ann"))).isEqualTo(folder.toString());
+        assertThat(LocalRow.abbreviate(folder, Path.of("/home/ann"))).isEqualTo(folder.toString());
     }
 
     @Test
     void cancelButtonDoesNotTakePositionOrFocusOfStartButton(FxRobot robot) {
         robot.interact(() -> {
-            Node start = card.lookup("#start-local");
+            Node start = row.lookup("#start-local");
             Bounds before = start.localToScene(start.getLayoutBounds());
             start.requestFocus();
 
             start(model);
-            card.applyCss();
-            card.layout();
+            row.applyCss();
+            row.layout();
 
-            Node cancel = card.lookup("#cancel-local");
+            Node cancel = row.lookup("#cancel-local");
             assertThat(cancel.isVisible()).isTrue();
             assertThat(cancel.localToScene(cancel.getLayoutBounds()).getMinX()).isGreaterThan(before.getMaxX());
-            assertThat(card.getScene().getFocusOwner()).isEqualTo(card);
+            assertThat(row.getScene().getFocusOwner()).isEqualTo(row);
         });
     }
 
@@ -103,11 +105,11 @@ class LocalCardTest implements LocalCard.Actions {
         expect(() -> model.state().isRunning());
         assertThat(keep(robot).isSelected()).isFalse();
 
-        robot.clickOn("#keep-local");
+        toggleKeep(robot);
         expect(() -> keep(robot).isSelected());
         assertThat(control.lifetime).isEqualTo(ClusterControl.Lifetime.DETACHED);
 
-        robot.clickOn("#keep-local");
+        toggleKeep(robot);
         expect(() -> !keep(robot).isSelected());
         assertThat(control.lifetime).isEqualTo(ClusterControl.Lifetime.STOPS_WITH_APP);
     }
@@ -117,8 +119,10 @@ class LocalCardTest implements LocalCard.Actions {
         robot.clickOn("#start-local");
         expect(() -> model.state().isRunning());
 
-        robot.interact(() -> keep(robot).requestFocus());
+        robot.interact(() -> row.lookup("#menu-local").requestFocus());
         robot.push(KeyCode.SPACE);
+        robot.interact(() -> keep(robot).getStyleableNode().requestFocus());
+        robot.push(KeyCode.ENTER);
 
         expect(() -> keep(robot).isSelected());
         assertThat(model.keepsRunning()).isTrue();
@@ -148,14 +152,14 @@ class LocalCardTest implements LocalCard.Actions {
     }
 
     @Test
-    void deleteDoesNotAppearWhereStopWas(FxRobot robot) {
+    void startDoesNotAppearWhereStopWas(FxRobot robot) {
         runDetached(robot);
         Bounds stop = bounds("#stop-local");
 
         robot.clickOn("#stop-local");
 
-        expect(() -> card.lookup("#delete-local").isVisible());
-        assertThat(bounds("#delete-local").intersects(stop)).isFalse();
+        expect(() -> row.lookup("#start-local").isVisible());
+        assertThat(bounds("#start-local").intersects(stop)).isFalse();
     }
 
     @Test
@@ -182,7 +186,7 @@ class LocalCardTest implements LocalCard.Actions {
         expect(() -> model.state().isRunning());
         control.problem = Optional.of("cannot mark the cluster to stay: the disk is full");
 
-        robot.clickOn("#keep-local");
+        toggleKeep(robot);
 
         expect(() -> shows(robot, "the disk is full"));
         assertThat(keep(robot).isSelected()).isFalse();
@@ -204,7 +208,7 @@ class LocalCardTest implements LocalCard.Actions {
         expect(() -> model.state().isRunning());
         control.listener.onEvent(new ClusterEvent.ChangeUnfinished("etcd4", "the cluster rejected the change"));
         expect(() -> shows(robot, "The cluster needs attention"));
-        assertThat(card.lookup(".steps").isVisible()).isFalse();
+        assertThat(row.lookup(".steps").isVisible()).isFalse();
 
         robot.clickOn("#stop-local");
 
@@ -223,6 +227,9 @@ class LocalCardTest implements LocalCard.Actions {
     }
 
     @Override
+    public void showTerminalCommands(LocalViewModel cluster) {}
+
+    @Override
     public void configure(LocalViewModel cluster) {}
 
     @Override
@@ -236,9 +243,9 @@ class LocalCardTest implements LocalCard.Actions {
 
     private Bounds bounds(String id) {
         return FxExtension.onFx(() -> {
-            card.applyCss();
-            card.layout();
-            Node button = card.lookup(id);
+            row.applyCss();
+            row.layout();
+            Node button = row.lookup(id);
             return button.localToScene(button.getLayoutBounds());
         });
     }
@@ -250,8 +257,17 @@ class LocalCardTest implements LocalCard.Actions {
         expect(() -> keep(robot).isSelected());
     }
 
-    private static CheckBox keep(FxRobot robot) {
-        return robot.lookup("#keep-local").queryAs(CheckBox.class);
+    private static void toggleKeep(FxRobot robot) {
+        robot.clickOn("#menu-local");
+        robot.clickOn("#keep-local");
+    }
+
+    private static CheckMenuItem keep(FxRobot robot) {
+        return (CheckMenuItem) robot.lookup("#menu-local")
+                .queryAs(MenuButton.class)
+                .getItems()
+                .filtered(CheckMenuItem.class::isInstance)
+                .getFirst();
     }
 
     private static boolean shows(FxRobot robot, String part) {

@@ -35,7 +35,7 @@ import org.testfx.framework.junit5.Start;
 @Tag("long")
 @ExtendWith(DefaultPorts.class)
 @Needs({CURL, ETCDCTL})
-class LocalCardsIT {
+class LocalRowsIT {
 
     private static final Duration START = Duration.ofSeconds(60);
 
@@ -97,7 +97,7 @@ class LocalCardsIT {
         driver.await("its data is deleted", START, () -> !Files.exists(data));
 
         startDefaultCluster();
-        runFirstSteps();
+        runTerminalExamples();
         stopStartAndDelete("demo");
     }
 
@@ -165,27 +165,41 @@ class LocalCardsIT {
     }
 
     /** Runs the welcome page's example commands verbatim. */
-    private void runFirstSteps() throws Exception {
+    private void runTerminalExamples() throws Exception {
         driver.click(".clusters .tab");
+        driver.click("#menu-local");
+        driver.click("#terminal-local");
+        driver.await("the examples", () -> driver.shows("curl for v3"));
         List<String> lines = FxExtension.onFx(
-                () -> driver.robot().lookup(".first-steps .command-text").queryAllAs(Label.class).stream()
+                () -> driver.robot().lookup(".terminal-example .command-text").queryAllAs(Label.class).stream()
                         .map(Label::getText)
                         .toList());
-        assertThat(lines).hasSize(5);
+        assertThat(lines).hasSize(6);
+        driver.click(".request-dialog .button-bar .button");
         for (String line : lines) {
             ProcessBuilder shell = new ProcessBuilder("sh", "-c", line);
             shell.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));
             Process run = shell.redirectErrorStream(true).start();
             String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(run.waitFor()).as("%s: %s", line, output).isZero();
-            assertThat(output).containsAnyOf("OK", "world", "d29ybGQ=");
+            if (line.contains("/v3/kv/put")) {
+                assertThat(output).contains("revision");
+            } else {
+                assertThat(output).containsAnyOf("OK", "world", "d29ybGQ=");
+            }
         }
+    }
+
+    private void stopAndOpenMenu(String name) {
+        driver.click("#stop-local-" + name);
+        driver.await("the cluster has stopped", () -> driver.isUsable("#start-local-" + name));
+        driver.click("#menu-local-" + name);
     }
 
     private void stopStartAndDelete(String name) throws IOException {
         Path folder = new ClusterHome(home).folder(name);
         driver.click(".clusters .tab");
-        driver.click("#stop-local-" + name);
+        stopAndOpenMenu(name);
         driver.click("#settings-local-" + name);
         enterMemory("lots");
         driver.await("the error", () -> driver.showsPartly("Enter a size"));
@@ -197,7 +211,7 @@ class LocalCardsIT {
         driver.awaitRestart();
         driver.await("the connection is live", START, () -> driver.shows("Live"));
         driver.click(".clusters .tab");
-        driver.click("#stop-local-" + name);
+        stopAndOpenMenu(name);
         driver.click("#delete-local-" + name);
         driver.await("the folder to delete is named", () -> driver.showsPartly(folder.toString()));
         assertThat(Files.exists(folder)).isTrue();

@@ -1,0 +1,279 @@
+package io.e3fx.app.local;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.ClusterRow;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.ClusterSummary;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/** Home's row of one local cluster. Until the first cluster exists, it is a card that invites the user to start one. */
+public final class LocalRow extends VBox implements AutoCloseable {
+
+    /** The actions that need a tab or a dialog. */
+    public interface Actions {
+        /** Starts what is missing, and shows the cluster. */
+        void start(LocalViewModel cluster);
+
+        void show(LocalViewModel cluster);
+
+        void showTerminalCommands(LocalViewModel cluster);
+
+        void configure(LocalViewModel cluster);
+
+        /** Offers free ports, and restarts the cluster on them. */
+        void move(LocalViewModel cluster);
+
+        /** Deletes the data, after asking. A running cluster starts again. */
+        void reset(LocalViewModel cluster);
+
+        /** Deletes the cluster with its data, after asking. */
+        void delete(LocalViewModel cluster);
+    }
+
+    private final LocalViewModel model;
+    private final Texts texts;
+    private final ObservableValue<Boolean> isOnlyCluster;
+    private final ClusterStateLabel state;
+    private final ClusterRow row;
+    private final HBox invitation;
+    private final Label exposure = Nodes.paragraph("", "home-exposure");
+    private final VBox steps = Nodes.column("steps");
+    private final Banner banner = new Banner();
+    private final Button start;
+    private final Button cancel;
+    private final Button closeButton;
+    private final Button open;
+    private final Button stop;
+    private final Button move;
+    private final MenuItem terminal;
+    private final MenuItem startAll;
+    private final MenuItem settings;
+    private final MenuItem reset;
+    private final MenuItem delete;
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    /** Whether the cluster did not exist before the pending request. The layout stays until that has ended. */
+    private boolean isNew = true;
+
+    /**
+     * Creates the row.
+     *
+     * @param copy copies endpoints to the clipboard
+     */
+    public LocalRow(
+            LocalViewModel model,
+            ObservableValue<Boolean> isOnlyCluster,
+            Actions actions,
+            Consumer<String> copy,
+            Texts texts) {
+        this.model = model;
+        this.isOnlyCluster = isOnlyCluster;
+        this.texts = texts;
+        getStyleClass().addAll("home-entry", "local-row");
+        state = new ClusterStateLabel(texts);
+        row = new ClusterRow(model.name(), Optional.of(state), copy, texts);
+        row.setMark(state.mark());
+        start = button("start", "local.start", () -> actions.start(model));
+        open = button("show", "welcome.open", () -> actions.show(model));
+        stop = button("stop", "local.stop", model::stop, Styles.FLAT);
+        cancel = button("cancel", "local.cancel", model::stop, Styles.FLAT);
+        closeButton = button("close", "local.forget", model::dismissFailure, Styles.FLAT);
+        move = button("move", "local.move", () -> actions.move(model), Styles.SMALL);
+        List.of(cancel, stop).forEach(Nodes::ignoreDoubleClicks);
+        row.setButtons(List.of(start, open), List.of(stop, cancel, closeButton));
+
+        terminal = item("terminal", "terminal.open", actions::showTerminalCommands);
+        startAll = item("start-all", "local.startAll", actions::start);
+        settings = item("settings", "localClusters.settings", actions::configure);
+        reset = item("reset", "localClusters.reset", actions::reset);
+        delete = item("delete", "localClusters.delete", actions::delete);
+        KeepRunningItem keepRunning = new KeepRunningItem(new SimpleObjectProperty<>(model), texts);
+        keepRunning.setId(id("keep"));
+        row.menu().setId(id("menu"));
+        row.menu().getItems().addAll(terminal, new SeparatorMenuItem(), startAll, keepRunning, settings);
+        row.menu().getItems().addAll(new SeparatorMenuItem(), reset, delete);
+
+        invitation = Nodes.head(
+                Icon.CLUSTER,
+                new VBox(
+                        Nodes.label(texts.get("local.title"), "choice-title"),
+                        Nodes.paragraph(texts.get("local.subtitle"), "remark")));
+        Tooltip data = new Tooltip(
+                texts.get("local.fact.data", abbreviate(model.folder(), Path.of(System.getProperty("user.home")))));
+        Tooltip.install(invitation, data);
+        state.setTooltip(data);
+        exposure.setGraphic(Icon.WARNING.view());
+        getChildren().addAll(invitation, row, exposure, steps, banner);
+        subscriptions.onChange(
+                this::show,
+                isOnlyCluster,
+                model.stateProperty(),
+                model.pendingProperty(),
+                model.progressProperty(),
+                model.failureProperty());
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+    }
+
+    private String id(String action) {
+        return action + "-local" + (model.isDefault() ? "" : "-" + model.name());
+    }
+
+    private Button button(String action, String textKey, Runnable run, String... styleClasses) {
+        Button button = Nodes.button(texts.get(textKey), run, styleClasses);
+        button.setId(id(action));
+        button.accessibleTextProperty().bind(button.textProperty().map(text -> text + " " + model.name()));
+        return Nodes.unshrinkable(button);
+    }
+
+    private MenuItem item(String action, String textKey, Consumer<LocalViewModel> run) {
+        MenuItem item = Nodes.menuItem(texts.get(textKey), () -> run.accept(model));
+        item.setId(id(action));
+        return item;
+    }
+
+    static String abbreviate(Path folder, Path home) {
+        return (folder.startsWith(home) ? Path.of("~").resolve(home.relativize(folder)) : folder).toString();
+    }
+
+    private void show() {
+        Optional<Node> focused = Optional.ofNullable(getScene())
+                .map(Scene::getFocusOwner)
+                .filter(List.<Node>of(this, start, open, stop, cancel, closeButton)::contains);
+        boolean hasFailedToStart =
+                model.isStopped() && model.failureProperty().get().isPresent();
+        if (model.pendingProperty().get() == LocalViewModel.Pending.NONE) {
+            isNew = !model.state().exists();
+        }
+        boolean isInvitation = isNew && isOnlyCluster.getValue();
+        Nodes.show(invitation, isInvitation);
+        Nodes.toggleStyleClass(this, "invitation", isInvitation);
+        Nodes.toggleStyleClass(start, Styles.ACCENT, isInvitation);
+        row.setButtonsOnly(isInvitation);
+        state.show(model.state(), model.pendingProperty().get());
+        showButtons(hasFailedToStart);
+        showMenu();
+        showAddress();
+        Nodes.show(steps, isNew && model.isStarting());
+        steps.getChildren()
+                .setAll(model.progressProperty().get().steps().stream()
+                        .map(this::step)
+                        .toList());
+        showProblems(hasFailedToStart);
+        focused.ifPresent(this::keepFocus);
+    }
+
+    private void showButtons(boolean hasFailedToStart) {
+        boolean offersStart = model.isStopped() || model.isStarting();
+        Nodes.show(start, offersStart && !(model.state() instanceof LocalState.Corrupt));
+        start.setDisable(model.isStarting());
+        start.setText(texts.get(hasFailedToStart ? "local.again" : "local.start"));
+        Nodes.show(cancel, model.isStarting());
+        Nodes.show(closeButton, hasFailedToStart);
+        for (Button button : List.of(open, stop)) {
+            Nodes.show(button, !offersStart);
+            button.setDisable(model.pendingProperty().get() == LocalViewModel.Pending.STOP);
+        }
+    }
+
+    /** Items are disabled and not hidden, so that an open menu keeps its layout. */
+    private void showMenu() {
+        LocalState now = model.state();
+        // The port of a stopped cluster may belong to another server.
+        terminal.setDisable(now.runningEndpoint().isEmpty() || now.connection().isEmpty());
+        startAll.setDisable(!isUsable(open) || now.is(ClusterSummary.Condition.RUNNING));
+        reset.setDisable(!model.canReset());
+        requireStopped(settings, "localClusters.settings", now instanceof LocalState.Present);
+        requireStopped(delete, "localClusters.delete", now.exists());
+    }
+
+    private void requireStopped(MenuItem item, String textKey, boolean applies) {
+        item.setDisable(!applies || !model.isStopped());
+        item.setText(model.isStopped() ? texts.get(textKey) : texts.get("local.stopFirst", texts.get(textKey)));
+    }
+
+    private void showAddress() {
+        LocalState now = model.state();
+        String endpoints = now instanceof LocalState.Present
+                ? now.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(","))
+                : "";
+        row.setAddress(ClusterRow.firstAddress(endpoints), endpoints);
+        Optional<ListenAddress> exposed = now.settings().exposedAddress();
+        exposed.ifPresent(address -> exposure.setText(texts.get("local.fact.exposed", address.toString())));
+        Nodes.show(exposure, exposed.isPresent());
+    }
+
+    /** If the focused button becomes unusable, focuses Start, Open or the row itself, but never Cancel or Stop. */
+    private void keepFocus(Node focused) {
+        if (equals(focused) || !isUsable(focused)) {
+            Stream.<Node>of(open, start)
+                    .filter(LocalRow::isUsable)
+                    .findFirst()
+                    .orElse(this)
+                    .requestFocus();
+        }
+    }
+
+    private static boolean isUsable(Node button) {
+        return button.isVisible() && !button.isDisabled();
+    }
+
+    private void showProblems(boolean hasFailedToStart) {
+        String problems = String.join("\n", model.problems());
+        Nodes.show(move, model.hasBusyPort());
+        if (problems.isEmpty()) {
+            banner.hide();
+        } else if (hasFailedToStart) {
+            banner.display(Banner.Tone.DANGER, texts.get("local.failed"), problems, move);
+        } else {
+            banner.display(Banner.Tone.WARNING, texts.get("local.attention"), problems, move);
+        }
+    }
+
+    private HBox step(StartProgress.Step step) {
+        Icon icon = switch (step.state()) {
+            case WAITING -> Icon.MORE;
+            case IN_PROGRESS -> Icon.STARTING;
+            case DONE -> Icon.CHECK;
+            case FAILED -> Icon.ERROR;
+        };
+        String title = switch (step.subject()) {
+            case StartProgress.Subject.Preparation _ -> texts.get("local.step.prepare");
+            case StartProgress.Subject.Member member -> texts.get("local.step.member", member.name());
+            case StartProgress.Subject.Leader _ -> texts.get("local.step.leader");
+        };
+        Label details = Nodes.truncating(Nodes.label(step.details(), "step-details"));
+        Label name = Nodes.label(title, "step-title");
+        name.setMinWidth(USE_PREF_SIZE);
+        HBox line = Nodes.row("step", icon.view(), name, Nodes.spacer(), details);
+        line.getStyleClass()
+                .add("step-" + step.state().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        return line;
+    }
+}

@@ -45,8 +45,7 @@ class DiagnosisWindowTest extends KitWindow {
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         driver.open("overview");
 
-        driver.scrollTo("#maintenance-CHECK");
-        driver.click("#maintenance-CHECK");
+        driver.maintain("CHECK");
         driver.press(KeyCode.ENTER);
         driver.advance(Duration.ofSeconds(1));
         driver.open("keys");

@@ -20,6 +20,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
@@ -71,9 +72,22 @@ abstract class Driver {
         robot.clickOn(query);
     }
 
+    /** Chooses an operation in the overview's Maintenance menu. */
+    void maintain(String action) {
+        require(action + " is enabled", () -> canMaintain(action));
+        click("#maintenance-title");
+        click("#maintenance-" + action);
+    }
+
+    boolean canMaintain(String action) {
+        return FxExtension.onFx(() -> usable("#maintenance-title").stream()
+                .flatMap(menu -> ((MenuButton) menu).getItems().stream())
+                .anyMatch(item -> item.getId().equals("maintenance-" + action) && !item.isDisable()));
+    }
+
     /** Scrolls the overview to the node, because not all of its panels fit on the test screen. */
     void scrollTo(String query) {
-        if (count(".overview-panels " + query) == 0) {
+        if (count(".overview-body " + query) == 0) {
             return;
         }
         Node node = robot.lookup(query).query();

@@ -34,8 +34,7 @@ class HealthWindowTest extends KitWindow {
         driver.click("#page-cluster");
         for (String next : List.of("#api-v3", "#api-v2", "#page-keys")) {
             driver.advance(Duration.ofSeconds(30));
-            driver.expect(
-                    "the checks", () -> driver.shows("Proposals commit: passed") && driver.shows("No alarms: passed"));
+            driver.expect("the checks", () -> driver.shows("6 checks passed"));
             assertThat(driver.shows(Texts.load().get("maintenance.v2"))).isFalse();
             driver.click(next);
         }

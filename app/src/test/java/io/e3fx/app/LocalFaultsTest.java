@@ -232,7 +232,7 @@ class LocalFaultsTest extends KitWindow {
         driver.advance(Duration.ofSeconds(5));
         driver.expect(finding, () -> driver.shows(finding) && !driver.showsPartly("network"));
         assertThat(driver.count(".tab-problem.degraded")).isEqualTo(fault instanceof ClusterCommand.Pause ? 1 : 0);
-        driver.click("#members-" + command + "-m2");
+        driver.click(command.equals("HEAL") ? "#heal-m2" : "#members-" + command + "-m2");
         driver.advance(Duration.ofSeconds(5));
         driver.expect("recovered", () -> !driver.shows(finding) && driver.count(".member-chip.follower") == 2);
     }

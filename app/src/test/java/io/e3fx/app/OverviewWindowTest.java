@@ -2,15 +2,20 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.TestMember;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.control.TableView;
+import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,10 +32,14 @@ class OverviewWindowTest extends KitWindow {
         driver.open("overview");
         driver.expect("four rows", () -> column("Name").size() == 4);
         assertThat(column("Role")).containsExactly("Leader", "Follower", "Follower", "Learner");
-        assertThat(column("Client URLs")).endsWith(learner.endpoint().uri().toString());
+        assertThat(column("Address")).endsWith(learner.endpoint().uri().toString());
         assertThat(column("Lag")).containsOnly("0");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
+        driver.robot()
+                .interact(() -> driver.label("m1")
+                        .fireEvent(new ContextMenuEvent(
+                                ContextMenuEvent.CONTEXT_MENU_REQUESTED, 0, 0, 200, 200, false, null)));
         driver.click("#members-details");
         driver.expect("the peer URL", () -> driver.count("#members-peerUrls") == 1 && driver.shows("Member m1"));
         driver.tabTo("#members-table");
@@ -62,6 +71,45 @@ class OverviewWindowTest extends KitWindow {
     }
 
     @Test
+    void marksAnUnreachableLeaderAndReportsMappedPortsOnce() {
+        cluster = kit.cluster(3);
+        cluster.changeLeader(cluster.member("m3"));
+        cluster.members().forEach(member -> member.listenAt(kit.freeEndpoint()));
+        open(ConnectionSettings.of(List.of(cluster.member("m1").endpoint())).with(ApiVersion.V3));
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(5));
+
+        assertThat(column("Role")).containsExactly("Follower", "Not reachable", "Leader \u00b7 Not reachable");
+        assertThat(driver.count("#findings .folding-row")).isOne();
+        assertThat(driver.isUsable("Add addresses\u2026")).isTrue();
+    }
+
+    @Test
+    void pollThatDiffersOnlyInLatencyChangesNoNode() {
+        cluster = kit.cluster(3);
+        connect();
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(4));
+        List<Node> changed = new ArrayList<>();
+        driver.robot().interact(() -> {
+            driver.workspace().layout();
+            for (String part : List.of(".overview-header", ".overview-body", ".member-strip")) {
+                for (Node node : driver.workspace().lookup(part).lookupAll("*")) {
+                    node.parentProperty().subscribe((_, _) -> changed.add(node));
+                    node.visibleProperty().subscribe((_, _) -> changed.add(node));
+                    node.boundsInParentProperty().subscribe((_, _) -> changed.add(node));
+                    node.getStyleClass().subscribe(() -> changed.add(node));
+                }
+            }
+        });
+
+        cluster.traffic().setRoundTrip(Duration.ofMillis(7));
+        driver.advance(Duration.ofSeconds(3));
+
+        assertThat(FxExtension.onFx(() -> List.copyOf(changed))).isEmpty();
+    }
+
+    @Test
     void clearsNospaceAlarmUsingKeyboard() {
         connect();
         raiseAlarm();
@@ -78,7 +126,7 @@ class OverviewWindowTest extends KitWindow {
         driver.open("overview");
         assertThat(usable()).containsExactly("RECLAIM", "COMPACT", "DEFRAGMENT", "SNAPSHOT");
         raiseAlarm();
-        driver.click("#maintenance-DISARM");
+        driver.maintain("DISARM");
         driver.expect("Cancel has the focus", () -> driver.hasFocus("#dialog-cancel"));
         driver.click("#dialog-action");
         driver.expect("the result", () -> driver.shows("Alarms disarmed."));
@@ -91,11 +139,11 @@ class OverviewWindowTest extends KitWindow {
         cluster.member("m2").kill();
         connect();
         driver.open("overview");
-        driver.click("#maintenance-RECLAIM");
+        driver.maintain("RECLAIM");
         driver.expect(
                 "the reason", () -> driver.showsPartly("Not available: m2") && !driver.isUsable("#dialog-action"));
         driver.click("#dialog-cancel");
-        driver.click("#maintenance-MOVE_LEADER");
+        driver.maintain("MOVE_LEADER");
         driver.click("#dialog-action");
         driver.expect("the result", () -> driver.shows("m3 is now the leader."));
     }
@@ -114,7 +162,7 @@ class OverviewWindowTest extends KitWindow {
         connect();
         driver.open("overview");
         raiseAlarm();
-        driver.click("#maintenance-RECLAIM");
+        driver.maintain("RECLAIM");
         driver.click("#dialog-action");
         driver.advance(Duration.ofSeconds(2));
         driver.expect(
@@ -127,22 +175,24 @@ class OverviewWindowTest extends KitWindow {
     }
 
     @ParameterizedTest
-    @CsvSource({"overview, #maintenance-RECLAIM, 3", "access, #accounts-ADD_USER, 1", "storage, #storage-scan, 1"})
+    @CsvSource({"overview, #maintenance-title, 3", "access, #accounts-ADD_USER, 1", "storage, #storage-scan, 1"})
     void disablesPageActionDuringOutageAndReenablesItAfterwards(String page, String button, int size) {
         cluster = kit.cluster(size);
         connect();
         driver.open(page);
-        driver.expect("enabled", () -> driver.isUsable(button));
+        BooleanSupplier isEnabled =
+                () -> page.equals("overview") ? driver.canMaintain("RECLAIM") : driver.isUsable(button);
+        driver.expect("enabled", isEnabled::getAsBoolean);
         List<TestMember> majority =
                 Stream.of("m1", "m2").limit(size).map(cluster::member).toList();
 
         majority.forEach(TestMember::kill);
         driver.advance(Duration.ofSeconds(15));
-        driver.expect("disabled", () -> driver.count(button) == 1 && !driver.isUsable(button));
+        driver.expect("disabled", () -> driver.count(button) == 1 && !isEnabled.getAsBoolean());
 
         majority.forEach(TestMember::start);
         driver.advance(Duration.ofSeconds(15));
-        driver.expect("enabled again", () -> driver.isUsable(button));
+        driver.expect("enabled again", isEnabled::getAsBoolean);
     }
 
     private void raiseAlarm() {
@@ -152,7 +202,7 @@ class OverviewWindowTest extends KitWindow {
 
     private List<String> usable() {
         return Stream.of("RECLAIM", "COMPACT", "DEFRAGMENT", "SNAPSHOT", "MOVE_LEADER", "DISARM")
-                .filter(action -> driver.isUsable("#maintenance-" + action))
+                .filter(action -> driver.canMaintain(action) || driver.isUsable("#maintenance-" + action))
                 .toList();
     }
 

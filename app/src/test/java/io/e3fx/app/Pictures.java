@@ -294,7 +294,7 @@ class Pictures {
 
     private void maintenance() throws Exception {
         driver.open("overview");
-        fire("#maintenance-COMPACT");
+        driver.maintain("COMPACT");
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
         picture("compact");
         hideDialog();

@@ -82,6 +82,7 @@ class RemoteMembershipTest extends KitWindow {
         driver.enter("#membership-urls", URL);
         confirm();
         assertThat(driver.count("#dialog-action")).isZero();
+        driver.click("#menu-m1");
         driver.click("#members-details");
         expect(URL);
     }
@@ -318,6 +319,9 @@ class RemoteMembershipTest extends KitWindow {
                         .queryTableView()
                         .getSelectionModel()
                         .select(row));
+        driver.robot()
+                .interact(() -> driver.usable("#members-table").orElseThrow().requestFocus());
+        driver.press(KeyCode.SHIFT, KeyCode.F10);
         driver.click("#membership-" + action);
     }
 

@@ -114,6 +114,7 @@ class TimelineWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(40));
         driver.switchTo(ApiVersion.V3);
         driver.advance(Duration.ofSeconds(40));
+        driver.click("#health-checks");
         driver.expect(
                 "the old proof",
                 () -> driver.shows("Proposals commit: passed") && driver.showsPartly("Last passed at"));

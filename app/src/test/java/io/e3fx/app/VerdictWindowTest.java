@@ -30,6 +30,7 @@ class VerdictWindowTest extends KitWindow {
         cluster = kit.cluster(3);
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         driver.open("overview");
+        driver.click("#health-checks");
         driver.expect("proof", () -> driver.shows("Healthy") && driver.shows("Proposals commit: passed"));
 
         cluster.members().forEach(TestMember::lag);
@@ -68,6 +69,7 @@ class VerdictWindowTest extends KitWindow {
         cluster = kit.cluster(1, MemberFlags.ETCD_3_5_4);
         connect();
         driver.open("overview");
+        driver.click("#health-checks");
         driver.expect("proof", () -> driver.shows("Healthy") && driver.shows("Proposals commit: passed"));
         assertThat(cluster.traffic().takeRequests()).noneMatch(SentRequest.named("Alarm"));
 
@@ -85,6 +87,7 @@ class VerdictWindowTest extends KitWindow {
         cluster = kit.cluster(1, MemberFlags.ETCD_3_5_4);
         open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
         driver.open("overview");
+        driver.click("#health-checks");
 
         driver.expect(
                 "the gap",
@@ -98,6 +101,7 @@ class VerdictWindowTest extends KitWindow {
         cluster = kit.cluster(3);
         connect();
         driver.open("overview");
+        driver.click("#health-checks");
         driver.expect("proof", () -> driver.shows("Healthy"));
 
         cluster.members().forEach(TestMember::kill);
@@ -111,6 +115,7 @@ class VerdictWindowTest extends KitWindow {
         cluster.enableAuth();
         openPage(ApiVersion.V2);
         driver.open("overview");
+        driver.click("#health-checks");
 
         driver.expect("the gaps", () -> driver.shows("Not fully checked") && driver.shows("No alarms: not checked"));
     }
@@ -155,11 +160,11 @@ class VerdictWindowTest extends KitWindow {
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.advance(Duration.ofSeconds(30));
         driver.open("overview");
+        driver.click("#health-checks");
 
         driver.expect("the finding", () -> driver.shows("Equal revisions: failed") && driver.shows("3 of 3 up"));
 
-        driver.scrollTo("#maintenance-CHECK");
-        driver.click("#maintenance-CHECK");
+        driver.maintain("CHECK");
         driver.press(KeyCode.ENTER);
         driver.advance(Duration.ofSeconds(2));
         driver.expect("the comparison", () -> driver.shows("Members differ at revision 2: m1, m2 \u2260 m3"));

@@ -65,11 +65,8 @@ class WorkingSpaceWindowTest extends KitWindow {
                         && total.getLayoutBounds().getWidth() == reserved.getWidth());
 
         driver.open("overview");
-        driver.expect(
-                "maintenance",
-                () -> !driver.robot().lookup("#maintenance-DEFRAGMENT").query().isDisabled());
-        assertThat(driver.robot().lookup("#maintenance-CHECK").query().isDisabled())
-                .isTrue();
+        driver.expect("maintenance", () -> driver.canMaintain("DEFRAGMENT"));
+        assertThat(driver.canMaintain("CHECK")).isFalse();
     }
 
     @Test

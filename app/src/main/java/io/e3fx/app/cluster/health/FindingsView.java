@@ -1,50 +1,59 @@
 package io.e3fx.app.cluster.health;
 
 import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.icons.Icon;
+import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/** Shows one banner per finding. When a banner's text changes, its buttons are reused so that they keep the focus. */
+/** Shows one row per cause. A row is reused while its cause lasts, so that it keeps the focus and stays unfolded. */
 final class FindingsView extends VBox {
 
-    private record Row(Banner banner, List<Node> buttons) {}
+    private record Row(FoldingRow line, Label remedy) {}
 
     private final Function<FindingText, List<Node>> buttons;
     private final Map<String, Row> rows = new HashMap<>();
 
-    FindingsView(String id, Function<FindingText, List<Node>> buttons) {
+    FindingsView(Function<FindingText, List<Node>> buttons) {
         this.buttons = buttons;
-        setId(id);
-        getStyleClass().add(id);
+        setId("findings");
     }
 
     void show(List<FindingText> findings) {
-        List<Banner> banners = banners(findings);
-        if (!getChildren().equals(banners)) {
-            getChildren().setAll(banners);
+        rows.keySet().retainAll(findings.stream().map(FindingText::cause).toList());
+        List<FoldingRow> lines = findings.stream().map(this::line).distinct().toList();
+        if (!getChildren().equals(lines)) {
+            getChildren().setAll(lines);
         }
     }
 
-    /** Returns a banner for each finding, without adding the banners to this view. */
-    List<Banner> banners(List<FindingText> findings) {
-        rows.keySet().retainAll(findings.stream().map(FindingText::cause).toList());
-        return findings.stream().map(this::banner).toList();
+    private FoldingRow line(FindingText text) {
+        Row row = rows.computeIfAbsent(text.cause(), _ -> createRow(text));
+        Icon icon = switch (HealthViewModel.tone(text.finding())) {
+            case INFO -> Icon.INFO;
+            case WARNING -> Icon.WARNING;
+            case DANGER -> Icon.ERROR;
+        };
+        row.line().show(icon, text.title());
+        row.remedy().setText(text.remedy());
+        return row.line();
     }
 
-    private Banner banner(FindingText finding) {
-        Row row = rows.computeIfAbsent(finding.cause(), _ -> new Row(new Banner(), buttons.apply(finding)));
-
-        row.banner()
-                .display(
-                        HealthViewModel.tone(finding.finding()),
-                        finding.title(),
-                        finding.remedy(),
-                        row.buttons().toArray(Node[]::new));
-        return row.banner();
+    private Row createRow(FindingText text) {
+        Label remedy = Nodes.paragraph("");
+        FoldingRow line = new FoldingRow("finding-" + text.cause().replace('.', '-'), remedy, buttons.apply(text));
+        boolean isProblem = HealthViewModel.tone(text.finding()) != Banner.Tone.INFO;
+        boolean isRemediedByButton = text.finding() instanceof Finding.Impaired;
+        if (isProblem && !isRemediedByButton) {
+            line.unfold();
+        }
+        return new Row(line, remedy);
     }
 }

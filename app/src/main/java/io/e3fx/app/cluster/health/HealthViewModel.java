@@ -70,7 +70,7 @@ public final class HealthViewModel {
         session.checkHealthAgain();
     }
 
-    /** All findings, the most severe first. */
+    /** One finding per cause, the most severe first. */
     ReadOnlyObjectProperty<List<FindingText>> findingsProperty() {
         return findings.getReadOnlyProperty();
     }
@@ -166,14 +166,35 @@ public final class HealthViewModel {
                 .flatMap(finding -> badgeOf(finding).map(text -> new Badge(text, tone(finding))).stream())
                 .max(Comparator.comparing(Badge::tone));
         boolean isStale = status.state() == ConnectionStatus.State.STALE;
-        findings.set(found.stream()
-                .map(finding -> FindingText.of(finding, now, texts::get))
-                .toList());
-        banners.set(found.stream()
-                .filter(finding -> finding.severity() == Finding.Severity.CRITICAL)
-                .filter(finding -> !(isStale && finding instanceof Finding.NoQuorum))
-                .map(finding -> FindingText.of(finding, now, texts::get))
-                .toList());
+        update(
+                findings,
+                found.stream()
+                        .filter(finding -> found.stream().noneMatch(other -> covers(other, finding)))
+                        .map(finding -> FindingText.of(finding, now, texts::get))
+                        .toList());
+        update(
+                banners,
+                found.stream()
+                        .filter(finding -> finding.severity() == Finding.Severity.CRITICAL)
+                        .filter(finding -> !(isStale && finding instanceof Finding.NoQuorum))
+                        .map(finding -> FindingText.of(finding, now, texts::get))
+                        .toList());
+    }
+
+    private static void update(ReadOnlyObjectWrapper<List<FindingText>> property, List<FindingText> now) {
+        if (!now.equals(property.get())) {
+            property.set(now);
+        }
+    }
+
+    /** Whether the second finding has the same cause as the first, and needs no remedy of its own. */
+    private static boolean covers(Finding first, Finding second) {
+        if (first instanceof Finding.Unchecked metrics && second instanceof Finding.Unchecked quota) {
+            return metrics.check() == Finding.Check.METRICS
+                    && quota.check() == Finding.Check.QUOTA
+                    && metrics.members().containsAll(quota.members());
+        }
+        return first instanceof Finding.Unreachable && second instanceof Finding.AdvertisedUrlsUnreachable;
     }
 
     private Verdict withoutPlannedRestarts(Verdict observed, Map<String, KnownCause> causes) {

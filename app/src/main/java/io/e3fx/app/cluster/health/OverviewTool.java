@@ -16,6 +16,7 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.members.MemberRoute;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
@@ -27,6 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Tooltip;
 
 /**
  * Provides the overview on the Cluster page. Also shows critical health findings as banners at the top of all other
@@ -70,7 +72,7 @@ public final class OverviewTool implements Tool {
                                 page, members, operations, commands, () -> panes.open(ID), health::compared)
                         .view());
 
-        FindingsView findings = new FindingsView("findings", text -> {
+        FindingsView findings = new FindingsView(text -> {
             if (text.finding() instanceof Finding.Impaired(String member, KnownCause cause)) {
                 return table.remedies(member, cause);
             }
@@ -92,7 +94,7 @@ public final class OverviewTool implements Tool {
         Node overview = panes.addOverview(ID, page.text("page.overview"), view);
         page.scope().watch(panes.overviewShown(), members.tableShownProperty()::set);
 
-        FindingsView banners = new FindingsView("health-banners", finding -> {
+        FindingBanners banners = new FindingBanners(finding -> {
             Node show = button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID));
             return Stream.concat(remedies(finding, commands).stream(), Stream.of(show))
                     .toList();
@@ -131,7 +133,10 @@ public final class OverviewTool implements Tool {
             return List.of(button(Icon.CONNECT, "chooseCluster", "choose-cluster", () -> ClusterChoice.ask(page)));
         }
         if (isAboutSettings(text.finding()) && !members.actions().isLocal()) {
-            return List.of(button(Icon.CONNECT, "editConnection", "edit-connection", page.host()::editConnection));
+            boolean lacksAddresses = text.finding() instanceof Finding.Unreachable unreachable
+                    && unreachable.route() != MemberRoute.Kind.ENTERED;
+            String label = lacksAddresses ? "health.addAddresses" : "editConnection";
+            return List.of(button(Icon.CONNECT, label, "edit-connection", page.host()::editConnection));
         }
         return text.offersReclaim() ? List.of(reclaim(commands)) : List.of();
     }
@@ -146,8 +151,8 @@ public final class OverviewTool implements Tool {
     private Node reclaim(CommandTable commands) {
         Button reclaim = button(
                 Icon.REFRESH, "maintenance.RECLAIM", "reclaim-space", () -> commands.run(MaintenanceTool.RECLAIM));
-        reclaim.setText(reclaim.getText() + "  "
-                + Shortcuts.of(MaintenanceTool.RECLAIM.shortcut().orElseThrow()).getDisplayText());
+        reclaim.setTooltip(new Tooltip(
+                Shortcuts.of(MaintenanceTool.RECLAIM.shortcut().orElseThrow()).getDisplayText()));
         return commands.bind(MaintenanceTool.RECLAIM, reclaim);
     }
 

@@ -10,16 +10,16 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.VBox;
+import javafx.scene.layout.HBox;
 
 /**
- * Shows the verdict and the members at the top, and the health findings and maintenance panels below. The verdict is one
- * line, and the findings area has a fixed size. If they grew, a new finding could move a Kill button to where the user is
- * about to click.
+ * Shows the verdict, the members and the findings. Whatever can grow is below the members, so that a new finding cannot
+ * move a Kill button to where the user is about to click.
  */
 final class OverviewView extends BorderPane {
 
-    private static final double MIN_WIDTH_SIDE_BY_SIDE = 1100;
+    private static final double MIN_ONE_LINE_WIDTH = 760;
+    private static final double SCROLL_BAR_WIDTH = 8;
 
     OverviewView(
             HealthViewModel health,
@@ -30,42 +30,35 @@ final class OverviewView extends BorderPane {
             Texts texts) {
         VerdictView verdict = new VerdictView(health::checkAgain, texts);
         health.committedAtProperty().subscribe(verdict::showCommitTime);
-        VBox column = Nodes.column(
-                "health-column", Nodes.label(texts.get("health.title"), "section-title"), findings, verdict.checks());
-        ScrollPane scroll = new ScrollPane(column);
-        scroll.setFitToWidth(true);
-        scroll.getStyleClass().addAll("edge-to-edge", "health");
-        setMinSize(0, 0);
-        setTop(new VBox(verdict.summary(), members));
-        BorderPane body = new BorderPane();
-        body.setMinSize(0, 0);
-        setCenter(body);
-        maintenance.map(MaintenanceView::footer).ifPresent(this::setBottom);
-        Node panels = panels(
-                members,
-                maintenance.<Node>map(view -> view).orElse(Nodes.paragraph(texts.get("maintenance.v2"), "remark")));
+        HBox actions = Nodes.row("overview-actions", members.actions());
+        maintenance.ifPresent(actions.getChildren()::add);
+        BorderPane header = new BorderPane();
+        header.getStyleClass().add("overview-header");
+        header.setCenter(verdict.summary());
         widthProperty()
-                .map(width -> width.doubleValue() > 0 && width.doubleValue() < MIN_WIDTH_SIDE_BY_SIDE)
+                .map(width -> width.doubleValue() > 0 && width.doubleValue() < MIN_ONE_LINE_WIDTH)
                 .subscribe(isNarrow -> {
-                    // Remove all children and add the findings first, because keyboard focus moves through the children
-                    // in the order in which they were added.
-                    body.getChildren().clear();
-                    body.setTop(isNarrow ? scroll : null);
-                    body.setLeft(isNarrow ? null : scroll);
-                    body.setCenter(panels);
+                    header.getChildren().remove(actions);
+                    header.setRight(isNarrow ? null : actions);
+                    header.setBottom(isNarrow ? actions : null);
                 });
+        Node restriction = maintenance
+                .map(MaintenanceView::restriction)
+                .orElseGet(() -> Nodes.paragraph(texts.get("maintenance.v2"), "remark"));
+        ScrollPane scroll =
+                new ScrollPane(Nodes.column("overview-body", members, findings, verdict.checks(), restriction));
+        scroll.setFitToWidth(true);
+        // Reserve the scroll bar's space, so that its appearance does not shift the members' buttons.
+        members.maxWidthProperty().bind(widthProperty().subtract(SCROLL_BAR_WIDTH));
+        members.setMinWidth(0);
+        scroll.getStyleClass().addAll("edge-to-edge", "member-scroll");
+        setMinSize(0, 0);
+        setTop(header);
+        setCenter(scroll);
+        maintenance.map(MaintenanceView::footer).ifPresent(this::setBottom);
         Runnable showVerdict = () -> verdict.show(health.verdictProperty().get(), downtime.getValue());
         health.verdictProperty().subscribe(_ -> showVerdict.run());
         downtime.subscribe(_ -> showVerdict.run());
         health.findingsProperty().subscribe(findings::show);
-        health.findingsProperty().subscribe(verdict::showReason);
-    }
-
-    private static Node panels(MembersView members, Node maintenance) {
-        VBox column = Nodes.column("overview-panels", members.createDetails(), members.troubles(), maintenance);
-        ScrollPane scroll = new ScrollPane(column);
-        scroll.setFitToWidth(true);
-        scroll.getStyleClass().addAll("edge-to-edge", "member-scroll");
-        return scroll;
     }
 }

@@ -6,15 +6,15 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.launcher.health.Finding;
-import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.HealthCheck;
 import io.e3fx.launcher.health.Verdict;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -31,9 +31,9 @@ final class VerdictView {
     private final Label committedAt = Nodes.paragraph("", "step-details");
     private final VBox lastCommit = new VBox(committedAt);
     private final Label level = Nodes.unshrinkable(Nodes.label("", "health-verdict"));
-    private final Label reason = Nodes.truncating(Nodes.label(""));
-    private final HBox summary = Nodes.row("health-summary", level, reason);
+    private final HBox summary = Nodes.row("verdict-line", level);
     private final VBox checks = Nodes.column("steps");
+    private final FoldingRow folded = new FoldingRow("health-checks", checks, List.of());
     private List<Verdict.Result> shown = List.of();
 
     VerdictView(Runnable checkAgain, Texts texts) {
@@ -42,16 +42,15 @@ final class VerdictView {
         lastCommit.getChildren().add(check);
         this.texts = texts;
         level.setId("health-verdict");
-        checks.setId("health-checks");
     }
 
     Node summary() {
         return summary;
     }
 
-    /** The result of each check, with the reason if it was not checked. */
+    /** A line that counts the checks, and unfolds to the result of each. */
     Node checks() {
-        return checks;
+        return folded;
     }
 
     void show(Verdict verdict, Optional<Downtime> downtime) {
@@ -64,11 +63,13 @@ final class VerdictView {
             Nodes.toggleStyleClass(summary, "degraded", icon == Icon.WARNING);
             Nodes.toggleStyleClass(summary, "unhealthy", icon == Icon.ERROR);
         }
-        Nodes.show(checks, downtime.isEmpty());
+        Nodes.show(folded, downtime.isEmpty());
         List<Verdict.Result> results =
                 Stream.of(HealthCheck.values()).map(verdict::result).toList();
         if (!results.equals(shown)) {
             shown = results;
+            boolean haveAllPassed = results.stream().allMatch(Verdict.Result.PASSED::equals);
+            folded.show(haveAllPassed ? Icon.CHECK : Icon.INFO, count(results));
             checks.getChildren()
                     .setAll(Stream.of(HealthCheck.values())
                             .map(check -> row(check, verdict.result(check)))
@@ -82,13 +83,11 @@ final class VerdictView {
         Nodes.show(lastCommit, time.isPresent());
     }
 
-    /** Names the most severe finding beside the level, unless it is only information. */
-    void showReason(List<FindingText> findings) {
-        reason.setText(findings.stream()
-                .filter(finding -> finding.severity() != Finding.Severity.INFO)
-                .findFirst()
-                .map(FindingText::title)
-                .orElse(""));
+    private String count(List<Verdict.Result> results) {
+        return Stream.of(Verdict.Result.values())
+                .filter(result -> result == Verdict.Result.PASSED || results.contains(result))
+                .map(result -> texts.get("health.count." + result, Collections.frequency(results, result)))
+                .collect(Collectors.joining(" \u00b7 "));
     }
 
     private static Icon icon(Verdict.Level level) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.maintenance;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
 import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Progress;
 import io.e3fx.app.ui.Controls;
@@ -10,22 +11,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.ProgressBar;
-import javafx.scene.layout.GridPane;
-import javafx.scene.layout.VBox;
+import javafx.scene.layout.HBox;
 
-/** A button and a short explanation for each maintenance operation. */
-public final class MaintenanceView extends VBox {
-
-    private static final int COLUMNS = 3;
+/** The button that saves a snapshot, and the menu of the other maintenance operations. */
+public final class MaintenanceView extends HBox {
 
     private final MaintenanceViewModel model;
     private final Controls ui;
-    private final Map<Action, Button> buttons = new EnumMap<>(Action.class);
+    private final Map<Action, BooleanProperty> disabled = new EnumMap<>(Action.class);
     private final ProgressBar bar = new ProgressBar();
     private final Label restriction;
     private final Label state;
@@ -36,19 +37,20 @@ public final class MaintenanceView extends VBox {
     MaintenanceView(MaintenanceViewModel model, Consumer<Action> confirm, Controls ui) {
         this.model = model;
         this.ui = ui;
-        GridPane grid = Nodes.grid(COLUMNS);
+        Button snapshot = ui.button(Action.SNAPSHOT.name(), () -> confirm.accept(Action.SNAPSHOT));
+        disabled.put(Action.SNAPSHOT, snapshot.disableProperty());
+        MenuButton menu = ui.named("title", new MenuButton(), Styles.SMALL);
         for (Action action : Action.values()) {
-            Button button = ui.button(action.name(), icon(action), () -> confirm.accept(action));
-            button.setAccessibleHelp(ui.text(action + ".remark"));
-            buttons.put(action, button);
-            grid.addRow(
-                    grid.getChildren().size() / COLUMNS,
-                    Nodes.column("field", button, Nodes.paragraph(button.getAccessibleHelp(), "remark")));
+            if (action != Action.SNAPSHOT) {
+                MenuItem item = Nodes.menuItem(ui.text(action.name()), () -> confirm.accept(action));
+                item.setId("maintenance-" + action);
+                disabled.put(action, item.disableProperty());
+                menu.getItems().add(item);
+            }
         }
         restriction = ui.label("restriction", "remark");
-        getStyleClass().add("overview-panel");
-        getChildren()
-                .addAll(Nodes.row("member-title", ui.named("title", new Label(), "section-title"), restriction), grid);
+        getStyleClass().add("overview-actions");
+        getChildren().addAll(snapshot, menu);
         state = ui.label("state");
         finished = ui.label("finished", "remark");
         finished.setMinWidth(USE_PREF_SIZE);
@@ -66,8 +68,13 @@ public final class MaintenanceView extends VBox {
         return footer;
     }
 
+    /** Returns the line that says why operations are disabled. It is hidden while nothing restricts them. */
+    public Node restriction() {
+        return restriction;
+    }
+
     ObservableValue<Boolean> enabled(Action action) {
-        return Objects.requireNonNull(buttons.get(action)).disableProperty().not();
+        return Objects.requireNonNull(disabled.get(action)).not();
     }
 
     /**
@@ -76,8 +83,8 @@ public final class MaintenanceView extends VBox {
      * @param denial why no operation can run, if that is so
      */
     void update(boolean isReadOnly, Optional<String> denial) {
-        buttons.forEach((action, button) ->
-                button.setDisable(denial.isPresent() || !model.isPossible(action) || (isReadOnly && !action.isRead())));
+        disabled.forEach((action, isDisabled) ->
+                isDisabled.set(denial.isPresent() || !model.isPossible(action) || (isReadOnly && !action.isRead())));
         restriction.setText(
                 denial.orElse(model.members().isDenied() ? ui.text("denied") : isReadOnly ? ui.text("readOnly") : ""));
         Optional<Progress> progress = model.progressProperty().get();

@@ -86,9 +86,20 @@ public record MemberAppearance(Icon icon, String label, String styleClass) {
                 .orElseGet(() -> texts.get("role.down"));
     }
 
-    /** Whether the member is the leader or a follower. */
-    boolean isHealthy() {
-        return styleClass.equals("leader") || styleClass.equals("follower");
+    MemberAppearance asLeader(Texts texts) {
+        if (isLeader()) {
+            return this;
+        }
+        return new MemberAppearance(
+                Icon.LEADER, texts.get("role.leader") + " \u00b7 " + label, isTroubled() ? styleClass : "leader");
+    }
+
+    boolean isLeader() {
+        return icon == Icon.LEADER;
+    }
+
+    boolean isTroubled() {
+        return styleClass.equals("degraded") || styleClass.equals("down");
     }
 
     /** Adds this appearance's style class to the node, and removes the style classes of other appearances. */

@@ -1,49 +1,59 @@
 package io.e3fx.app.cluster.members;
 
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
 /** A button in the row of members. It shows a member's name, and its role as icon, text and colour. */
 final class MemberChip extends Button {
 
-    private final String member;
     private final IconView icon = new IconView(Icon.MORE);
+    private final Label name = Nodes.label("", "chip-name");
     private final Label role = Nodes.label("", "chip-role");
+    private final HBox parts = Nodes.row("chip-parts", icon, name, role);
+    private MemberAppearance appearance = new MemberAppearance(Icon.MORE, "", "neutral");
 
-    MemberChip(String member, Runnable open) {
-        this.member = member;
-        setId("member-" + member);
+    MemberChip(Runnable open) {
         getStyleClass().add("member-chip");
-        Label name = Nodes.label(member, "chip-name");
-        HBox parts = new HBox(icon, name, role);
-        parts.getStyleClass().add("chip-parts");
         setGraphic(parts);
         setMinWidth(0);
         setOnAction(_ -> open.run());
         Tooltip whole = new Tooltip();
         whole.textProperty().bind(accessibleTextProperty());
         setTooltip(whole);
-        // Give the labels the tooltip too, because they are truncated when many chips share the row.
+        // Only a leader's name that is wider than the strip is shortened. Names tend to differ at their end.
+        name.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         name.setTooltip(whole);
-        role.setTooltip(whole);
     }
 
-    String member() {
-        return member;
+    void show(String title, MemberAppearance now, String description) {
+        appearance = now;
+        now.style(this);
+        icon.show(now.icon());
+        name.setText(title);
+        role.setText(now.label());
+        setAccessibleText(description);
     }
 
-    void show(MemberAppearance appearance, boolean isCompact, Texts texts) {
-        appearance.style(this);
-        icon.show(appearance.icon());
-        role.setText(appearance.label());
-        // An unhealthy member shows its state as text even in compact mode.
-        Nodes.show(role, !isCompact || !appearance.isHealthy());
-        setAccessibleText(texts.get("members.chip", member, appearance.label()));
+    MemberAppearance appearance() {
+        return appearance;
+    }
+
+    /** The role in words, which the strip hides if space is short. */
+    Label role() {
+        return role;
+    }
+
+    double widthWithoutRole() {
+        return snappedLeftInset()
+                + snapSizeX(icon.prefWidth(-1))
+                + snapSizeX(parts.getSpacing())
+                + snapSizeX(name.prefWidth(-1))
+                + snappedRightInset();
     }
 }

@@ -1,7 +1,8 @@
 package io.e3fx.app.cluster.members;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
@@ -9,35 +10,36 @@ import javafx.scene.text.Font;
 import javafx.scene.text.FontWeight;
 import javafx.scene.text.Text;
 
-/** Sizes the columns of the member table to their contents. */
+/** Sizes the columns of the member table to their contents, and hides those that do not fit. */
 final class MemberColumns {
 
     private static final double PADDING = 25;
     private static final double HEADER_PADDING = 7;
-    private static final double SHORTENED_WIDTH = 90;
-
-    /** In a narrower table, the role and the size are shortened too, so that the numbers stay whole. */
-    private static final double MIN_FULL_WIDTH = 980;
-
+    private static final double SHORTENED_WIDTH = 130;
     private static final Map<String, Integer> GRAPHIC_WIDTHS = Map.of("role", 35, "bytes", 52);
-    private static final Set<String> SHORTENED = Set.of("name", "version", "id", "clientUrls");
+
+    /** The columns that a narrow table may omit, the most useful first. The member's details have their values too. */
+    private static final List<String> OPTIONAL = List.of("lag", "address", "bytes", "term", "etcdIndex");
 
     private MemberColumns() {}
 
-    static void fit(TableView<MemberRow> table) {
+    static void fit(TableView<MemberRow.Cells> table) {
         Font font = table.lookup(".table-cell") instanceof Labeled cell ? cell.getFont() : Font.getDefault();
+        double spare = table.getWidth() - table.snappedLeftInset() - table.snappedRightInset();
+        for (TableColumn<MemberRow.Cells, ?> column : table.getColumns()) {
+            spare -= rank(column) < 0 ? width(column, font) : 0;
+        }
+        boolean isCramped = spare < 0;
         boolean isChanged = false;
-        for (TableColumn<MemberRow, ?> column : table.getColumns()) {
-            String name = (String) column.getUserData();
-            int graphic = GRAPHIC_WIDTHS.getOrDefault(name, 0);
-            double full = HEADER_PADDING
-                    + width(column.getText(), Font.font(font.getFamily(), FontWeight.BOLD, font.getSize()));
-            double shortened = Math.max(full, SHORTENED_WIDTH + graphic);
-            for (MemberRow row : table.getItems()) {
-                full = Math.max(full, graphic + width(String.valueOf(column.getCellData(row)), font));
+        for (TableColumn<MemberRow.Cells, ?> column : table.getColumns().stream()
+                .sorted(Comparator.comparingInt(MemberColumns::rank))
+                .toList()) {
+            double full = width(column, font);
+            if (rank(column) >= 0) {
+                column.setVisible(full <= spare);
+                spare -= column.isVisible() ? full : 0;
             }
-            boolean mayShorten = SHORTENED.contains(name) || (graphic > 0 && table.getWidth() < MIN_FULL_WIDTH);
-            double min = mayShorten ? Math.min(full, shortened) : full;
+            double min = isCramped ? Math.min(full, SHORTENED_WIDTH) : full;
             if (min != column.getMinWidth() || full != column.getPrefWidth()) {
                 column.setMinWidth(min);
                 column.setPrefWidth(full);
@@ -47,6 +49,21 @@ final class MemberColumns {
         if (isChanged && table.getWidth() > 0) {
             var _ = table.getColumnResizePolicy().call(new TableView.ResizeFeatures<>(table, null, 0.0));
         }
+    }
+
+    /** Negative for a column that is always shown. */
+    private static int rank(TableColumn<?, ?> column) {
+        return OPTIONAL.indexOf((String) column.getUserData());
+    }
+
+    private static double width(TableColumn<MemberRow.Cells, ?> column, Font font) {
+        int graphic = GRAPHIC_WIDTHS.getOrDefault((String) column.getUserData(), 0);
+        double full =
+                HEADER_PADDING + width(column.getText(), Font.font(font.getFamily(), FontWeight.BOLD, font.getSize()));
+        for (MemberRow.Cells row : column.getTableView().getItems()) {
+            full = Math.max(full, graphic + width(String.valueOf(column.getCellData(row)), font));
+        }
+        return full;
     }
 
     private static double width(String content, Font font) {

@@ -22,7 +22,7 @@ final class MemberDetails extends VBox {
     private final Controls ui;
     private final PageHost host;
 
-    MemberDetails(ObservableValue<Optional<MemberRow>> selected, Page page) {
+    MemberDetails(ObservableValue<Optional<MemberRow>> selected, Runnable close, Page page) {
         shown = selected.map(row -> row.orElse(null));
         ui = page.controls("members");
         host = page.host();
@@ -34,6 +34,12 @@ final class MemberDetails extends VBox {
                 stat("quota", MemberRow::quota),
                 stat("version", MemberRow::version),
                 stat("latency", MemberRow::latency));
+        stats.addRow(
+                1,
+                stat("term", row -> row.cells().term()),
+                stat("raftIndex", row -> row.cells().raftIndex()),
+                stat("etcdIndex", row -> row.cells().etcdIndex()),
+                stat("lag", row -> row.cells().lag()));
         GridPane addresses = Nodes.grid(2);
         addresses.addRow(
                 0,
@@ -43,12 +49,11 @@ final class MemberDetails extends VBox {
                         row -> row.member().clientUrl().map(Object::toString).orElse(MemberRow.NOTHING)));
         addresses.addRow(1, copyable("clientUrls", MemberRow::clientUrls), copyable("peerUrls", MemberRow::peerUrls));
         getStyleClass().add("overview-panel");
+        Label name = value("selected", row -> ui.text("selected", row.member().name()), "section-title");
         getChildren()
                 .addAll(
-                        value(
-                                "selected",
-                                row -> ui.text("selected", row.member().name()),
-                                "section-title"),
+                        Nodes.row(
+                                "member-title", name, Nodes.spacer(), ui.iconButton("closeDetails", Icon.CLOSE, close)),
                         stats,
                         addresses);
         Nodes.shownWhen(this, selected.map(Optional::isPresent));

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javafx.geometry.Side;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -20,19 +22,22 @@ import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 
-/** The menu of a member's commands, each with a one-line explanation. */
+/** A member's menu. The commands for a local process come last, each with a one-line explanation. */
 final class MemberMenu extends MenuButton {
 
     private final String member;
     private final BiConsumer<MemberCommand, String> run;
+    private final Supplier<List<MenuItem>> firstItems;
+    private final ContextMenu atPointer = new ContextMenu();
     private final Texts texts;
     private final List<Runnable> itemUpdates = new ArrayList<>();
     private List<MemberCommand> possible = List.of();
     private Function<MemberCommand, Optional<ClusterRejection>> rejections = _ -> Optional.empty();
 
-    MemberMenu(String member, BiConsumer<MemberCommand, String> run, Texts texts) {
+    MemberMenu(String member, Supplier<List<MenuItem>> firstItems, BiConsumer<MemberCommand, String> run, Texts texts) {
         super("", new IconView(Icon.MORE));
         this.member = member;
+        this.firstItems = firstItems;
         this.run = run;
         this.texts = texts;
         setId("menu-" + member);
@@ -42,7 +47,7 @@ final class MemberMenu extends MenuButton {
         // Open the menu beside the button. If it opened vertically and lacked space, it would cover the button, and a
         // double click would run a menu item.
         setPopupSide(Side.RIGHT);
-        setOnShowing(_ -> populateItems());
+        setOnShowing(_ -> getItems().setAll(createItems()));
     }
 
     /**
@@ -59,14 +64,26 @@ final class MemberMenu extends MenuButton {
         return texts.get("rejection." + rejection.reason(), rejection.values().toArray());
     }
 
-    private void populateItems() {
+    /** Opens the same items as a context menu. */
+    void showAt(double screenX, double screenY) {
+        atPointer.getItems().setAll(createItems());
+        atPointer.show(getScene().getWindow(), screenX, screenY);
+    }
+
+    private List<MenuItem> createItems() {
         itemUpdates.clear();
-        getItems().setAll(possible.stream().map(this::item).toList());
-        itemUpdates.forEach(Runnable::run);
-        int log = possible.indexOf(MemberCommand.LOG);
-        if (log > 0) {
-            getItems().add(log, new SeparatorMenuItem());
+        List<MenuItem> items = new ArrayList<>(firstItems.get());
+        if (!items.isEmpty() && possible.indexOf(MemberCommand.LOG) > 0) {
+            items.add(new SeparatorMenuItem());
         }
+        for (MemberCommand command : possible) {
+            if (command == MemberCommand.LOG) {
+                items.add(new SeparatorMenuItem());
+            }
+            items.add(item(command));
+        }
+        itemUpdates.forEach(Runnable::run);
+        return items;
     }
 
     private MenuItem item(MemberCommand command) {

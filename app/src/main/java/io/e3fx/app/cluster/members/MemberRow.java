@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.members;
 
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.text.Sizes;
@@ -25,6 +26,42 @@ record MemberRow(
         Texts texts) {
 
     static final String NOTHING = "\u2013";
+
+    /** What the table shows. It omits what differs in every poll, such as the latency, so equal rows are not redrawn. */
+    record Cells(
+            String id,
+            String name,
+            MemberAppearance appearance,
+            String role,
+            String term,
+            String raftIndex,
+            String etcdIndex,
+            String lag,
+            String database,
+            OptionalDouble usage,
+            String address) {}
+
+    Cells cells() {
+        return new Cells(
+                member.id(),
+                member.name(),
+                appearance,
+                role(),
+                current(member.raftTerm()),
+                current(member.raftIndex()),
+                current(member.etcdIndex()),
+                current(lag),
+                database(),
+                usage(),
+                address());
+    }
+
+    /** The address that is used or tried from this computer. */
+    private String address() {
+        return member.clientUrl()
+                .map(URI::toString)
+                .orElse(member.route().kind() == MemberRoute.Kind.ADVERTISED ? clientUrls() : NOTHING);
+    }
 
     /** Returns the text of the member's role. An unavailable learner is shown as "learner" followed by its state. */
     String role() {

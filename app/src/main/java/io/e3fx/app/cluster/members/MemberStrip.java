@@ -7,36 +7,34 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
-import io.e3fx.icons.Icon;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 
 /**
- * The one-line strip above every page. It shows each member with its role, followed by the leader, the quorum, the Raft
- * term and the indexes. It omits the members while the table of members is shown.
+ * The one-line strip above every page. It shows each member with its role, followed by the quorum, the Raft term and the
+ * indexes. If space is short, parts are omitted instead of truncated, but never the leader or the Raft index. Above the
+ * table of members, it omits what the table shows.
  */
 public final class MemberStrip extends HBox implements AutoCloseable {
-
-    /** Estimated widths, used to decide what to omit in a narrow window. Labels that do not fit are truncated. */
-    private static final double CHIP_WIDTH = 135;
-
-    private static final double COMPACT_CHIP_WIDTH = 90;
-    private static final double FACTS_WIDTH = 360;
-    private static final double MIN_CHIP_WIDTH = 60;
 
     private final MembersViewModel model;
     private final LongSupplier watchedRevision;
     private final Runnable open;
     private final Texts texts;
     private final InstantSource clock;
-    private final HBox chips = new HBox();
+    private final List<MemberChip> chips = new ArrayList<>();
+    private final MemberChip folded;
     private final Label leader = fact();
     private final Label quorum = fact();
     private final Label term = fact();
@@ -60,31 +58,33 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         setId("members");
         getStyleClass().add("member-strip");
         setMinWidth(0);
+        setPrefWidth(0);
         raftIndex.setTooltip(new Tooltip(
                 texts.get(model.actions().isLocal() ? "members.raftIndex.localTip" : "members.raftIndex.remoteTip")));
-        chips.getStyleClass().add("member-chips");
-        getChildren().addAll(chips, Nodes.spacer(), leader, quorum, term, raftIndex, etcdIndex);
+        folded = Nodes.unshrinkable(new MemberChip(open));
+        folded.setId("folded-members");
+        Nodes.show(folded.role(), false);
+        showFolded(List.of());
+        getChildren().addAll(folded, Nodes.spacer(), leader, quorum, term, raftIndex, etcdIndex);
         subscriptions.add(model.cardsProperty().subscribe(this::tick));
         subscriptions.add(model.clusterProperty().subscribe(this::tick));
-        subscriptions.add(model.tableShownProperty().subscribe(isShown -> Nodes.show(chips, !isShown)));
-        subscriptions.add(widthProperty().subscribe(_ -> tick()));
+        subscriptions.add(model.tableShownProperty().subscribe(_ -> tick()));
     }
 
     /** Updates the strip. Call this periodically, because the strip shows how long a member has been down. */
     public void tick() {
-        List<MembersViewModel.Card> cards = model.cardsProperty().get();
-        // Without a leader's chip, a label about the leader takes as much space.
-        double spare = getWidth()
-                - FACTS_WIDTH
-                - (model.clusterProperty().get().leader().isEmpty() ? CHIP_WIDTH : 0);
-        showChips(cards, spare < cards.size() * CHIP_WIDTH);
-        showFacts(model.clusterProperty().get(), spare / Math.max(1, cards.size()));
+        showChips(model.cardsProperty().get());
+        showFacts(model.clusterProperty().get());
+        fit();
     }
 
     /** Focuses the first member, or the table that replaces the members on the overview. */
     public void focus() {
-        if (chips.isVisible()) {
-            chips.getChildren().stream().findFirst().ifPresent(Node::requestFocus);
+        if (!model.tableShownProperty().get()) {
+            Stream.concat(chips.stream(), Stream.of(folded))
+                    .filter(Node::isVisible)
+                    .findFirst()
+                    .ifPresent(Node::requestFocus);
         } else {
             getScene().getRoot().lookupAll("#" + MembersView.TABLE_ID).stream()
                     .filter(table -> Nodes.onScreen(table).getValue())
@@ -97,56 +97,114 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         subscriptions.close();
     }
 
-    private void showChips(List<MembersViewModel.Card> cards, boolean isCompact) {
-        List<String> names = cards.stream().map(card -> card.member().name()).toList();
-        List<String> present = chips.getChildren().stream()
-                .map(chip -> ((MemberChip) chip).member())
+    @Override
+    protected void layoutChildren() {
+        fit();
+        super.layoutChildren();
+    }
+
+    /** Shows the parts that fit. It measures them without changing them, so an equal result redraws nothing. */
+    private void fit() {
+        List<MemberChip> listed = model.tableShownProperty().get() ? List.of() : chips;
+        List<MemberChip> leaders =
+                listed.stream().filter(chip -> chip.appearance().isLeader()).toList();
+        List<MemberChip> others = listed.stream()
+                .filter(chip -> !leaders.contains(chip))
+                .sorted(Comparator.comparing(chip -> !chip.appearance().isTroubled()))
                 .toList();
-        if (!names.equals(present)) {
-            chips.getChildren()
-                    .setAll(names.stream()
-                            .map(name -> new MemberChip(name, open))
-                            .toList());
+        List<Region> shown = new ArrayList<>(List.of(leader, raftIndex));
+        shown.addAll(leaders);
+        for (List<? extends Region> parts : byImportance(leaders, others)) {
+            shown.addAll(parts);
+            double countWidth = shown.containsAll(others) ? 0 : width(folded);
+            if (shown.stream().mapToDouble(this::width).sum() + countWidth > getWidth()) {
+                shown.removeAll(parts);
+                break;
+            }
         }
-        boolean namesLeader = false;
-        Optional<Downtime> downtime = model.actions().downtime();
+        for (MemberChip chip : chips) {
+            Nodes.show(chip, shown.contains(chip));
+            Nodes.show(chip.role(), shown.contains(chip.role()));
+        }
+        for (Label fact : List.of(leader, quorum, term, raftIndex, etcdIndex)) {
+            Nodes.show(fact, shown.contains(fact) && !fact.getText().isEmpty());
+        }
+        showFolded(others.stream().filter(chip -> !shown.contains(chip)).toList());
+    }
+
+    /** The parts that may be omitted, in groups that appear together. */
+    private List<List<? extends Region>> byImportance(List<MemberChip> leaders, List<MemberChip> others) {
+        List<List<? extends Region>> groups = new ArrayList<>();
+        // The last two names go together, because a count of one saves hardly any space.
+        int singles = Math.max(0, others.size() - 2);
+        others.subList(0, singles).forEach(chip -> groups.add(List.of(chip)));
+        groups.add(others.subList(singles, others.size()));
+        groups.add(roles(others.stream().filter(chip -> chip.appearance().isTroubled())));
+        groups.add(roles(leaders.stream()));
+        Stream.of(quorum, term, etcdIndex).forEach(fact -> groups.add(List.of(fact)));
+        groups.add(roles(others.stream().filter(chip -> !chip.appearance().isTroubled())));
+        return groups;
+    }
+
+    private static List<Label> roles(Stream<MemberChip> members) {
+        return members.map(MemberChip::role).toList();
+    }
+
+    private double width(Region part) {
+        if (part instanceof Label label && label.getText().isEmpty()) {
+            return 0;
+        }
+        return snapSizeX(getSpacing())
+                + snapSizeX(part instanceof MemberChip chip ? chip.widthWithoutRole() : part.prefWidth(-1));
+    }
+
+    /** Counts the omitted members. The count looks like the first of them, which is troubled if any is. */
+    private void showFolded(List<MemberChip> omitted) {
+        folded.show(
+                texts.get("members.more", omitted.size()),
+                omitted.isEmpty() ? folded.appearance() : omitted.getFirst().appearance(),
+                omitted.stream().map(Node::getAccessibleText).collect(Collectors.joining("\n")));
+        Nodes.show(folded, !omitted.isEmpty());
+    }
+
+    private void showChips(List<MembersViewModel.Card> cards) {
+        while (chips.size() > cards.size()) {
+            getChildren().remove(chips.removeLast());
+        }
         for (int i = 0; i < cards.size(); i++) {
-            MemberAppearance appearance = MemberAppearance.of(cards.get(i), downtime, texts, clock.instant());
-            boolean isLeader = appearance.icon() == Icon.LEADER;
-            namesLeader |= isLeader;
-            ((MemberChip) chips.getChildren().get(i)).show(appearance, isCompact && !isLeader, texts);
+            if (i == chips.size()) {
+                chips.add(new MemberChip(open));
+                getChildren().add(i, chips.get(i));
+            }
+            String name = cards.get(i).member().name();
+            MemberAppearance appearance = model.appearance(cards.get(i), texts, clock.instant());
+            chips.get(i).setId("member-" + name);
+            chips.get(i).show(name, appearance, texts.get("members.chip", name, appearance.label()));
         }
-        Nodes.show(leader, !namesLeader && downtime.isEmpty());
     }
 
-    private void showFacts(ObservedCluster cluster, double chipWidth) {
+    private void showFacts(ObservedCluster cluster) {
+        boolean hasLeader = chips.stream().anyMatch(chip -> chip.appearance().isLeader());
+        leader.setText(hasLeader || model.actions().downtime().isPresent() ? "" : whyNoLeader(cluster));
         boolean isKnown = !cluster.members().isEmpty() && !model.actions().isStopped();
-        leader.setText(leader(cluster));
-        quorum.setText(texts.get(
-                cluster.hasUnreachable() ? "members.reachable" : "members.quorum",
-                cluster.upCount(),
-                cluster.members().size()));
-        Nodes.show(quorum, isKnown && (chipWidth >= COMPACT_CHIP_WIDTH || !cluster.hasQuorum()));
+        String count = cluster.hasUnreachable() ? "members.reachable" : "members.quorum";
+        quorum.setText(
+                isKnown ? texts.get(count, cluster.upCount(), cluster.members().size()) : "");
         Nodes.toggleStyleClass(quorum, "bad", isKnown && !cluster.hasQuorum());
-        show(term, "members.term", cluster.raftTerm());
-        show(raftIndex, "members.raftIndex", chipWidth < MIN_CHIP_WIDTH ? OptionalLong.empty() : cluster.raftIndex());
+        raftIndex.setText(number("members.raftIndex", cluster.raftIndex()));
+        boolean isInTable = model.tableShownProperty().get();
+        term.setText(isInTable ? "" : number("members.term", cluster.raftTerm()));
         long watched = watchedRevision.getAsLong();
-        show(
-                etcdIndex,
-                "members.etcdIndex",
-                watched > cluster.etcdIndex().orElse(0) ? OptionalLong.of(watched) : cluster.etcdIndex());
+        OptionalLong revision =
+                watched > cluster.etcdIndex().orElse(0) ? OptionalLong.of(watched) : cluster.etcdIndex();
+        etcdIndex.setText(isInTable ? "" : number("members.etcdIndex", revision));
     }
 
-    private void show(Label fact, String text, OptionalLong number) {
-        number.ifPresent(known -> fact.setText(texts.get(text, Texts.number(known))));
-        Nodes.show(fact, number.isPresent());
+    private String number(String text, OptionalLong number) {
+        return number.isPresent() ? texts.get(text, Texts.number(number.getAsLong())) : "";
     }
 
-    private String leader(ObservedCluster cluster) {
-        Optional<ObservedMember> leader = cluster.reportedLeader().filter(member -> !isHalted(member));
-        if (leader.isPresent()) {
-            return texts.get("members.leader", leader.get().name());
-        }
+    private String whyNoLeader(ObservedCluster cluster) {
         if (cluster.members().isEmpty()) {
             if (cluster.failure().filter(failure -> failure.is(Reason.NOT_ETCD)).isPresent()) {
                 return texts.get("members.failed");
@@ -163,12 +221,6 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         boolean isRoleUnknown = cluster.members().stream()
                 .anyMatch(member -> member.observedState() == ObservedMember.ObservedState.ROLE_UNKNOWN);
         return texts.get(isRoleUnknown ? "members.leaderHidden" : "members.noLeader");
-    }
-
-    /** A follower may still report a leader whose local process has exited or is paused. */
-    private boolean isHalted(ObservedMember member) {
-        return model.cardsProperty().get().stream()
-                .anyMatch(card -> card.member().id().equals(member.id()) && card.isHalted());
     }
 
     private static Label fact() {

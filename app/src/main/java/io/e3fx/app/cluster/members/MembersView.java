@@ -1,47 +1,58 @@
 package io.e3fx.app.cluster.members;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.cluster.members.MemberRow.Cells;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.members.ObservedMember;
-import io.e3fx.icons.Icon;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.spec.MembershipChange;
 import io.e3fx.launcher.health.KnownCause;
 import io.e3fx.launcher.health.MemberFacts;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.ProgressBar;
-import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableRow;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The table of members. While this view is on screen, it also updates the panels that belong to it. */
+/** The table of members, followed by the selected member's details and the failures of local members. */
 public final class MembersView extends VBox {
 
     static final String TABLE_ID = "members-table";
 
-    private static final int MAX_VISIBLE_ROWS = 7;
     private static final double HEADER_HEIGHT = 32;
 
     private final Page page;
     private final MembersViewModel model;
     private final Controls ui;
     private final MemberCommandRunner runner;
-    private final Table<MemberRow> table;
-    private final TableColumn<MemberRow, ?> idColumn;
+    private final MembershipActions membership;
+    private final Table<Cells> table;
+    private final ObjectProperty<List<MemberRow>> rows = new SimpleObjectProperty<>(List.of());
     private final BooleanProperty showsDetails = new SimpleBooleanProperty();
     private final Button add;
 
@@ -52,72 +63,100 @@ public final class MembersView extends VBox {
     private final Button stopAll;
 
     /**
-     * The buttons stand beside the table's rows. Inside its cells, which each poll refills, they would lose the focus
+     * The buttons stand beside the table's rows. Inside its cells, which each change refills, they would lose the focus
      * and close their menus.
      */
     private final VBox buttonRows = Nodes.column("member-button-rows");
 
-    private final VBox troubles = Nodes.column("member-troubles");
-    private List<LocalControls> localControls = List.of();
+    private final VBox troubles = new VBox();
 
-    private record LocalControls(String member, MemberButtons buttons, MemberTrouble trouble) {}
+    /** The badges that serve as the remedy of a finding, by member name. */
+    private final Map<String, FaultBadge> remedyBadges = new HashMap<>();
+
+    private List<RowControls> rowControls = List.of();
+
+    private record RowControls(String member, MemberButtons buttons, MemberTrouble trouble) {}
 
     public MembersView(Page page, MembersViewModel model, MembershipActions membership, Consumer<String> showLog) {
         this.page = page;
         this.model = model;
+        this.membership = membership;
         ui = page.controls("members");
         runner = new MemberCommandRunner(model, showLog, page);
-        add = ui.button("add", Icon.ADD, runner::add);
+        add = ui.button("add", runner::add);
         add.setId("add-member");
         addHolder.setGraphic(add);
         addHolder.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
         addDenial.setShowDelay(javafx.util.Duration.ZERO);
-        stopAll = ui.button("stopAll", Icon.STOP, runner::stopAll);
+        stopAll = ui.button("stopAll", runner::stopAll);
         stopAll.setId("stop-all");
-        table = ui.<MemberRow>table("table", "title")
-                .column("name", 75, row -> row.member().name())
-                .column("role", 120, MemberRow::role, MembersView::decorateRole)
-                .column("term", 70, row -> row.current(row.member().raftTerm()))
-                .revisionColumn("raftIndex", row -> row.current(row.member().raftIndex()))
-                .revisionColumn("etcdIndex", row -> row.current(row.member().etcdIndex()))
-                .column("lag", 58, row -> row.current(row.lag()))
-                .column("bytes", 240, MemberRow::database, MembersView::decorateUsage)
-                .column("version", 85, MemberRow::version)
-                .column("id", 152, row -> row.member().id());
-        idColumn = table.getColumns().getLast();
-        table.keyColumn("clientUrls", 185, MemberRow::clientUrls)
-                .identifiedBy(row -> row.member().id());
-
+        table = ui.<Cells>table("table", "title")
+                .keyColumn("name", 75, Cells::name)
+                .column("role", 120, Cells::role, MembersView::decorateRole)
+                .column("term", 70, Cells::term)
+                .revisionColumn("raftIndex", Cells::raftIndex)
+                .revisionColumn("etcdIndex", Cells::etcdIndex)
+                .column("lag", 58, Cells::lag)
+                .column("bytes", 240, Cells::database, MembersView::decorateUsage)
+                .keyColumn("address", 185, Cells::address)
+                .identifiedBy(Cells::id);
+        table.setRowFactory(_ -> createRow());
+        addKeys();
         table.setPlaceholder(Nodes.label(page.text("health.unchecked.MEMBERS.remedy"), "remark"));
         table.setFixedCellSize(28);
         table.setMinSize(0, USE_PREF_SIZE);
         getStyleClass().add("members");
-        getChildren()
-                .addAll(
-                        Nodes.row(
-                                "members-title",
-                                Nodes.unshrinkable(Nodes.label(ui.text("title"), "section-title")),
-                                ui.toggle("details", showsDetails),
-                                Nodes.spacer(),
-                                membership.buttons(table.selectedProperty().map(row -> row.map(MemberRow::member))),
-                                Nodes.unshrinkable(addHolder),
-                                Nodes.unshrinkable(stopAll)),
-                        new HBox(Nodes.grow(table), Nodes.unshrinkable(buttonRows)));
+        getChildren().addAll(new HBox(Nodes.grow(table), Nodes.unshrinkable(buttonRows)), createDetails(), troubles);
         Ticker ticker = new Ticker(page.context().clock(), Duration.ofSeconds(1), this::show);
         page.scope().add(ticker::stop);
         page.scope().watch(Nodes.onScreen(this), ticker::setPlaying);
         page.scope().onChange(this::show, model.cardsProperty(), sceneProperty(), table.widthProperty());
     }
 
-    /** Returns the panel with the failures and injected faults of local members. It is hidden while there are none. */
-    public Node troubles() {
-        return troubles;
+    /** Creates the row of buttons that act on the whole cluster. Call this once. */
+    public Node actions() {
+        return Nodes.row("overview-actions", membership.addButton(), Nodes.unshrinkable(addHolder), stopAll);
     }
 
-    /** Creates the panel that the Details button shows. */
-    public Node createDetails() {
+    private Node createDetails() {
+        var selected = rows.flatMap(all -> table.selectedProperty()
+                .map(cells -> cells.flatMap(shown -> all.stream()
+                        .filter(row -> row.member().id().equals(shown.id()))
+                        .findFirst())));
+        Runnable close = () -> {
+            table.requestFocus();
+            showsDetails.set(false);
+        };
         return new MemberDetails(
-                showsDetails.flatMap(isShown -> table.selectedProperty().map(row -> row.filter(_ -> isShown))), page);
+                showsDetails.flatMap(isShown -> selected.map(row -> row.filter(_ -> isShown))), close, page);
+    }
+
+    private TableRow<Cells> createRow() {
+        TableRow<Cells> row = new TableRow<>();
+        row.setOnMouseClicked(click -> {
+            if (click.getButton() == MouseButton.PRIMARY && click.getClickCount() == 2) {
+                showsDetails.set(true);
+            }
+        });
+        row.setOnContextMenuRequested(request -> {
+            if (!row.isEmpty()) {
+                rowControls.get(row.getIndex()).buttons().menu().showAt(request.getScreenX(), request.getScreenY());
+            }
+        });
+        return row;
+    }
+
+    private void addKeys() {
+        Nodes.onKey(table, KeyCode.ENTER, () -> showsDetails.set(!showsDetails.get()));
+        table.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+            boolean isMenuKey =
+                    press.getCode() == KeyCode.CONTEXT_MENU || (press.getCode() == KeyCode.F10 && press.isShiftDown());
+            int index = table.getSelectionModel().getSelectedIndex();
+            if (isMenuKey && index >= 0) {
+                press.consume();
+                rowControls.get(index).buttons().menu().show();
+            }
+        });
     }
 
     /** Creates a button for each command that would restore the impaired member. */
@@ -128,6 +167,12 @@ public final class MembersView extends VBox {
     }
 
     private Node remedy(String member, MemberCommand command) {
+        if (command == MemberCommand.HEAL) {
+            FaultBadge badge = new FaultBadge(_ -> runFromPanel(command, member), ui.texts());
+            remedyBadges.put(member, badge);
+            show();
+            return badge;
+        }
         Button button = new Button(ui.text("remedy." + command, member));
         button.setMnemonicParsing(false);
         button.getStyleClass().add(Styles.SMALL);
@@ -147,25 +192,24 @@ public final class MembersView extends VBox {
         }
         Instant now = page.context().clock().instant();
         List<MembersViewModel.Card> cards = model.cardsProperty().get();
-        table.setRows(cards.stream()
+        rows.set(cards.stream()
                 .map(card -> new MemberRow(
                         card.member(),
                         card.isHalted(),
-                        MemberAppearance.of(card, model.actions().downtime(), ui.texts(), now),
+                        model.appearance(card, ui.texts(), now),
                         model.clusterProperty().get().lag(card.member()),
                         page.session().facts(card.member()),
                         ui.texts()))
                 .toList());
-        // The rows of a local cluster must not scroll away from their buttons.
-        int rows = model.isLocal() ? cards.size() : Math.clamp(cards.size(), 1, MAX_VISIBLE_ROWS);
-        table.setPrefHeight(HEADER_HEIGHT + table.getFixedCellSize() * rows);
-        idColumn.setVisible(!model.isLocal());
+        table.setRows(rows.get().stream().map(MemberRow::cells).toList());
+        // The rows must not scroll away from their buttons.
+        table.setPrefHeight(HEADER_HEIGHT + table.getFixedCellSize() * Math.max(1, cards.size()));
         MemberColumns.fit(table);
         if (table.selected().isEmpty()) {
             table.getSelectionModel().selectFirst();
         }
-        showLocalControls(model.isLocal() ? cards : List.of(), now);
-        List.of(buttonRows, addHolder, stopAll).forEach(node -> Nodes.show(node, model.isLocal()));
+        showRowControls(cards, now);
+        List.of(addHolder, stopAll).forEach(node -> Nodes.show(node, model.isLocal()));
         if (!model.canAdd() && add.equals(getScene().getFocusOwner())) {
             // JavaFX would focus the next button, which stops the cluster.
             table.requestFocus();
@@ -180,42 +224,60 @@ public final class MembersView extends VBox {
         add.setText(ui.text(model.actions().isBusy() ? "busy" : "add"));
     }
 
-    private void showLocalControls(List<MembersViewModel.Card> cards, Instant now) {
+    private void showRowControls(List<MembersViewModel.Card> cards, Instant now) {
         List<ObservedMember> members =
                 cards.stream().map(MembersViewModel.Card::member).toList();
         List<String> names = members.stream().map(ObservedMember::name).toList();
-        if (!names.equals(localControls.stream().map(LocalControls::member).toList())) {
-            localControls = names.stream().map(this::createLocalControls).toList();
+        if (!names.equals(rowControls.stream().map(RowControls::member).toList())) {
+            rowControls = IntStream.range(0, names.size())
+                    .mapToObj(i -> createRowControls(names.get(i), i))
+                    .toList();
             buttonRows
                     .getChildren()
-                    .setAll(localControls.stream().map(LocalControls::buttons).toList());
+                    .setAll(rowControls.stream().map(RowControls::buttons).toList());
             troubles.getChildren()
-                    .setAll(localControls.stream().map(LocalControls::trouble).toList());
+                    .setAll(rowControls.stream().map(RowControls::trouble).toList());
         }
+        Map<String, KnownCause> causes = model.knownCauses();
         for (int i = 0; i < cards.size(); i++) {
-            LocalControls controls = localControls.get(i);
+            RowControls controls = rowControls.get(i);
             List<InjectedFault> faults = model.faultsProperty().get().stream()
                     .filter(fault -> fault.member().equals(controls.member()))
                     .toList();
-            controls.buttons()
-                    .show(
-                            cards.get(i),
-                            !faults.isEmpty(),
-                            page.session().access().endpoints());
-            controls.trouble().show(cards.get(i), faults, members, now);
+            controls.buttons().show(cards.get(i), !faults.isEmpty(), model.isLocal());
+            KnownCause cause = causes.get(controls.member());
+            boolean isInFinding = cause != null && MemberCommand.remedies(cause).contains(MemberCommand.HEAL);
+            controls.trouble().show(cards.get(i), isInFinding ? List.of() : faults, members, now);
+            FaultBadge badge = remedyBadges.get(controls.member());
+            if (badge != null) {
+                badge.show(faults, members, now);
+            }
         }
-        Nodes.show(troubles, troubles.getChildren().stream().anyMatch(Node::isVisible));
     }
 
-    private LocalControls createLocalControls(String member) {
-        Consumer<String> copyUrl = url -> page.host().copy(url, page.text("copied.url"));
-        return new LocalControls(
+    private RowControls createRowControls(String member, int index) {
+        return new RowControls(
                 member,
-                new MemberButtons(member, runner::run, copyUrl, ui.texts()),
+                new MemberButtons(member, () -> menuItems(index), runner::run, ui.texts()),
                 new MemberTrouble(member, this::runFromPanel, ui.texts()));
     }
 
-    private static void decorateRole(Labeled cell, MemberRow row) {
+    private List<MenuItem> menuItems(int index) {
+        MembersViewModel.Card card = model.cardsProperty().get().get(index);
+        table.getSelectionModel().select(index);
+        MenuItem details = Nodes.menuItem(ui.text("details"), () -> showsDetails.set(true));
+        details.setId("members-details");
+        String url = card.member().clientUrl().map(Object::toString).orElse("");
+        MenuItem copy = Nodes.menuItem(ui.text("copyAddress"), () -> page.host().copy(url, page.text("copied.url")));
+        boolean hasExited =
+                card.process().filter(process -> process.processId().isEmpty()).isPresent();
+        copy.setDisable(url.isEmpty()
+                || (hasExited && !page.session().access().endpoints().contains(Endpoint.parse(url))));
+        return Stream.concat(Stream.of(details, copy), membership.items(card.member()).stream())
+                .toList();
+    }
+
+    private static void decorateRole(Labeled cell, Cells row) {
         Label chip = Nodes.label(row.role(), "member-chip");
         chip.setGraphic(row.appearance().icon().view());
         row.appearance().style(chip);
@@ -223,7 +285,7 @@ public final class MembersView extends VBox {
         cell.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
     }
 
-    private static void decorateUsage(Labeled cell, MemberRow row) {
+    private static void decorateUsage(Labeled cell, Cells row) {
         row.usage().ifPresent(share -> {
             ProgressBar bar = new ProgressBar(Math.min(1, share));
             Nodes.toggleStyleClass(bar, "near-quota", share >= MemberFacts.QUOTA_WARNING);

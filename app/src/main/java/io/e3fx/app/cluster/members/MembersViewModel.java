@@ -8,6 +8,7 @@ import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MembershipChange;
 import io.e3fx.launcher.health.KnownCause;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -167,6 +168,18 @@ public final class MembersViewModel {
     /** Refreshes the process states. */
     public void refresh() {
         show(cluster.get());
+    }
+
+    /** How a member is shown. The leader is marked as such even if only its followers can be reached. */
+    MemberAppearance appearance(Card card, Texts texts, Instant now) {
+        MemberAppearance own = MemberAppearance.of(card, actions.downtime(), texts, now);
+        boolean isReported = cluster.get()
+                .reportedLeader()
+                .filter(leader -> leader.id().equals(card.member().id()))
+                .isPresent();
+        // A follower may still report a leader whose local process has exited or is paused.
+        boolean mayRun = !card.isHalted() && actions.downtime().isEmpty();
+        return isReported && mayRun ? own.asLeader(texts) : own;
     }
 
     boolean canAdd() {

@@ -10,6 +10,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +23,9 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.layout.HBox;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 
 /** Offers membership changes for a cluster whose processes e3fx does not manage. Confined to the FX thread. */
 public final class MembershipActions {
@@ -99,22 +100,28 @@ public final class MembershipActions {
         return Nodes.shownWhen(menu, isRemote);
     }
 
-    Node buttons(ObservableValue<Optional<ObservedMember>> selected) {
-        Label reason = Nodes.truncating(Nodes.label("", "remark"));
-        reason.textProperty().bind(denial.map(text -> text.orElse("")));
-        HBox row = Nodes.row("membership-buttons", reason);
-        for (Action action : Action.values()) {
-            Button button = ui.button(
-                    action.name(),
-                    action.icon,
-                    () -> run(action, selected.getValue().filter(action::appliesTo)));
-            button.disableProperty()
-                    .bind(denial.flatMap(text -> selected.map(member -> text.isPresent()
-                            || (action != Action.ADD
-                                    && member.filter(action::appliesTo).isEmpty()))));
-            row.getChildren().add(Nodes.shownWhen(button, isRemote));
+    Node addButton() {
+        Button add = ui.button(Action.ADD.name(), () -> run(Action.ADD, Optional.empty()));
+        add.disableProperty().bind(denial.map(Optional::isPresent));
+        add.accessibleHelpProperty().bind(denial.map(reason -> reason.orElse("")));
+        return Nodes.shownWhen(add, isRemote);
+    }
+
+    /** Creates the section of a member's menu with the changes that apply to it; empty for a local cluster. */
+    List<MenuItem> items(ObservedMember member) {
+        if (!isRemote.getValue()) {
+            return List.of();
         }
-        return Nodes.shownWhen(row, isRemote);
+        List<MenuItem> items = new ArrayList<>(List.of(new SeparatorMenuItem()));
+        for (Action action : Action.values()) {
+            if (action.appliesTo(member)) {
+                MenuItem item = Nodes.menuItem(ui.text(action.name()), () -> run(action, Optional.of(member)));
+                item.setId("membership-" + action);
+                item.setDisable(denial.getValue().isPresent());
+                items.add(item);
+            }
+        }
+        return items;
     }
 
     private Stream<PaletteAction> offers(Predicate<ObservedMember> filter) {

@@ -67,8 +67,7 @@ class MaintenanceViewModelTest {
         robot.interact(() -> {
             MaintenanceView view = new MaintenanceView(model, _ -> {}, new Controls(Texts.load(), "maintenance"));
             view.update(false, Optional.empty());
-            assertThat(((Labeled) view.lookup("#maintenance-restriction")).getText())
-                    .contains("require the root role");
+            assertThat(((Labeled) view.restriction()).getText()).contains("require the root role");
             assertThat(Action.values()).noneMatch(action -> view.enabled(action).getValue());
         });
     }

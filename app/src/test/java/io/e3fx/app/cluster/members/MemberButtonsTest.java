@@ -31,7 +31,7 @@ class MemberButtonsTest {
     @Start
     void start(Stage shared) {
         Texts texts = Texts.load();
-        buttons = new MemberButtons("etcd1", (_, _) -> {}, _ -> {}, texts);
+        buttons = new MemberButtons("etcd1", List::of, (_, _) -> {}, texts);
         stage = new Stage();
         stage.setScene(new Scene(buttons, 400, 200));
         stage.show();
@@ -65,7 +65,7 @@ class MemberButtonsTest {
                         Optional.empty(),
                         Map.of()),
                 false,
-                List.of());
+                true);
         buttons.applyCss();
         buttons.layout();
     }

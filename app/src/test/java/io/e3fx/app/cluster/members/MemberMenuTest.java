@@ -36,7 +36,7 @@ class MemberMenuTest {
     @Start
     void start(Stage shared) {
         Stage stage = new Stage();
-        menu = new MemberMenu("etcd1", (_, _) -> {}, Texts.load());
+        menu = new MemberMenu("etcd1", List::of, (_, _) -> {}, Texts.load());
         stage.setScene(new Scene(menu));
         stage.show();
     }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
@@ -81,7 +82,31 @@ class MemberStripTest {
         assertThat(shows(robot, "Leader")).isTrue();
         assertThat(robot.lookup("#member-etcd1").query().getAccessibleText()).isEqualTo("etcd1: Leader");
         assertThat(shows(robot, "Down 0 s")).isTrue();
-        assertThat(shows(robot, "Term 2")).isTrue();
+        assertThat(shows(robot, "Raft index 5,029")).isTrue();
+    }
+
+    @Test
+    void foldsFollowersInsteadOfTruncatingNames(FxRobot robot) {
+        List<ObservedMember> members = IntStream.rangeClosed(1, 5)
+                .mapToObj(i -> member(
+                        "control-plane-" + i,
+                        i == 4 ? ObservedMember.ObservedState.LEADER : ObservedMember.ObservedState.FOLLOWER))
+                .toList();
+        robot.interact(() -> {
+            model.accept(List.of(new ObservedCluster(members, Optional.empty())));
+            view.applyCss();
+            for (int width = 1500; width >= 380; width -= 20) {
+                view.resize(width, view.getHeight());
+                view.layout();
+                assertThat(robot.from(view).lookup(".label").queryAllAs(Labeled.class))
+                        .as("at %d", width)
+                        .filteredOn(MemberStripTest::isShown)
+                        .noneMatch(Labeled::isTextTruncated)
+                        .extracting(Labeled::getText)
+                        .contains("control-plane-4", "Raft index 5,029");
+            }
+            assertThat(shows(robot, "4 more")).isTrue();
+        });
     }
 
     @Test
@@ -102,7 +127,7 @@ class MemberStripTest {
         List<ObservedCluster> poll = List.of(new ObservedCluster(
                 List.of(reported, member("etcd2", ObservedMember.ObservedState.FOLLOWER)), Optional.empty()));
         robot.interact(() -> model.accept(poll));
-        assertThat(shows(robot, "Leader etcd1")).isTrue();
+        assertThat(shows(robot, "Leader \u00b7 Not reachable")).isTrue();
 
         robot.interact(() -> {
             Background immediate = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
@@ -112,10 +137,7 @@ class MemberStripTest {
             local.accept(poll);
         });
 
-        assertThat(robot.lookup(".fact").queryAllAs(Labeled.class))
-                .extracting(Labeled::getText)
-                .contains("No leader")
-                .doesNotContain("Leader etcd1");
+        assertThat(robot.lookup("#member-etcd1").query().getAccessibleText()).isEqualTo("etcd1: Stopped");
     }
 
     @Test

@@ -54,8 +54,7 @@ class V3WindowTest extends KitWindow {
         driver.click("#save");
         driver.expect("the conflict", () -> driver.showsPartly("Not saved: modified by another client"));
         assertThat(get("/app/greeting")).isEqualTo("theirs");
-        driver.robot().clickOn("Keep mine");
-        driver.click("#save");
+        driver.click("Overwrite with mine");
         driver.expect("mine", () -> get("/app/greeting").equals("mine"));
 
         driver.click("#delete");
@@ -321,8 +320,8 @@ class V3WindowTest extends KitWindow {
         assertThat(driver.count("#save")).isOne();
         put("/h", "theirs");
         driver.expect("the banner", () -> driver.showsPartly("Modified by another client"));
-        driver.robot().clickOn("Keep mine");
-        driver.click("#save");
+        driver.click("#editor-notice");
+        driver.click("Overwrite with mine");
         driver.expect("the save", () -> get("/h").equals("mine"));
         driver.expect("the table", () -> driver.count("#directory-table") == 1);
         assertThat(get("/h/c")).isEqualTo("child");
@@ -504,7 +503,7 @@ class V3WindowTest extends KitWindow {
                         .nextUndo()))
                 .isEmpty();
         driver.reveal("/k");
-        driver.expect("the draft", () -> driver.isUsable("#save") && driver.showsPartly("Your draft is unchanged"));
+        driver.expect("the draft", () -> driver.isUsable("#save") && driver.isUsable("#editor-notice"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.SAVE));
         driver.expect("the conflict", () -> driver.showsPartly("Not saved"));
         assertThat(get("/k")).isEqualTo("theirs");

@@ -136,7 +136,7 @@ class CopyWindowTest extends KitWindow {
                     ContextMenuEvent.CONTEXT_MENU_REQUESTED, at.getX(), at.getY(), at.getX(), at.getY(), false, null));
         });
         driver.expect("Export", () -> driver.shows("Export\u2026"));
-        driver.click("Open");
+        driver.robot().clickOn(driver.label("Open"));
         assertThat(driver.workspace().keys().shownProperty().get()).contains(TreePath.of("/live/other"));
     }
 

@@ -1,6 +1,7 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.RecentExports;
 import io.e3fx.client.Credentials;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.e3fx.app.shell.settings;
 
 import io.e3fx.app.keys.browser.ColumnWidths;
-import io.e3fx.app.page.RecentExports;
+import io.e3fx.app.ui.RecentExports;
 import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package io.e3fx.app.page;
+package io.e3fx.app.ui;
 
 import java.io.File;
 import java.nio.file.Path;

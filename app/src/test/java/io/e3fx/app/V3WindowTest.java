@@ -193,14 +193,14 @@ class V3WindowTest extends KitWindow {
         put("/app/greeting", "second");
         connect();
         driver.open("overview");
-        driver.click("#maintenance-COMPACT");
+        driver.maintain("COMPACT");
         driver.expect("the confirmation", () -> driver.hasFocus("#maintenance-typed"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.expect("done", () -> driver.showsPartly("Compacted up to revision 3. Defragment"));
         assertThat(callKv("range", "{\"key\":\"%s\",\"revision\":\"2\"}".formatted(V3Curl.base64("/app/greeting"))))
                 .contains("compacted");
-        driver.click("#maintenance-DEFRAGMENT");
+        driver.maintain("DEFRAGMENT");
         driver.click("#dialog-action");
         driver.expect("its size", () -> driver.showsPartly("m1: "));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
@@ -436,7 +436,7 @@ class V3WindowTest extends KitWindow {
         driver.expect("gone", () -> get("/app/one").isEmpty() && get("/app/two").isEmpty());
 
         driver.open("overview");
-        driver.click("#maintenance-COMPACT");
+        driver.maintain("COMPACT");
         driver.click("#dialog-action");
         driver.expect("another confirmation", () -> driver.hasFocus("#production-word"));
     }

@@ -164,6 +164,18 @@ class LocalTabTest extends KitWindow {
     }
 
     @Test
+    void crashMovesNothingUnderThePointer() {
+        driver.click("Home");
+        driver.robot().moveTo("#connections-add");
+        control.crash(new ProcessState.Failed(OptionalInt.empty(), List.of(), Optional.empty(), ExitCause.DISK_FULL));
+        driver.advance(Duration.ofSeconds(30));
+        driver.expect("only the state", () -> driver.showsPartly("Crashed") && !driver.showsPartly("Free disk space"));
+
+        driver.robot().moveTo("#start-local");
+        driver.expect("the cause", () -> driver.showsPartly("Free disk space"));
+    }
+
+    @Test
     void tabOfDeletedClusterDoesNotCreateAnother() {
         stop();
         driver.robot().interact(() -> {

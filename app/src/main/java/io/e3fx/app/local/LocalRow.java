@@ -78,6 +78,8 @@ public final class LocalRow extends VBox implements AutoCloseable {
     /** Whether the cluster did not exist before the pending request. The layout stays until that has ended. */
     private boolean isNew = true;
 
+    private boolean holdsHeight;
+
     /**
      * Creates the row.
      *
@@ -139,6 +141,14 @@ public final class LocalRow extends VBox implements AutoCloseable {
     @Override
     public void close() {
         subscriptions.close();
+    }
+
+    /** Postpones a warning that the user has not caused, while it would move the row under the pointer. */
+    public void holdHeight(boolean holds) {
+        if (holds != holdsHeight) {
+            holdsHeight = holds;
+            show();
+        }
     }
 
     private String id(String action) {
@@ -245,6 +255,11 @@ public final class LocalRow extends VBox implements AutoCloseable {
     }
 
     private void showProblems(boolean hasFailedToStart) {
+        boolean followsRequest = model.failureProperty().get().isPresent()
+                || model.pendingProperty().get() != LocalViewModel.Pending.NONE;
+        if (holdsHeight && !followsRequest) {
+            return;
+        }
         String problems = String.join("\n", model.problems());
         Nodes.show(move, model.hasBusyPort());
         if (problems.isEmpty()) {

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
@@ -97,6 +98,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         newCluster.setId("new-local");
         hasOneRow = clusters.listedProperty().map(listed -> listed.size() == 1);
         subscriptions.watch(clusters.listedProperty(), this::showLocal);
+        connections.hoverProperty().subscribe(_ -> holdRowsAbovePointer());
         VBox localList = new VBox(ClusterRow.heading(texts.get("localClusters.title"), newCluster), localColumn);
         VBox column = Nodes.column("home-column", addressBar(), problem, localList, connections);
         // Never shrink the rows, so that the page scrolls instead.
@@ -141,9 +143,18 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
                         context.background().mailbox().post(() -> showStart(cluster));
                     }
                 });
+                row.hoverProperty().subscribe(_ -> holdRowsAbovePointer());
                 localRows.put(cluster, row);
                 localColumn.getChildren().add(listed.indexOf(cluster), row);
             }
+        }
+    }
+
+    private void holdRowsAbovePointer() {
+        boolean isPointerBelow = connections.isHover();
+        for (Node row : localColumn.getChildren().reversed()) {
+            ((LocalRow) row).holdHeight(isPointerBelow);
+            isPointerBelow |= row.isHover();
         }
     }
 

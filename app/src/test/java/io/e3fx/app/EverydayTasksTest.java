@@ -107,6 +107,7 @@ class EverydayTasksTest extends EditorWindow {
         driver.press(KeyCode.END);
         driver.type("0");
         put("/routes/orders", "{\"updated\":2,\"timeout\":6}");
+        driver.click("#editor-notice");
         driver.click("#merge");
         driver.click("#use-merged");
         put("/routes/orders", "{\"updated\":3,\"timeout\":6}");
@@ -128,8 +129,7 @@ class EverydayTasksTest extends EditorWindow {
         put("/app/owner", "theirs");
         driver.click("#save");
         assertStored(Map.of("/app/owner", "theirs"));
-        driver.click("Keep mine");
-        driver.click("#save");
+        driver.click("Overwrite with mine");
 
         assertStored(Map.of("/app/owner", "team 北京"));
         assertShown("/app/owner", "team 北京");

@@ -62,7 +62,7 @@ class OpenKeyWindowTest extends KitWindow {
         driver.choose(AppCommand.EDIT);
         driver.type("x");
         transfer(AppCommand.RENAME, "/d/new");
-        driver.expect("the draft", () -> driver.isUsable("#save") && !driver.showsPartly("Your draft is unchanged"));
+        driver.expect("the draft", () -> driver.isUsable("#save") && !driver.isUsable("#editor-notice"));
         driver.choose(AppCommand.BACK);
         driver.expect("the old name", () -> driver.shows("/d/a does not exist.") && !driver.showsPartly("Deleted"));
     }

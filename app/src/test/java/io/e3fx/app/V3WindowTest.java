@@ -489,7 +489,9 @@ class V3WindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(3));
 
         driver.expect("the notice", () -> driver.showsToast("rolled back from revision 4 to 2"));
-        driver.expect("it stays behind the conflict", () -> driver.shows("1 more"));
+        driver.expect(
+                "it stays beside the conflict",
+                () -> driver.count("#banners .banner") == 1 && driver.isUsable("#editor-notice"));
         driver.expect("reloaded", () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
         // The draft is based on revision 3 from before the restore, and this put creates a different revision 3. Saving

@@ -140,7 +140,7 @@ final class MenuModel {
                 "file",
                 items(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER, AppCommand.FILES),
                 items(Place.KEYS),
-                items(AppCommand.SAVE_VALUE, AppCommand.LOCAL_COPY),
+                items(AppCommand.LOCAL_COPY),
                 items(AppCommand.CONNECT, AppCommand.OPEN_SNAPSHOT, AppCommand.CLOSE_TAB),
                 items(AppCommand.PREFERENCES, AppCommand.QUIT));
     }
@@ -250,7 +250,12 @@ final class MenuModel {
                 items(Place.PAST));
         return menu(
                 "keyMenu",
-                List.of(item(AppCommand.EDIT), item(AppCommand.SAVE), item(AppCommand.REVERT), value),
+                List.of(
+                        item(AppCommand.EDIT),
+                        item(AppCommand.SAVE),
+                        item(AppCommand.REVERT),
+                        item(AppCommand.SAVE_VALUE),
+                        value),
                 List.of(item(AppCommand.RENAME), item(AppCommand.DUPLICATE), item(AppCommand.TTL), transfer, history),
                 items(Place.MARK),
                 items(AppCommand.DELETE));

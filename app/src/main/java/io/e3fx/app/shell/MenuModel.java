@@ -140,7 +140,7 @@ final class MenuModel {
                 "file",
                 items(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER, AppCommand.FILES),
                 items(Place.KEYS),
-                items(AppCommand.LOCAL_COPY),
+                items(AppCommand.LOAD_SAMPLES, AppCommand.LOCAL_COPY),
                 items(AppCommand.CONNECT, AppCommand.OPEN_SNAPSHOT, AppCommand.CLOSE_TAB),
                 items(AppCommand.PREFERENCES, AppCommand.QUIT));
     }
@@ -218,12 +218,7 @@ final class MenuModel {
                         item(AppCommand.RESET_LOCAL),
                         keepRunning),
                 items(Place.CLUSTER),
-                items(
-                        AppCommand.RECONNECT,
-                        AppCommand.ALLOW_CHANGES,
-                        AppCommand.PROTECT_KEYS,
-                        AppCommand.PRODUCTION,
-                        AppCommand.LOAD_SAMPLES));
+                items(AppCommand.RECONNECT, AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS, AppCommand.PRODUCTION));
     }
 
     private Menu keyMenu() {

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.app.ui.LineFlow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -120,7 +121,7 @@ public final class LayoutCheck {
                         0, 0, labeled.getScene().getWidth(), labeled.getScene().getHeight()),
                 text);
         for (Node above = labeled; above != null; above = above.getParent()) {
-            if (above instanceof ScrollPane || above instanceof VirtualFlow<?> || above instanceof TableHeaderRow) {
+            if (scrolls(above)) {
                 return Optional.empty();
             }
             if (above.getClip() != null) {
@@ -128,6 +129,14 @@ public final class LayoutCheck {
             }
         }
         return fits ? Optional.empty() : Optional.of("beyond an edge: \"%s\"".formatted(labeled.getText()));
+    }
+
+    private static boolean scrolls(Node node) {
+        return node instanceof ScrollPane
+                || node instanceof VirtualFlow<?>
+                || node instanceof LineFlow<?>
+                || node instanceof TableHeaderRow
+                || node.getStyleClass().contains("headers-region");
     }
 
     private static boolean contains(Bounds outer, Bounds inner) {

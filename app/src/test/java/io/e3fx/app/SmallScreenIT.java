@@ -15,6 +15,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.testkit.ExternalProgram;
+import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,16 +29,23 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuBar;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.Tab;
+import javafx.scene.control.TabPane;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TitledPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
+import javafx.stage.FileChooser;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
@@ -51,6 +59,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SmallScreenIT extends KitWindow {
 
     private static final int WIDTH = 1366;
+    private static final int HALF_WIDTH = 680;
     private static final int HEIGHT = 768;
 
     /** These open nothing, and would change what the later commands show. */
@@ -70,6 +79,7 @@ class SmallScreenIT extends KitWindow {
 
     private final Set<String> dialogTitles = new TreeSet<>();
     private final Set<String> pressed = new HashSet<>();
+    private final Set<String> seenAtHalfWidth = new HashSet<>();
 
     @Override
     ClusterControl localCluster(Path folder, ClusterTexts texts) {
@@ -103,6 +113,12 @@ class SmallScreenIT extends KitWindow {
         });
         pressButtons("Home");
         visit("a local cluster", wiring.window()::startLocalCluster);
+        Workspace local = driver.workspace();
+        TabPane tabs = FxExtension.onFx(() -> shown(window(), TabPane.class).getFirst());
+        visit("Home", tabs.getSelectionModel()::selectFirst);
+        pressButtons("Home");
+        driver.robot().interact(() -> tabs.getSelectionModel().selectLast());
+        assertThat(driver.workspace()).isSameAs(local);
         visitPages();
         for (PaletteAction action : FxExtension.onFx(driver.workspace().commands()::paletteActions)) {
             if (action.title().contains("…")) {
@@ -115,6 +131,11 @@ class SmallScreenIT extends KitWindow {
         visit("no quorum", () -> wiring.window().openRemote(access(ApiVersion.V3)));
         driver.advance(Duration.ofSeconds(15));
         visitPages();
+        visitMembers("long names", kit.cluster(5, "etcd-prod-eu-west-"));
+        TestCluster mapped = kit.cluster(3, "etcd");
+        mapped.changeLeader(mapped.members().getLast());
+        mapped.members().forEach(member -> member.advertise("http://0.0.0.0:2379"));
+        visitMembers("unreachable members", mapped);
         visit("a snapshot", () -> wiring.window().openSnapshot(snapshot));
         assertThat(driver.workspace().isSnapshot()).isTrue();
         visitPages();
@@ -122,6 +143,15 @@ class SmallScreenIT extends KitWindow {
         assertThat(FxExtension.onFx(() -> window().getScene().getWidth())).isEqualTo(WIDTH);
         assertThat(dialogTitles).hasSizeGreaterThan(40);
         assertThat(problems).isEmpty();
+    }
+
+    private void visitMembers(String place, TestCluster members) {
+        cluster = members;
+        visit(place, () -> wiring.window().openRemote(access(ApiVersion.V3)));
+        driver.advance(Duration.ofSeconds(5));
+        Workspace page = driver.workspace();
+        visit(place, () -> page.run(AppCommand.CLUSTER_PAGE));
+        pressButtons(place);
     }
 
     private void visitCluster(Runnable open, String... paths) {
@@ -178,7 +208,7 @@ class SmallScreenIT extends KitWindow {
         }
     }
 
-    /** Presses the buttons whose ellipsis announces a dialog, and the one that fills the Storage page. */
+    /** Presses the buttons and menu items whose ellipsis announces a dialog, and the one that fills the Storage page. */
     private void pressButtons(String place) {
         for (Button button : FxExtension.onFx(() -> shown(window(), Button.class))) {
             String label = FxExtension.onFx(() -> button.isDisabled() ? "" : Objects.toString(button.getText(), ""));
@@ -187,6 +217,40 @@ class SmallScreenIT extends KitWindow {
                 visit(place + " > " + label, button::fire);
             }
         }
+        for (MenuButton menu : FxExtension.onFx(() -> shown(window(), MenuButton.class))) {
+            for (MenuItem item : FxExtension.onFx(() -> dialogItems(menu))) {
+                if (pressed.add(item.getText())) {
+                    visit(place + " > " + item.getText(), () -> fire(item));
+                }
+            }
+        }
+    }
+
+    /** Skips an item that opens the system's file chooser, which the headless platform lacks. */
+    private static void fire(MenuItem item) {
+        try {
+            item.fire();
+        } catch (UnsupportedOperationException e) {
+            assertThat(e).hasStackTraceContaining(FileChooser.class.getName());
+        }
+    }
+
+    private static List<MenuItem> dialogItems(MenuButton menu) {
+        boolean isInMenuBar = menu.getParent().getParent() instanceof MenuBar;
+        if (isInMenuBar || menu.isDisabled()) {
+            return List.of();
+        }
+        // Some menus are filled when they open.
+        Event.fireEvent(menu, new Event(MenuButton.ON_SHOWING));
+        return enabledItems(menu.getItems())
+                .filter(item -> Objects.toString(item.getText(), "").endsWith("…"))
+                .toList();
+    }
+
+    private static Stream<MenuItem> enabledItems(List<MenuItem> items) {
+        return items.stream()
+                .filter(item -> item.isVisible() && !item.isDisable())
+                .flatMap(item -> item instanceof Menu menu ? enabledItems(menu.getItems()) : Stream.of(item));
     }
 
     private void visit(String place, Runnable open) {
@@ -209,20 +273,54 @@ class SmallScreenIT extends KitWindow {
                     check(place, dialog);
                 }
             }
+            for (TabPane sections : FxExtension.onFx(() -> shown(dialog, TabPane.class))) {
+                for (Tab section : sections.getTabs()) {
+                    driver.robot().interact(() -> sections.getSelectionModel().select(section));
+                    check(place, dialog);
+                }
+            }
             driver.cancel(dialog);
         }
+        checkAtHalfWidth(place);
         if (FxExtension.onFx(() -> window().getScene().getFocusOwner() instanceof TextField)) {
             driver.press(KeyCode.ESCAPE);
         }
     }
 
+    /** Resizing is slow, so it is done only if the window shows new words. */
+    private void checkAtHalfWidth(String place) {
+        List<String> words = FxExtension.onFx(() -> shown(window(), Labeled.class).stream()
+                .map(label -> String.valueOf(label.getText()).replaceAll("\\d", ""))
+                .toList());
+        if (seenAtHalfWidth.addAll(words)) {
+            resize(HALF_WIDTH);
+            check(place + " at half width", window());
+            resize(WIDTH);
+        }
+    }
+
+    private void resize(int width) {
+        driver.robot().interact(() -> window().setWidth(width));
+        driver.settle();
+        assertThat(FxExtension.onFx(() -> window().getScene().getWidth())).isEqualTo(width);
+    }
+
     private void check(String place, Window window) {
         FxExtension.onFx(() -> {
             for (Labeled label : shown(window, Labeled.class)) {
-                LayoutCheck.cut(label).ifPresent(problem -> problems.putIfAbsent(problem, place));
+                if (window.getWidth() != HALF_WIDTH || !isOneLineNote(label)) {
+                    LayoutCheck.cut(label).ifPresent(problem -> problems.putIfAbsent(problem, place));
+                }
             }
             return true;
         });
+    }
+
+    /** A sentence in a bar of fixed height may be shortened at half width, if its tooltip has all of it. */
+    private static boolean isOneLineNote(Labeled label) {
+        return Stream.of("banner-title", "banner-sentence", "footer-text").anyMatch(label.getStyleClass()::contains)
+                && label.getTooltip() != null
+                && label.getTooltip().getText().equals(label.getText());
     }
 
     private Window window() {

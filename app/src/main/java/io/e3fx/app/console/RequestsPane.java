@@ -10,6 +10,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.transport.Exchange;
 import io.e3fx.icons.Icon;
@@ -48,6 +49,7 @@ final class RequestsPane extends BorderPane {
                 .column("time", 125, sent -> TIME.format(sent.at()))
                 .column("method", 95, sent -> sent.request().method())
                 .column("target", 420, LoggedRequest::target)
+                .atLeast(390)
                 .column("status", 190, this::status)
                 .column("millis", 80, sent -> Texts.number(sent.duration().toMillis()))
                 .column("member", 150, model::member);
@@ -61,7 +63,7 @@ final class RequestsPane extends BorderPane {
         });
         TextField filter = ui.filter("filter");
         CheckBox polls = ui.checkBox("polls", false);
-        setTop(Nodes.row(
+        setTop(new WrappingRow(
                 "tool-head",
                 Nodes.grow(filter),
                 polls,

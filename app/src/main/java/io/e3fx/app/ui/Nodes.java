@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import javafx.beans.property.Property;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -35,6 +36,9 @@ import org.controlsfx.control.SegmentedButton;
 
 /** Factories for the small controls that all pages use, with their accessible names. */
 public final class Nodes {
+
+    private static final double MIN_SIDE_BY_SIDE_WIDTH = 800;
+    private static final double MIN_STACKED_HEIGHT = 360;
 
     private Nodes() {}
 
@@ -205,11 +209,16 @@ public final class Nodes {
 
     /**
      * Creates a split pane with a list on the left and the selected item's details on the right. {@code share} is the
-     * list's fraction of the width.
+     * list's fraction of the width. If the pane is narrow and tall enough, the details are below the list.
      */
     public static SplitPane masterDetail(Region master, Region detail, double share) {
         SplitPane split = new SplitPane(master, detail);
-        split.setDividerPositions(share);
+        split.layoutBoundsProperty()
+                .map(size -> size.getWidth() < MIN_SIDE_BY_SIDE_WIDTH && size.getHeight() >= MIN_STACKED_HEIGHT)
+                .subscribe(isStacked -> {
+                    split.setOrientation(isStacked ? Orientation.VERTICAL : Orientation.HORIZONTAL);
+                    split.setDividerPositions(isStacked ? Math.max(0.5, share) : share);
+                });
         List.of(split, master, detail).forEach(part -> part.setMinHeight(0));
         return split;
     }

@@ -37,6 +37,9 @@ public final class Table<T> extends TableView<T> {
     /** Fits a ten-digit number with its group separators. */
     private static final double REVISION_WIDTH = 135;
 
+    /** While the table scrolls sideways, one column must not fill the view. */
+    private static final double MAX_SCROLLED_WIDTH = 280;
+
     private final Controls ui;
     private final EmptyState empty = new EmptyState();
     private final ObjectProperty<Optional<T>> selected = new SimpleObjectProperty<>(Optional.empty());
@@ -56,6 +59,25 @@ public final class Table<T> extends TableView<T> {
                 selected.set(Optional.ofNullable(row));
             }
         });
+    }
+
+    /** Scrolls sideways if the columns cannot shrink to fit, because a constrained table would hide the last ones. */
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        double width = getWidth();
+        boolean fits = getVisibleLeafColumns().stream()
+                        .mapToDouble(TableColumn::getMinWidth)
+                        .sum()
+                <= width;
+        if (fits) {
+            setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
+        } else if (width > 0 && !UNCONSTRAINED_RESIZE_POLICY.equals(getColumnResizePolicy())) {
+            setColumnResizePolicy(UNCONSTRAINED_RESIZE_POLICY);
+            getVisibleLeafColumns()
+                    .forEach(column -> resizeColumn(
+                            column, Math.min(column.getPrefWidth(), MAX_SCROLLED_WIDTH) - column.getWidth()));
+        }
     }
 
     /** Adds a column. Its header is the message {@code column.NAME} in the feature's resources. */
@@ -106,8 +128,12 @@ public final class Table<T> extends TableView<T> {
 
     /** Adds a column for a revision or an index, which does not shrink below ten digits. */
     public Table<T> revisionColumn(String name, Function<T, String> text) {
-        column(name, REVISION_WIDTH, text);
-        getColumns().getLast().setMinWidth(REVISION_WIDTH);
+        return column(name, REVISION_WIDTH, text).atLeast(REVISION_WIDTH);
+    }
+
+    /** Keeps the last added column from shrinking below this width. */
+    public Table<T> atLeast(double width) {
+        getColumns().getLast().setMinWidth(width);
         return this;
     }
 

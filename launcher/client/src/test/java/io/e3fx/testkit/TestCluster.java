@@ -59,25 +59,27 @@ public final class TestCluster {
 
     private final TestKit kit;
     private final String token;
+    private final String namePrefix;
     private final MemberFlags flags;
     private final ReplicatedLog log;
     private final List<TestMember> members = new CopyOnWriteArrayList<>();
     private final Traffic traffic;
     private final AtomicLong lastLease = new AtomicLong(0x1000);
 
-    TestCluster(TestKit kit, String token, int size, MemberFlags flags) {
+    TestCluster(TestKit kit, String token, String namePrefix, int size, MemberFlags flags) {
+        this.namePrefix = namePrefix;
         this.kit = kit;
         this.token = token;
         this.flags = flags;
         traffic = new Traffic(kit.clock());
         List<String> names =
-                IntStream.rangeClosed(1, size).mapToObj(i -> "m" + i).toList();
-        Membership membership = Membership.initial(
-                names.stream().collect(Collectors.toMap(name -> name, TestCluster::peerUrls)), token);
+                IntStream.rangeClosed(1, size).mapToObj(i -> namePrefix + i).toList();
+        Membership membership =
+                Membership.initial(names.stream().collect(Collectors.toMap(name -> name, this::peerUrls)), token);
         State start = State.initial(membership)
                 .apply(new Command.RaiseFormat(DataFormat.TWO, now()))
                 .next();
-        log = new ReplicatedLog(start, MemberId.initial(peerUrls("m1"), token), kit.clock());
+        log = new ReplicatedLog(start, MemberId.initial(peerUrls(names.getFirst()), token), kit.clock());
         names.forEach(this::start);
         log.commit(new Command.DecideClusterVersion("3.4.0", now()));
         exchangeHeartbeats();
@@ -87,8 +89,9 @@ public final class TestCluster {
      * Returns a member's peer URLs. All members get the same host, so that they appear to be on one machine. Otherwise
      * the app would not use their loopback client URLs.
      */
-    private static List<MemberUrl> peerUrls(String name) {
-        return List.of(new MemberUrl("http://peers.invalid:" + (2380 + Integer.parseInt(name.substring(1)))));
+    private List<MemberUrl> peerUrls(String name) {
+        return List.of(new MemberUrl(
+                "http://peers.invalid:" + (2380 + Integer.parseInt(name.substring(namePrefix.length())))));
     }
 
     private TestMember start(String name) {
@@ -133,7 +136,8 @@ public final class TestCluster {
     }
 
     public TestMember addLearner() {
-        String name = "m" + (members.size() + state().membership().removed().size() + 1);
+        String name =
+                namePrefix + (members.size() + state().membership().removed().size() + 1);
         log.commit(new Command.AddLearner(MemberId.initial(peerUrls(name), token), peerUrls(name), now()));
         return start(name);
     }
@@ -148,7 +152,8 @@ public final class TestCluster {
 
     /** Starts a separate, empty cluster with the same cluster and member IDs. */
     public TestCluster twin() {
-        return kit.add(new TestCluster(kit, token, state().membership().voters().size(), flags));
+        return kit.add(new TestCluster(
+                kit, token, namePrefix, state().membership().voters().size(), flags));
     }
 
     public Traffic traffic() {

@@ -44,7 +44,12 @@ public final class TestKit implements AutoCloseable {
     }
 
     public TestCluster cluster(int size, MemberFlags flags) {
-        return add(new TestCluster(this, "cluster-" + clusters.size(), size, flags));
+        return add(new TestCluster(this, "cluster-" + clusters.size(), "m", size, flags));
+    }
+
+    /** Starts a cluster whose members are named with this prefix and a number. */
+    public TestCluster cluster(int size, String namePrefix) {
+        return add(new TestCluster(this, "cluster-" + clusters.size(), namePrefix, size, MemberFlags.DEFAULT));
     }
 
     TestCluster add(TestCluster cluster) {

@@ -69,8 +69,7 @@ final class ActivityView extends BorderPane {
         table = ui.<Row>table("table", "title").identifiedBy(Row::name).onOpen(row -> open(row, reveal));
         table.keyColumn("name", 520, this::name).sortedBy(Comparator.comparing(Row::name));
         measure.getItems().forEach(this::addColumn);
-        table.column("chart", 150, _ -> "", this::showChart);
-        table.getColumns().getLast().setMinWidth(150);
+        table.column("chart", 150, _ -> "", this::showChart).atLeast(150);
         setTop(header());
         setCenter(table);
         setAlignment(table, Pos.TOP_LEFT);

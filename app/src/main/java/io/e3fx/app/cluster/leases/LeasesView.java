@@ -71,9 +71,11 @@ final class LeasesView extends BorderPane {
         filter = ui.filter("filter");
         summary = Nodes.label("", "remark");
         note = ui.label("note", "remark", "page-note");
-        table = ui.<Long>table("table", "title").column("id", 170, Lease::hexId, (_, _) -> scheduleLoad());
+        table = ui.<Long>table("table", "title")
+                .column("id", 170, Lease::hexId, (_, _) -> scheduleLoad())
+                .atLeast(160);
         if (isLive) {
-            table.column("left", 200, this::timeLeft, this::drawTimeLeft);
+            table.column("left", 200, this::timeLeft, this::drawTimeLeft).atLeast(190);
         }
         table.column("granted", 130, id -> text(id, lease -> Durations.text(lease.grantedTtl())))
                 .column("keys", 70, id -> text(id, lease -> Texts.number(lease.keyCount())))

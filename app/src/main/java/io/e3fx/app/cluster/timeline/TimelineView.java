@@ -4,12 +4,12 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.WrappingRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -57,8 +57,7 @@ final class TimelineView extends BorderPane {
         Controls ui = new Controls(texts.texts(), "timeline");
         events = ui.list("events", this::draw);
         setTop(header(ui));
-        setCenter(scroll);
-        setRight(eventList());
+        setCenter(Nodes.masterDetail(scroll, eventList(), 0.76));
         chart.onScreenProperty().subscribe(this::follow);
     }
 
@@ -80,9 +79,8 @@ final class TimelineView extends BorderPane {
         status.setId("timeline-status");
         status.setWrapText(true);
         Label legend = Nodes.unshrinkable(Nodes.label(texts.get("legend"), "remark"));
-        HBox header = new HBox(ranges, charts, probe, status, Nodes.spacer(), legend);
-        header.setAlignment(Pos.CENTER_LEFT);
-        header.getStyleClass().addAll("tool-head", "timeline-head");
+        HBox header = new WrappingRow("tool-head", ranges, charts, probe, status, Nodes.spacer(), legend);
+        header.getStyleClass().add("timeline-head");
         return header;
     }
 

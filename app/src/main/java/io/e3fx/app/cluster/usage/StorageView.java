@@ -103,8 +103,7 @@ final class StorageView extends BorderPane {
                 tab("largest", keys("largest", usage.largest(), usage)),
                 tab("rewritten", keys("rewritten", usage.mostRewritten(), usage)));
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
-        SplitPane split = new SplitPane(tabs, new TreemapPane(prefixes, usage.isSnapshot(), texts));
-        split.setDividerPositions(0.5);
+        SplitPane split = Nodes.masterDetail(tabs, new TreemapPane(prefixes, usage.isSnapshot(), texts), 0.5);
 
         body.setCenter(split);
         List.of(body, split, tabs).forEach(part -> part.setMinSize(0, 0));

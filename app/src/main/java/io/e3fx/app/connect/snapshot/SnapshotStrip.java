@@ -8,6 +8,7 @@ import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Sizes;
 import javafx.scene.control.Button;
@@ -18,6 +19,8 @@ import javafx.scene.layout.VBox;
 
 /** The strip above every page of a snapshot's tab, with a summary and the snapshot's actions. */
 public final class SnapshotStrip extends VBox {
+
+    private static final double MIN_WORDS_WIDTH = 320;
 
     public SnapshotStrip(SnapshotSummary snapshot, CommandTable commands, Banners banners, Texts texts) {
         Label file = Nodes.label(
@@ -36,7 +39,7 @@ public final class SnapshotStrip extends VBox {
                 "remark");
         facts.setId("snapshot-facts");
         VBox words = Nodes.grow(new VBox(file, facts));
-        words.setMinWidth(0);
+        words.setMinWidth(MIN_WORDS_WIDTH);
         Button restore = button(Icon.HISTORY, AppCommand.RESTORE_KEYS, commands, texts);
         Button export = button(Icon.SAVE, AppCommand.EXPORT, commands, texts);
         Nodes.show(export, snapshot.isKubernetes());
@@ -44,13 +47,15 @@ public final class SnapshotStrip extends VBox {
         Button main = snapshot.isKubernetes() ? export : restore;
         main.getStyleClass().add(Styles.ACCENT);
         getChildren()
-                .add(Nodes.row(
+                .add(new WrappingRow(
                         "strip",
                         words,
-                        export,
-                        restore,
-                        button(Icon.COPY, AppCommand.COMPARE_WITH, commands, texts),
-                        button(Icon.START, AppCommand.LOCAL_COPY, commands, texts)));
+                        Nodes.row(
+                                "control-group",
+                                export,
+                                restore,
+                                button(Icon.COPY, AppCommand.COMPARE_WITH, commands, texts),
+                                button(Icon.START, AppCommand.LOCAL_COPY, commands, texts))));
         snapshot.refusal().ifPresent(refusal -> {
             Banner refused = new Banner();
             new BackupTexts(texts).show(refused, refusal);

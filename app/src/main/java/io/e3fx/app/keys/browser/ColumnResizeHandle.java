@@ -85,6 +85,7 @@ final class ColumnResizeHandle extends Region {
 
     /** Centres the handle in the gap at its column's edge. */
     void alignToColumn(double height) {
+        setVisible(label.isVisible());
         double gap = header.getSpacing() / 2;
         double edge = direction > 0 ? label.getLayoutX() + label.getWidth() + gap : label.getLayoutX() - gap;
         resizeRelocate(Math.rint(edge - WIDTH / 2), 0, WIDTH, height);

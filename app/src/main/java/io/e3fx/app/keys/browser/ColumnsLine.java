@@ -16,6 +16,9 @@ import javafx.scene.text.Text;
  */
 class ColumnsLine extends HBox {
 
+    /** A narrower line omits the size and the revision, which the Details pane has too. */
+    private static final double MIN_FULL_WIDTH = 480;
+
     private final SiblingName name = new SiblingName("child-name");
     private final Label value = Nodes.label("", "child-value");
     private final List<Label> fields = new ArrayList<>();
@@ -111,9 +114,12 @@ class ColumnsLine extends HBox {
     @Override
     protected void layoutChildren() {
         double left = snappedLeftInset();
-        double available = getWidth() - left - snappedRightInset() - 4 * getSpacing();
+        boolean isFull = getWidth() >= MIN_FULL_WIDTH;
+        size.setVisible(isFull);
+        modified.setVisible(isFull);
+        double available = getWidth() - left - snappedRightInset() - (isFull ? 4 : 2) * getSpacing();
         double shared = Math.max(0, available - width(Column.SIZE) - width(Column.TTL) - width(Column.MODIFIED));
-        double preferred = Math.max(0, name.getPrefWidth());
+        double preferred = isFull ? Math.max(0, name.getPrefWidth()) : shared / 2;
         double styled = fields.isEmpty()
                 ? preferred + (shared - preferred - Math.max(0, value.getPrefWidth())) / 2
                 : Math.max(preferred, shared / (fields.size() + 1));
@@ -127,14 +133,16 @@ class ColumnsLine extends HBox {
             fieldAt = place(fields.get(i), fieldAt, fieldWidth(i, at + valueWidth - fieldAt));
         }
         at = place(value, at, valueWidth);
-        at = place(size, at, width(Column.SIZE));
+        if (isFull) {
+            at = place(size, at, width(Column.SIZE));
+        }
         at = place(ttl, at, width(Column.TTL));
         place(modified, at, width(Column.MODIFIED));
     }
 
     private double width(Column column) {
         Label label = label(column);
-        return columns.width(column).orElseGet(() -> label.prefWidth(-1));
+        return label.isVisible() ? columns.width(column).orElseGet(() -> label.prefWidth(-1)) : 0;
     }
 
     private double place(Label label, double at, double width) {

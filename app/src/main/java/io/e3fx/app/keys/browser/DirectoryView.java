@@ -17,6 +17,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
+import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.TreePath;
@@ -32,7 +33,6 @@ import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Point2D;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -71,6 +71,8 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     }
 
     private static final Duration TICK = Duration.ofSeconds(1);
+
+    private static final double MIN_PATH_WIDTH = 160;
 
     private final KeyTreeViewModel model;
     private final Texts texts;
@@ -116,7 +118,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         this.texts = texts;
         getStyleClass().add("editor");
         breadcrumb = new Breadcrumb(actions::open);
-        HBox.setHgrow(breadcrumb, Priority.SOMETIMES);
+
         delete = Nodes.iconButton(Icon.DELETE, texts.get("directory.delete"), actions::deleteSelected, Styles.DANGER);
         delete.setId("directory-delete");
         Button columnButton = Nodes.button(Icon.CHEVRON_DOWN, texts.get("directory.columns"), () -> {}, Styles.FLAT);
@@ -126,10 +128,10 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         addDirectory = Nodes.button(
                 Icon.ADD_DIRECTORY, texts.get("directory.newDirectory"), () -> withShown(actions::newDirectory));
         Nodes.show(addDirectory, actions.hasDirectories());
+        // A fixed preference, so that the buttons are in the same place for every path.
+        breadcrumb.setPrefWidth(MIN_PATH_WIDTH);
         HBox header =
-                new HBox(breadcrumb, Nodes.spacer(), Nodes.unshrinkable(columnButton), addDirectory, addKey, delete);
-        header.getStyleClass().add("pane-header");
-        header.setAlignment(Pos.CENTER_LEFT);
+                new WrappingRow("pane-header", Nodes.grow(breadcrumb), columnButton, addDirectory, addKey, delete);
         HBox footer = new HBox(summary, Nodes.spacer(), sorting);
         footer.getStyleClass().add("pane-footer");
         setTop(new VBox(header));

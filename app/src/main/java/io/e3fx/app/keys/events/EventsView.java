@@ -9,6 +9,7 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
@@ -46,6 +47,7 @@ final class EventsView extends BorderPane {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
+    private static final double MIN_DIFF_WIDTH = 300;
     private static final double TABLE_SHARE = 0.62;
 
     private final Page page;
@@ -90,10 +92,12 @@ final class EventsView extends BorderPane {
             table.requestFocus();
             model.searchFurther();
         });
-        HBox bar = Nodes.row("tool-head", scopeLabel, Nodes.spacer(), past, ui.id("further", searchFurther));
+        HBox bar = new WrappingRow("tool-head", scopeLabel, Nodes.spacer(), past, ui.id("further", searchFurther));
         bar.getChildren().addAll(buttons);
         setTop(bar);
+        comparison.setMinSize(0, 0);
         StackPane diff = new StackPane(comparison, hint);
+        diff.setMinWidth(MIN_DIFF_WIDTH);
         SplitPane split = Nodes.masterDetail(table, diff, TABLE_SHARE);
         // Until an event is selected, the keys get the space of the diff.
         page.scope().watch(table.selectedProperty().map(Optional::isPresent), isSelected -> {

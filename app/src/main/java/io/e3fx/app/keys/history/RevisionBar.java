@@ -8,6 +8,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.icons.Icon;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -63,7 +64,8 @@ final class RevisionBar extends VBox {
         Button restore = button("restore", AppCommand.RESTORE_KEYS);
         restore.getStyleClass().add(Styles.ACCENT);
         Button leave = button("leave", Icon.CLOSE, "travel.leave", () -> commands.run(AppCommand.BROWSE_REVISION));
-        HBox position = new HBox(
+        HBox position = new WrappingRow(
+                "control-group",
                 title,
                 revision,
                 button("previous", AppCommand.PREVIOUS_CHANGE),
@@ -72,7 +74,8 @@ final class RevisionBar extends VBox {
                 age,
                 leave);
         Button deleted = button("deleted", AppCommand.DELETED);
-        HBox changes = new HBox(message, ui.id("further", searchFurther), oldest, Nodes.spacer(), deleted, restore);
+        HBox changes = new WrappingRow(
+                "control-group", message, ui.id("further", searchFurther), oldest, Nodes.spacer(), deleted, restore);
         getChildren().addAll(position, changes);
         Nodes.onKey(this, KeyCode.ESCAPE, leave::fire);
         model.stateProperty().subscribe(this::show);

@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
@@ -93,8 +93,8 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
                 .column("count", 75, entry -> entry.isBusy() ? "" : Texts.number(entry.stepCount()))
                 .revisionColumn("index", entry -> entry.revision() == 0 ? "" : Texts.number(entry.revision()))
                 .column("state", 135, texts::state);
-        Label note = Nodes.truncating(Nodes.label(ui.text("remark"), "remark", "footer-text"));
-        HBox bar = Nodes.row("tool-head", undo, redo, resume, Nodes.spacer(), note);
+        undo.setTooltip(new Tooltip(ui.text("remark")));
+        HBox bar = Nodes.row("tool-head", undo, redo, resume);
 
         SplitPane split = Nodes.masterDetail(table, Nodes.scrolling(details), 0.68);
         setMinHeight(0);

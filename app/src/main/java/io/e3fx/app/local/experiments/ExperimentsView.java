@@ -6,6 +6,7 @@ import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.experiment.Experiment;
@@ -92,7 +93,11 @@ final class ExperimentsView extends BorderPane {
         List.of(holdLabel, hold, action).forEach(control -> control.setMinWidth(USE_PREF_SIZE));
         Node header = Nodes.column(
                 "experiment-head",
-                Nodes.row("experiment-controls", title, Nodes.spacer(), holdLabel, hold, action),
+                new WrappingRow(
+                        "experiment-controls",
+                        title,
+                        Nodes.spacer(),
+                        Nodes.row("control-group", holdLabel, hold, action)),
                 Nodes.label(texts.get("expected"), "section-title"),
                 expectation);
         Node log =

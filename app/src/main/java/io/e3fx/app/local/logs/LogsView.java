@@ -8,6 +8,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FileManager;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.text.TextNames;
 import io.e3fx.app.ui.text.TextView;
@@ -50,7 +51,7 @@ final class LogsView extends BorderPane {
         view.wrapsProperty().bind(context.choices().wrapsProperty());
         finder = new Finder(context.values(), buffer, view::highlightMatches, view::requestFocus);
         names.getChildren().add(button(Optional.empty(), ui.text("all")));
-        HBox head = Nodes.row(
+        HBox head = new WrappingRow(
                 "tool-head",
                 names,
                 Nodes.spacer(),

@@ -121,7 +121,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         setTop(head);
         Nodes.show(empty, false);
         StackPane keys = new StackPane();
-        Nodes.addLazily(keys, tree, empty);
+        Nodes.addLazily(keys, tree, Nodes.shownWhen(Nodes.scrolling(empty), empty.visibleProperty()));
         search.results().visibleProperty().subscribe(isFinding -> setCenter(isFinding ? search.results() : keys));
         selectionCount.setMaxWidth(Double.MAX_VALUE);
         setBottom(selectionCount);

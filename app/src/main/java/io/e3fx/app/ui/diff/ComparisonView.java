@@ -7,6 +7,7 @@ import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.app.ui.text.DisclosureBoxes;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.client.Bytes;
@@ -67,7 +68,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         title.setMinWidth(0);
         HBox.setHgrow(title, Priority.SOMETIMES);
         boxes = new DisclosureBoxes(texts, disclosure -> model.compare(before, after, disclosure));
-        bar = Nodes.row("comparison-bar", title, count, Nodes.spacer(), previous, next);
+        bar = new WrappingRow("comparison-bar", title, count, Nodes.spacer(), previous, next);
         bar.getChildren().addAll(more);
         summary.setWrapText(true);
         setTop(new VBox(bar, summary));

@@ -57,6 +57,7 @@ class CutLinkWindowTest extends KitWindow {
 
         driver.click("#interrupted-continue");
         assertThat(IntStream.range(0, KEYS)).allMatch(i -> get("/done/" + i).equals("job " + i));
+        assertThat(driver.showsToast("/done: Moved")).isTrue();
         driver.choose(ChangesTool.UNDO);
 
         assertThat(IntStream.range(0, KEYS)).allMatch(i -> get("/jobs/" + i).equals("job " + i));

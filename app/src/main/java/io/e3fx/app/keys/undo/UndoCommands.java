@@ -60,7 +60,7 @@ public final class UndoCommands implements UndoViewModel.Prompts {
     }
 
     private void showResumed(LoggedEntry entry, TaskReport report) {
-        String message = page.text("tasks.summary", texts.task(entry.passLabel()), texts.report(report));
+        String message = texts.result(entry.passLabel(), report);
         if (report.isAllDone()) {
             page.host().toast(message);
         } else {

@@ -95,7 +95,9 @@ public final class ConnectionsView extends VBox {
             ClusterRow row = new ClusterRow(host, Optional.empty(), copy, texts);
             row.getStyleClass().addAll("home-entry", "home-recent");
             row.setMark(Icon.HISTORY.view());
-            row.setAddress(first, endpoints);
+            // These rows have no name to tell them apart.
+            int others = endpoints.split(",", -1).length - 1;
+            row.setAddress(others == 0 ? first : first + " +" + others, endpoints);
             row.setButtons(List.of(openButton(host, endpoints, () -> connect.accept(endpoints))), List.of());
             row.menu().getItems().add(item("recent.remove", () -> forget.accept(endpoints)));
             recent.getChildren().add(row);

@@ -123,7 +123,13 @@ final class StatusLine {
         }
         endpoint.setText(status.endpoint()
                 .filter(_ -> !workspace.isSnapshot())
-                .map(from -> texts.get("status.endpoint", cluster.memberName(from), from))
+                .map(from -> {
+                    String name = cluster.memberName(from);
+                    boolean isNameUnknown = name.equals(from.authority());
+                    return isNameUnknown
+                            ? texts.get("status.unnamedEndpoint", from)
+                            : texts.get("status.endpoint", name, from);
+                })
                 .map(text -> cluster.session()
                         .access()
                         .via()

@@ -3,6 +3,7 @@ package io.e3fx.app.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.LayoutCheck;
+import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.local.ClusterTexts;
@@ -132,6 +133,16 @@ class MainWindowTest {
         robot.interact(() -> local.start(() -> {}));
         String address = FakeControl.ENDPOINTS.getFirst().authority();
         expect(() -> robot.lookup(".home-address").queryButton().getText().equals(address));
+    }
+
+    @Test
+    void recentRowsWithTheSameFirstAddressDiffer(FxRobot robot) throws Exception {
+        List<String> recent = List.of("http://127.0.0.1:1", "http://127.0.0.1:1,http://127.0.0.1:2,http://127.0.0.1:3");
+        robot.interact(() -> robot.lookup((Node node) -> node instanceof ConnectionsView)
+                .queryAs(ConnectionsView.class)
+                .showRecent(recent, _ -> {}, _ -> {}));
+        expect(() -> robot.lookup("127.0.0.1:1 +2").tryQuery().isPresent());
+        expect(() -> robot.lookup("127.0.0.1:1").tryQuery().isPresent());
     }
 
     @Test

@@ -15,6 +15,7 @@ import javafx.application.Platform;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
+import javafx.util.Subscription;
 
 /**
  * The desktop application. Each command-line argument is a snapshot file to open. The system property {@code e3fx.home}
@@ -52,7 +53,9 @@ public final class Browser extends Application {
         if (Thread.getDefaultUncaughtExceptionHandler() instanceof AppLog) {
             Thread.setDefaultUncaughtExceptionHandler(wiring.log());
         }
+        Subscription collector = IdleCollector.start(wiring.window()::hasRunningTasks);
         wiring.window().onQuit(() -> {
+            collector.unsubscribe();
             wiring.close(Platform::exit);
             // Close all windows now, because JavaFX can crash on exit if a child window is still open.
             List.copyOf(Window.getWindows()).reversed().forEach(Window::hide);

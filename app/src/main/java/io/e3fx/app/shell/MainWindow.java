@@ -290,6 +290,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         local.create(Optional.of(snapshot), revision);
     }
 
+    public boolean hasRunningTasks() {
+        return !RunningTasks.busyClusters(tabs.all()).isEmpty();
+    }
+
     public Optional<Workspace> workspace() {
         return tabs.selected().map(ClusterPages::shown);
     }

@@ -30,12 +30,17 @@ public final class RunningTasks {
         confirm("tasks.closeTab", List.of(tab), close);
     }
 
-    private void confirm(String name, List<ClusterPages> tabs, Runnable action) {
-        List<ClusterViewModel> busy = tabs.stream()
+    /** The clusters of these tabs in which a task is running. */
+    public static List<ClusterViewModel> busyClusters(List<ClusterPages> tabs) {
+        return tabs.stream()
                 .flatMap(tab -> tab.all().stream())
                 .map(Workspace::cluster)
                 .filter(cluster -> cluster.tasks().runningCountProperty().get() > 0)
                 .toList();
+    }
+
+    private void confirm(String name, List<ClusterPages> tabs, Runnable action) {
+        List<ClusterViewModel> busy = busyClusters(tabs);
         if (busy.isEmpty()) {
             action.run();
             return;

@@ -78,8 +78,10 @@ final class LeasesView extends BorderPane {
             table.column("left", 200, this::timeLeft, this::drawTimeLeft).atLeast(190);
         }
         table.column("granted", 130, id -> text(id, lease -> Durations.text(lease.grantedTtl())))
+                .atLeast(120)
                 .column("keys", 70, id -> text(id, lease -> Texts.number(lease.keyCount())))
-                .column("attached", 220, id -> list.isDenied(id) ? ui.text("denied") : text(id, this::preview));
+                .column("attached", 220, id -> list.isDenied(id) ? ui.text("denied") : text(id, this::preview))
+                .atLeast(130);
         list.setShown(this::shown);
         setTop(header());
         setCenter(Nodes.masterDetail(table, details(revoke, reveal), 0.68));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the {@code ./e3fx} script on an existing build, with a fake {@code java} that prints its arguments. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
@@ -227,6 +229,39 @@ class StartScriptTest {
         environment.put("E3FX_AOT", "off");
 
         assertThat(rebuild()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/bin/sh ./e3fx up"})
+    void takesOverLockWhosePidWasReused(String recordedCommand) throws Exception {
+        changeSources();
+        Path lock = Files.createDirectory(script.resolveSibling("packaging/target/run/lock"));
+        Process unrelated = new ProcessBuilder("cat").start();
+        try {
+            Files.writeString(lock.resolve("pid"), unrelated.pid() + "\n");
+            Files.writeString(lock.resolve("command"), recordedCommand);
+
+            CommandRun run = run(script, "ls");
+
+            assertThat(run.status()).isZero();
+            assertThat(run.err()).doesNotContain("Waiting");
+        } finally {
+            unrelated.destroy();
+        }
+    }
+
+    @Test
+    void waitsForRunningBuild() throws Exception {
+        changeSources();
+        // Maven runs the script again, which ends where it would sleep.
+        executable(Files.writeString(folder.resolve("maven/sleep"), "#!/bin/sh\nkill $PPID\n"));
+        Files.writeString(
+                folder.resolve("maven/mvn"),
+                "[ -n \"$NESTED\" ] || NESTED=1 \"$SCRIPT\" ls\nexit 0\n",
+                StandardOpenOption.APPEND);
+        environment.put("SCRIPT", script.toString());
+
+        assertThat(rebuild()).contains("Waiting for another build of e3fx…");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterListener;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.nio.file.Path;
@@ -109,6 +110,10 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             }
             endsWithApp = !opened.isDetached();
         } catch (ClusterException failure) {
+            if (failure.rejection().equals(Optional.of(ClusterRejection.of(ClusterRejection.Reason.UPGRADED)))) {
+                // No member was started, so their failures are from an earlier run.
+                throw failure;
+            }
             List<String> reasons = texts.failures(read());
             throw reasons.isEmpty() ? failure : new ClusterException(String.join("\n", reasons), failure);
         } finally {

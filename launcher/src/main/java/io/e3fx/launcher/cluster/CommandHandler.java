@@ -148,6 +148,7 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
                                 "only a cluster of 'e3fx run' can be reset: this one keeps its data"))
                         .run();
             case ClusterCommand.Add(var name) -> {
+                cluster.runtime().requireNotUpgraded();
                 String member = cluster.changes().add(name);
                 yield member + " is ready at " + cluster.layout().member(member).endpoint();
             }
@@ -157,6 +158,7 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
                 yield member + " was removed and its data deleted";
             }
             case ClusterCommand.Wipe(var member) -> {
+                cluster.runtime().requireNotUpgraded();
                 cluster.changes().wipe(member);
                 yield member + " was wiped and has rejoined as a new member";
             }

@@ -193,6 +193,10 @@ public final class LocalCluster implements AutoCloseable {
         return layout;
     }
 
+    NodeRuntime runtime() {
+        return runtime;
+    }
+
     /**
      * Starts all stopped members, except those that have not joined the cluster yet. Does not wait; see {@link
      * #awaitReady}. If a member fails to start, its status reports the cause and the others still start.
@@ -604,7 +608,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private NodeProcess process(MemberLayout member) {
-        return new NodeProcess(member, NodeCommand.of(runtime, layout, member), client, table, this::emit);
+        return new NodeProcess(member, runtime, NodeCommand.of(runtime, layout, member), client, table, this::emit);
     }
 
     NodeProcess member(String name) {

@@ -44,6 +44,7 @@ final class NodeProcess {
     private static final int CONNECT_MILLIS = 1_000;
 
     private final MemberLayout member;
+    private final NodeRuntime runtime;
     private final NodeCommand command;
     private final NodeLog log;
     private final ProcessTableFile table;
@@ -78,11 +79,13 @@ final class NodeProcess {
 
     NodeProcess(
             MemberLayout member,
+            NodeRuntime runtime,
             NodeCommand command,
             V2Client client,
             ProcessTableFile table,
             Consumer<ClusterEvent> events) {
         this.member = member;
+        this.runtime = runtime;
         this.command = command;
         this.log = new NodeLog(member.logFile());
         this.healthClient = client.via(member.endpoint());
@@ -129,7 +132,7 @@ final class NodeProcess {
     /**
      * Starts the process unless it is running. A failure to start is reported in the status, like an immediate exit.
      *
-     * @throws ClusterException if {@link #retire} was called
+     * @throws ClusterException if {@link #retire} was called, or e3fx has been upgraded
      */
     synchronized void start() throws ClusterException {
         if (retired) {
@@ -138,6 +141,7 @@ final class NodeProcess {
         if (process.isPresent()) {
             return;
         }
+        runtime.requireNotUpgraded();
         listening = false;
         Optional<ClusterRejection> blocker = PeerPort.blocker(member);
         if (blocker.isPresent()) {

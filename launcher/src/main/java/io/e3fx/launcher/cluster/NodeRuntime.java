@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -39,10 +40,32 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
                 .orElseThrow(() -> new ClusterException("cannot find the member jars: set -De3fx.node.lib=DIRECTORY"));
         Path absolute = lib.toAbsolutePath().normalize();
         Path jar = nodeJar(absolute)
-                .orElseThrow(() ->
-                        new ClusterException("the member jars are not in " + absolute + ": rebuild or reinstall e3fx"));
+                .orElseThrow(() -> isLauncherGone()
+                        ? upgraded()
+                        : new ClusterException(
+                                "the member jars are not in " + absolute + ": rebuild or reinstall e3fx"));
         Path javaHome = Path.of(System.getProperty("java.home"));
         return new NodeRuntime(javaHome, jar, cache(absolute, javaHome));
+    }
+
+    /**
+     * Checks that no other release has replaced the jars, whose names contain the version.
+     *
+     * @throws ClusterException if a member would not start, or would be of another release than this process
+     */
+    void requireNotUpgraded() throws ClusterException {
+        boolean isNodeReplaced = Files.notExists(nodeJar) && nodeJar(nodeLib()).isPresent();
+        if (isNodeReplaced || isLauncherGone()) {
+            throw upgraded();
+        }
+    }
+
+    private static boolean isLauncherGone() {
+        return launcherJar().filter(Files::notExists).isPresent();
+    }
+
+    private static ClusterException upgraded() {
+        return new ClusterException(ClusterRejection.of(ClusterRejection.Reason.UPGRADED));
     }
 
     private static Optional<Path> cache(Path nodeLib, Path javaHome) {
@@ -98,13 +121,16 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
     }
 
     private static Optional<Path> besideLauncher() {
+        return launcherJar().map(Path::getParent).map(folder -> folder.resolveSibling("node"));
+    }
+
+    private static Optional<Path> launcherJar() {
         CodeSource source = NodeRuntime.class.getProtectionDomain().getCodeSource();
         if (source == null) {
             return Optional.empty();
         }
         try {
-            Path jar = Path.of(source.getLocation().toURI());
-            return Optional.ofNullable(jar.getParent()).map(folder -> folder.resolveSibling("node"));
+            return Optional.of(Path.of(source.getLocation().toURI()));
         } catch (URISyntaxException e) {
             return Optional.empty();
         }

@@ -12,6 +12,7 @@ import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +27,31 @@ class LocalClusterTest {
     @TempDir
     private Path temporary;
 
+    private NodeRuntime runtime;
     private LocalCluster cluster;
 
     @BeforeEach
     void openCluster() throws Exception {
         Path folder = ClusterFixture.prepare(temporary.resolve("default"));
         Path nowhere = temporary.resolve("nowhere");
-        cluster = LocalCluster.open(folder, new NodeRuntime(nowhere, nowhere, Optional.empty()), event -> {});
+        runtime = new NodeRuntime(nowhere, temporary.resolve("node-1.jar"), Optional.empty());
+        cluster = LocalCluster.open(folder, runtime, event -> {});
+    }
+
+    @Test
+    void asksForRestartAfterUpgrade() throws Exception {
+        Files.createFile(temporary.resolve("node-2.jar"));
+        try {
+            assertThatExceptionOfType(ClusterException.class)
+                    .isThrownBy(() -> cluster.start())
+                    .withMessageContaining("restart the app");
+            assertThatExceptionOfType(ClusterException.class)
+                    .isThrownBy(() -> cluster.start("etcd2"))
+                    .withMessageContaining("restart the app");
+            assertThat(cluster.status("etcd2")).isEqualTo(new ProcessState.Stopped());
+        } finally {
+            cluster.close();
+        }
     }
 
     @Test
@@ -65,6 +84,7 @@ class LocalClusterTest {
         try (V2Client client = new V2Client(cluster.layout().endpoints(), ClientLimits.defaults())) {
             NodeProcess process = new NodeProcess(
                     member,
+                    runtime,
                     cluster.command(member.name()),
                     client,
                     new ProcessTableFile(new ClusterFiles(cluster.layout().folder())),

@@ -37,7 +37,9 @@ public record ClusterRejection(Reason reason, List<String> values) {
         OTHERS_UNRESPONSIVE("a member can join only while all others are ready; not ready: %s; 'start', 'resume',"
                 + " 'heal' or 'remove' them first"),
         NO_MAJORITY("the remaining members would have no quorum: %s of %s ready"),
-        NO_OTHER("no other member is ready");
+        NO_OTHER("no other member is ready"),
+        UPGRADED("e3fx was upgraded or removed while it was running: restart the app or the command that runs this"
+                + " cluster");
 
         private final String message;
 

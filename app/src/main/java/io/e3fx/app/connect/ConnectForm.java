@@ -2,6 +2,7 @@ package io.e3fx.app.connect;
 
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ssh.ProcessTunnel;
 import io.e3fx.app.ssh.RemoteFiles;
@@ -300,6 +301,7 @@ public record ConnectForm(
             ApiVersion api = separator == TreePath.SLASH ? ApiVersion.V2 : ApiVersion.V3;
             return access.startingAt(access.with(api).path(start)).withMetricsUrl(metricsUrl());
         } catch (IOException | InvalidPathException e) {
+            ShownErrors.logCause(e);
             throw new InvalidFieldException(Field.TLS, String.valueOf(e.getMessage()));
         }
     }

@@ -2,6 +2,7 @@ package io.e3fx.app.connect;
 
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ssh.TunnelFailure;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
@@ -20,6 +21,7 @@ final class FindingText {
     }
 
     String describe(ConnectionFinding finding) {
+        ShownErrors.logCause(finding instanceof ConnectionFinding.Ssh(TunnelFailure tunnel) ? tunnel.kind() : finding);
         return switch (finding) {
             case ConnectionFinding.Ssh(TunnelFailure f) -> f.describe(texts::get);
             case ConnectionFinding.NotForwarded f -> texts.get("check.notForwarded", f.address());

@@ -2,6 +2,7 @@ package io.e3fx.app.connect;
 
 import com.github.javakeyring.Keyring;
 import com.github.javakeyring.PasswordAccessException;
+import io.e3fx.app.session.connection.ShownErrors;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,8 @@ public final class KeychainPasswords {
                 deleted.put(entry, password.get());
             }
             return Optional.of(Map.copyOf(deleted));
-        } catch (Exception | LinkageError _) {
+        } catch (Exception | LinkageError failure) {
+            ShownErrors.logCause(failure);
             return Optional.empty();
         }
     }

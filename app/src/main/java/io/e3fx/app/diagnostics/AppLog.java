@@ -3,6 +3,7 @@ package io.e3fx.app.diagnostics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.app.diagnostics.ErrorThrottle.Decision;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.files.Folders;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -13,16 +14,20 @@ import java.nio.file.StandardCopyOption;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * The app's log of starts and unexpected errors, which only its owner can read. It accepts no text from its callers, so
- * it cannot contain a key, a value or a credential.
+ * The app's log of starts, defects and the errors that the user has seen, which only its owner can read. It writes no
+ * text of its callers, so it cannot contain a key, a value or a credential.
  *
- * <p>An entry is written on the calling thread, even the FX thread, because the process may be about to end. The file
+ * <p>A defect is written on the calling thread, even the FX thread, because the process may be about to end. The file
  * is opened for each entry, so that several instances of the app can share it. Thread-safe.
  */
-public final class AppLog implements Thread.UncaughtExceptionHandler {
+public final class AppLog implements Thread.UncaughtExceptionHandler, ShownErrors.Log {
 
     /** A larger file replaces {@code e3fx.log.1}. */
     static final int MAX_FILE_BYTES = 1 << 20;
@@ -30,9 +35,18 @@ public final class AppLog implements Thread.UncaughtExceptionHandler {
     /** About five stack traces, which still fit into a bug report. */
     static final int MAX_RECENT_CHARS = 32_000;
 
+    /** Further warnings are dropped while the disk does not respond. */
+    private static final int MAX_QUEUED_WARNINGS = 100;
+
     private final Path file;
     private final InstantSource clock;
-    private final ErrorThrottle throttle = new ErrorThrottle();
+    private final ErrorThrottle defects = new ErrorThrottle();
+
+    /** Separate, so that an outage cannot hide a defect. */
+    private final ErrorThrottle warnings = new ErrorThrottle();
+
+    private final Queue<Supplier<String>> queuedWarnings = new ArrayBlockingQueue<>(MAX_QUEUED_WARNINGS);
+    private volatile Executor executor = Runnable::run;
     private String unwritten = "";
     private volatile Consumer<Class<?>> listener = _ -> {};
 
@@ -49,6 +63,11 @@ public final class AppLog implements Thread.UncaughtExceptionHandler {
     /** Sets the listener that receives the class of each new error, on the error's thread. */
     void onError(Consumer<Class<?>> newListener) {
         listener = newListener;
+    }
+
+    /** Sets where warnings are formatted and written. Until then, that is the calling thread. */
+    void writeWarningsOn(Executor newExecutor) {
+        executor = newExecutor;
     }
 
     public void started() {
@@ -68,21 +87,42 @@ public final class AppLog implements Thread.UncaughtExceptionHandler {
 
     @Override
     public void uncaughtException(Thread thread, Throwable error) {
-        if (log(thread, StackTraces.format(error))) {
+        String trace = StackTraces.format(error);
+        String head = "ERROR id=%08x thread=\"%s\"".formatted(trace.hashCode(), thread.getName());
+        if (log(defects, head, trace)) {
+            System.err.print(head + "\n" + trace);
             listener.accept(error.getClass());
         }
     }
 
+    @Override
+    public void shown(String message) {
+        Throwable place = new Throwable();
+        warn(() -> StackTraces.formatShown(message, place));
+    }
+
+    @Override
+    public void failed(Object cause) {
+        warn(() -> StackTraces.formatCause(cause));
+    }
+
+    private void warn(Supplier<String> text) {
+        if (queuedWarnings.offer(text)) {
+            executor.execute(this::writeOldestWarning);
+        }
+    }
+
+    private synchronized void writeOldestWarning() {
+        String text = queuedWarnings.remove().get();
+        var _ = log(warnings, "WARN id=%08x".formatted(text.hashCode()), text);
+    }
+
     /** Returns whether the error is new. */
-    private synchronized boolean log(Thread thread, String trace) {
-        String head = "ERROR id=%08x thread=\"%s\"".formatted(trace.hashCode(), thread.getName());
+    private synchronized boolean log(ErrorThrottle throttle, String head, String trace) {
         Decision decision = throttle.decide(trace, clock.instant());
         switch (decision) {
-            case Decision.Report(long omittedCount) -> {
-                String entry = head + (omittedCount == 0 ? "" : " omittedBefore=" + omittedCount) + "\n" + trace;
-                write(entry);
-                System.err.print(entry);
-            }
+            case Decision.Report(long omittedCount) ->
+                write(head + (omittedCount == 0 ? "" : " omittedBefore=" + omittedCount) + "\n" + trace);
             case Decision.Count(long count) -> write(head + " occurrences=" + count + "\n");
             case Decision.Omit() -> {}
         }

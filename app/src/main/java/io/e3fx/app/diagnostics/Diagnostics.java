@@ -42,6 +42,7 @@ public final class Diagnostics {
         this.context = context;
         this.texts = context.texts();
         banner.setId("internal-error");
+        log.writeWarningsOn(context.background()::execute);
         log.onError(type -> context.background().mailbox().post(() -> show(type)));
     }
 

@@ -1,6 +1,7 @@
 package io.e3fx.app.local;
 
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -21,6 +22,7 @@ public record ClusterTexts(Texts texts) {
 
     /** Describes a failed operation. Rare failures fall back to the command line's message. */
     public String message(ClusterException failure) {
+        ShownErrors.logCause(failure);
         return failure.rejection().map(this::message).orElseGet(() -> String.valueOf(failure.getMessage()));
     }
 
@@ -30,6 +32,7 @@ public record ClusterTexts(Texts texts) {
     }
 
     String message(ClusterRejection rejection) {
+        ShownErrors.logCause(rejection.reason());
         return texts.get("rejection." + rejection.reason(), rejection.values().toArray());
     }
 
@@ -42,6 +45,9 @@ public record ClusterTexts(Texts texts) {
         if (failed.blocker().isPresent()) {
             return Optional.of(texts.get(
                     "local.notStarted", member.name(), message(failed.blocker().get())));
+        }
+        if (!failed.isKilled()) {
+            ShownErrors.logCause(failed.cause());
         }
         if (failed.cause() == ExitCause.DISK_FULL) {
             return Optional.of(texts.get("local.diskFull"));

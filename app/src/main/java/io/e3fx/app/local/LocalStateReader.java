@@ -3,6 +3,7 @@ package io.e3fx.app.local;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.LocalLogin;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -69,6 +70,7 @@ final class LocalStateReader {
         } catch (ClusterException failure) {
             obstacle = Optional.of(texts.message(failure));
         } catch (IOException failure) {
+            ShownErrors.logCause(failure);
             obstacle = Optional.of(ClusterException.reason(failure));
         }
         return new LocalState.Present(

@@ -1,5 +1,6 @@
 package io.e3fx.app.local;
 
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.LossesView;
@@ -108,6 +109,7 @@ final class SeedField extends VBox {
             keys.close();
             return () -> reject(texts.get("finishSeed.otherKeys"));
         } catch (IOException e) {
+            ShownErrors.logCause(e);
             keys.close();
             return () -> reject(ClusterException.reason(e));
         }

@@ -12,6 +12,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ssh.TunnelException;
 import io.e3fx.app.ssh.Tunnels;
@@ -238,6 +239,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                     ? () -> host.toast(done)
                     : () -> host.warn(context.texts().join(renamed, done));
         } catch (IOException failure) {
+            ShownErrors.logCause(failure);
             return () -> host.warn(text("connections.notGiven", target.path(), String.valueOf(failure.getMessage())));
         }
     }
@@ -306,6 +308,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
      * Reports a tunnel failure without running the connection check, which would repeat the SSH login and its prompts.
      */
     private void warnOfTunnel(Connection connection, TunnelException e) {
+        ShownErrors.logCause(e.failure().kind());
         host.warn(
                 e.failure().describe(this::text),
                 text("connect.options"),

@@ -195,11 +195,12 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         clusters.forEachRunning(local::show);
     }
 
-    /** Sets the action of Quit and of the window's close button. While a task is running, the user must confirm it. */
+    /** Sets the action of Quit and of the window's close button. The user confirms it if work would be lost. */
     public void onQuit(Runnable quit) {
+        UnstoredDrafts drafts = new UnstoredDrafts(stage, context);
         stage.setOnCloseRequest(request -> {
             request.consume();
-            runningTasks.beforeQuitting(tabs.all(), quit);
+            runningTasks.beforeQuitting(tabs.all(), () -> drafts.beforeQuitting(quit));
         });
     }
 

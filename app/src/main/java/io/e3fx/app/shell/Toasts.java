@@ -2,6 +2,7 @@ package io.e3fx.app.shell;
 
 import atlantafx.base.controls.Notification;
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.icons.Icon;
@@ -49,14 +50,17 @@ final class Toasts extends VBox {
     }
 
     void warn(String message) {
+        ShownErrors.log(message);
         show(message, Icon.ERROR, Styles.DANGER, LONG);
     }
 
     void warn(String message, String action, Runnable run) {
+        ShownErrors.log(message);
         addAction(show(message, Icon.ERROR, Styles.DANGER, LONG), action, run);
     }
 
     void warnUntilClosed(String message) {
+        ShownErrors.log(message);
         add(message, Icon.WARNING, Styles.WARNING);
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.app.ui;
 
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;
@@ -92,6 +93,11 @@ public final class Banner extends HBox {
     }
 
     public void display(Tone tone, String newTitle, String newMessage, Node... newButtons) {
+        boolean isShownAlready =
+                isVisible() && this.tone.get() == tone && title.getText().equals(newTitle);
+        if (tone == Tone.DANGER && !isShownAlready) {
+            ShownErrors.log(newMessage);
+        }
         this.tone.set(tone);
         for (Tone each : Tone.values()) {
             Nodes.toggleStyleClass(this, each.name().toLowerCase(Locale.ROOT), each == tone);

@@ -1,6 +1,7 @@
 package io.e3fx.app.ui;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
@@ -258,6 +259,7 @@ public abstract class RequestDialog {
         problem.setText(message);
         Nodes.show(problem, !message.isEmpty());
         if (problem.isVisible()) {
+            ShownErrors.log(message);
             scrollToEnd();
         }
     }

@@ -48,6 +48,34 @@ class AppLogTest {
     }
 
     @Test
+    void logsShownErrorsAndCausesWithoutTheirText() {
+        log.shown("Cannot store hunter2: No space left on device");
+        log.failed(new IllegalStateException("hunter2", new IOException("/hunter2: Read-only file system")));
+        log.failed(EtcdException.Reason.NO_QUORUM);
+        log.failed(List.of("hunter2"));
+
+        assertThat(log.recent())
+                .contains("mentions NO_SPACE", "AppLogTest.logsShownErrors", "IOException: READ_ONLY", "NO_QUORUM")
+                .doesNotContain("hunter2", "ERROR");
+        assertThat(shown).isEmpty();
+    }
+
+    @Test
+    void shownErrorsNeitherFloodTheLogNorHideDefects() {
+        for (int second = 0; second < 1_000; second++) {
+            now = now.plusSeconds(1);
+            log.shown("No response for " + second + " s");
+        }
+        assertThat(log.recent()).containsOnlyOnce("Showed an error").contains("occurrences=1000");
+
+        List.of(EtcdException.Reason.values()).forEach(log::failed);
+        assertThat(log.recent().lines().filter(line -> line.contains("Reason: ")))
+                .hasSize(ErrorThrottle.MAX_REPORTS_PER_PERIOD);
+        report(errorAt(1));
+        assertThat(shown).hasSize(1);
+    }
+
+    @Test
     void omitsMessagesExceptThoseThatNameOnlyCode() throws IOException {
         Throwable rejected = at(3, new ClientException(EtcdException.Reason.REJECTED, "https://ann:hunter2@db"));
         Throwable initializer = at(2, new ExceptionInInitializerError(rejected));

@@ -96,7 +96,16 @@ public enum SystemError {
 
     /** Finds the report of a full disk anywhere in a message or a log line. */
     public static Optional<SystemError> fullDiskIn(String text) {
-        return Stream.of(NO_SPACE, QUOTA_EXCEEDED)
+        return firstIn(text, NO_SPACE, QUOTA_EXCEEDED);
+    }
+
+    /** Finds the text of any error anywhere in a message. */
+    public static Optional<SystemError> mentionedIn(String text) {
+        return firstIn(text, values());
+    }
+
+    private static Optional<SystemError> firstIn(String text, SystemError... candidates) {
+        return Stream.of(candidates)
                 .filter(error -> error.englishTexts.stream().anyMatch(text::contains)
                         || error.translation().filter(text::contains).isPresent())
                 .findFirst();

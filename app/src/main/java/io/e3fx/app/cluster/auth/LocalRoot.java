@@ -4,6 +4,7 @@ import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.AccountChange;
@@ -68,6 +69,7 @@ final class LocalRoot {
                 root = cluster.get().updateLogin(root, storesPassword);
             }
         } catch (IOException e) {
+            ShownErrors.logCause(e);
             storeFailure = Optional.of(ClusterException.reason(e));
         }
         return new Result(Optional.of(root), isShared, otherFailure, storeFailure);

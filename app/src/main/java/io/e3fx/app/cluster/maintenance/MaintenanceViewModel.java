@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.maintenance;
 
 import io.e3fx.app.cluster.members.MemberAppearance;
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
@@ -245,8 +246,10 @@ final class MaintenanceViewModel {
                         saved.set(file.moveFrom(temporary.path()));
                         return new Outcome.Done();
                     } catch (ClusterException e) {
+                        ShownErrors.logCause(e);
                         return new Outcome.NotWritten(String.valueOf(e.getMessage()));
                     } catch (IOException e) {
+                        ShownErrors.logCause(e);
                         return new Outcome.NotWritten(ClusterException.reason(e));
                     }
                 },
@@ -354,7 +357,10 @@ final class MaintenanceViewModel {
             }
             case Outcome.Cancelled _ -> texts.get("maintenance.ended") + partialResult(action, done);
 
-            case Outcome.NotWritten(String details) -> texts.get("maintenance.notWritten", details);
+            case Outcome.NotWritten(String details) -> {
+                ShownErrors.log(details);
+                yield texts.get("maintenance.notWritten", details);
+            }
             case Outcome.Unreachable(List<ObservedMember> members) ->
                 texts.join(
                         texts.get("maintenance.notDone"),

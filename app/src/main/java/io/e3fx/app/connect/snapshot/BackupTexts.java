@@ -1,5 +1,6 @@
 package io.e3fx.app.connect.snapshot;
 
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.launcher.recovery.RecoveryText;
@@ -32,6 +33,7 @@ public record BackupTexts(Texts texts) {
 
     /** Shows why only the database is read. */
     public void show(Banner banner, RecoveryException refusal) {
+        ShownErrors.logCause(refusal);
         banner.display(Banner.Tone.WARNING, texts.get("recovered.refused"), details(refusal));
     }
 
@@ -43,6 +45,7 @@ public record BackupTexts(Texts texts) {
     }
 
     public String failure(IOException failure) {
+        ShownErrors.logCause(failure);
         return switch (failure) {
             case RecoveryException refusal ->
                 texts.get("recovered.error." + refusal.reason()) + "\n" + details(refusal);

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.drafts;
 
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -8,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Synchronizes the draft files with the current drafts, tracking which ones have been written. Must not be called on
@@ -30,8 +33,9 @@ public final class DraftWriter {
      *
      * @param problem the first I/O error; the next attempt retries everything that failed
      * @param omitted the keys whose drafts exceed the limits
+     * @param unstored the keys whose latest drafts are not on disk, for either reason
      */
-    public record Outcome(Optional<String> problem, List<TreePath> omitted) {}
+    public record Outcome(Optional<String> problem, List<TreePath> omitted, Set<TreePath> unstored) {}
 
     /** Moves the drafts of another folder into this one. Call it before {@link #load}. */
     public synchronized void moveFrom(DraftFiles former) throws IOException {
@@ -56,7 +60,7 @@ public final class DraftWriter {
      */
     public synchronized Outcome write(Map<TreePath, Draft> wanted) {
         if (isDeleted) {
-            return new Outcome(Optional.empty(), List.of());
+            return new Outcome(Optional.empty(), List.of(), Set.of());
         }
         List<String> problems = new ArrayList<>();
         List<TreePath> omitted = new ArrayList<>();
@@ -76,7 +80,11 @@ public final class DraftWriter {
                 written.put(draft.key(), draft);
             }
         }
-        return new Outcome(problems.stream().findFirst(), List.copyOf(omitted));
+        Set<TreePath> unstored = wanted.values().stream()
+                .filter(draft -> !draft.equals(written.get(draft.key())))
+                .map(Draft::key)
+                .collect(Collectors.toUnmodifiableSet());
+        return new Outcome(problems.stream().findFirst(), List.copyOf(omitted), unstored);
     }
 
     private List<Draft> ordered(Map<TreePath, Draft> wanted) {
@@ -91,6 +99,7 @@ public final class DraftWriter {
             action.run();
             return true;
         } catch (IOException failure) {
+            ShownErrors.logCause(failure);
             problems.add(String.valueOf(failure.getMessage()));
             return false;
         }

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.editor;
 
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.keys.editor.EditState.Input;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
@@ -115,6 +116,9 @@ final class DraftSaver {
 
     private void responded(Attempt attempt, Input.Written written) {
         TreePath key = attempt.key();
+        if (written.outcome() instanceof WriteOutcome.Unknown(var failure)) {
+            ShownErrors.logCause(failure);
+        }
         if (written.outcome() instanceof WriteOutcome.Applied(var event)) {
             if (attempt.repeats() > 0) {
                 editor.listener().savedAfterMerging(key, event.node().modRevision());

@@ -3,7 +3,9 @@ package io.e3fx.app.keys.editor;
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftFiles;
 import io.e3fx.app.keys.drafts.DraftWriter;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import javafx.util.Subscription;
 
 /**
@@ -97,6 +100,29 @@ final class DraftStore {
         return isLoaded ? Optional.of(all().keySet()) : Optional.empty();
     }
 
+    /** Writes the drafts without the usual delay, and reports the keys of those that are still not on disk. */
+    void flush(Consumer<Set<TreePath>> done) {
+        pages.forEach(page -> page.editor.finishTyping());
+        Map<TreePath, Draft> next = all();
+        if (next.isEmpty()) {
+            done.accept(Set.of());
+            return;
+        }
+        synchronized (lock) {
+            wanted = next;
+        }
+        background.change(
+                this::write,
+                outcome -> {
+                    written(outcome);
+                    done.accept(outcome.unstored());
+                },
+                defect -> {
+                    crashed(defect);
+                    done.accept(next.keySet());
+                });
+    }
+
     DraftWriter writer() {
         return writer;
     }
@@ -108,6 +134,7 @@ final class DraftStore {
             }
             return writer.load();
         } catch (IOException failure) {
+            ShownErrors.logCause(failure);
             String problem = String.valueOf(failure.getMessage());
             background.mailbox().post(() -> report(new Drafts.StorageError.NotWritten(problem)));
             return new DraftFiles.Found(List.of(), List.of());
@@ -177,10 +204,17 @@ final class DraftStore {
         background.change(
                 () -> {
                     pause();
-                    return writer.write(take());
+                    return write();
                 },
                 this::written,
-                failure -> failed(failure.details()));
+                this::crashed);
+    }
+
+    private DraftWriter.Outcome write() {
+        // Otherwise, a concurrent write that has taken older drafts could finish last.
+        synchronized (writer) {
+            return writer.write(take());
+        }
     }
 
     private Map<TreePath, Draft> take() {
@@ -199,7 +233,17 @@ final class DraftStore {
         }
     }
 
+    private void showUnstored(Set<TreePath> keys) {
+        pages.forEach(page -> page.editor.setUnstoredDrafts(keys));
+    }
+
+    private void crashed(EtcdException defect) {
+        showUnstored(all().keySet());
+        failed(defect.details());
+    }
+
     private void written(DraftWriter.Outcome outcome) {
+        showUnstored(outcome.unstored());
         outcome.problem().ifPresentOrElse(this::failed, this::recovered);
         if (!outcome.omitted().isEmpty() && !isOmissionReported) {
             report(new Drafts.StorageError.LimitExceeded(outcome.omitted()));

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.editor;
 import io.e3fx.app.keys.drafts.DraftFiles;
 import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.DraftWriter;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
@@ -11,9 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.util.Subscription;
@@ -84,6 +87,22 @@ public final class Drafts {
         return store.join(editor, listener);
     }
 
+    /** Writes all drafts now, also those of closed tabs, and reports the keys of those that could not be stored. */
+    public void flush(Consumer<List<TreePath>> done) {
+        flushEach(Set.copyOf(stores.values()).iterator(), new ArrayList<>(), done);
+    }
+
+    private static void flushEach(Iterator<DraftStore> rest, List<TreePath> unstored, Consumer<List<TreePath>> done) {
+        if (!rest.hasNext()) {
+            done.accept(unstored.stream().sorted().toList());
+            return;
+        }
+        rest.next().flush(keys -> {
+            unstored.addAll(keys);
+            flushEach(rest, unstored, done);
+        });
+    }
+
     /** Reports the keys of the drafts that are stored under these IDs, in order. An unreadable folder has none. */
     public void readKeys(List<String> storageIds, Consumer<List<TreePath>> done) {
         List<TreePath> loaded = new ArrayList<>();
@@ -121,6 +140,7 @@ public final class Drafts {
             writer.deleteAll();
             return Optional.empty();
         } catch (IOException failure) {
+            ShownErrors.logCause(failure);
             return Optional.of(String.valueOf(failure.getMessage()));
         }
     }

@@ -6,7 +6,9 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import java.util.Optional;
+import java.util.Set;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -25,6 +27,8 @@ final class EditorFooter extends HBox {
 
     private Bytes latest = Bytes.EMPTY;
     private boolean isSizeHeld;
+    private Optional<KeyNode> draftBase = Optional.empty();
+    private Set<TreePath> unstored = Set.of();
 
     EditorFooter(Texts texts) {
         this.texts = texts;
@@ -39,8 +43,26 @@ final class EditorFooter extends HBox {
             count(value);
         }
         boolean isDraft = state instanceof EditState.Editing editing && editing.isChanged();
-        Nodes.show(draft, isDraft);
-        draft.setText(texts.get("editor.draft", Texts.number(node.modRevision())));
+        draftBase = isDraft ? Optional.of(node) : Optional.empty();
+        showDraft();
+    }
+
+    /** Sets the keys whose drafts could not be written to disk. */
+    void setUnstored(Set<TreePath> keys) {
+        unstored = keys;
+        showDraft();
+    }
+
+    private void showDraft() {
+        Nodes.show(draft, draftBase.isPresent());
+        draftBase.ifPresent(base -> {
+            boolean isUnstored = unstored.contains(base.path());
+            Nodes.toggleStyleClass(draft, "unstored", isUnstored);
+            draft.setText(
+                    isUnstored
+                            ? texts.get("editor.unstored")
+                            : texts.get("editor.draft", Texts.number(base.modRevision())));
+        });
     }
 
     /** Keeps the displayed size while the value is not yet in the layout in which it is stored. */

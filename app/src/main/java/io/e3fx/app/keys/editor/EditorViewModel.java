@@ -49,6 +49,7 @@ public final class EditorViewModel {
 
     private final ReadOnlyObjectWrapper<Map<TreePath, Draft>> drafts = new ReadOnlyObjectWrapper<>(Map.of());
     private final ReadOnlyObjectWrapper<Set<TreePath>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
+    private final ReadOnlyObjectWrapper<Set<TreePath>> unstoredDrafts = new ReadOnlyObjectWrapper<>(Set.of());
 
     private Set<TreePath> open = Set.of();
     private KeySource source;
@@ -117,6 +118,15 @@ public final class EditorViewModel {
 
     ReadOnlyObjectProperty<Map<TreePath, Draft>> draftsProperty() {
         return drafts.getReadOnlyProperty();
+    }
+
+    /** The keys whose drafts could not be written to disk. */
+    ReadOnlyObjectProperty<Set<TreePath>> unstoredDraftsProperty() {
+        return unstoredDrafts.getReadOnlyProperty();
+    }
+
+    void setUnstoredDrafts(Set<TreePath> unstored) {
+        unstoredDrafts.set(unstored);
     }
 
     public ReadOnlyObjectProperty<Set<TreePath>> draftKeysProperty() {

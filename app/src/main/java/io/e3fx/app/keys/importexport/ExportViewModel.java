@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
@@ -296,6 +297,7 @@ public final class ExportViewModel implements AutoCloseable {
     }
 
     private static String details(Exception failure) {
+        ShownErrors.logCause(failure);
         Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
         return String.valueOf(Objects.requireNonNullElse(cause, failure).getMessage());
     }

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
@@ -21,6 +22,7 @@ public final class PlanWarnings {
 
     /** Explains why planning failed. */
     public static String failure(EtcdException failure, PageContext context) {
+        ShownErrors.logCause(failure);
         if (failure.is(EtcdException.Reason.COMPACTED)) {
             return context.texts().get("plan.compacted");
         }

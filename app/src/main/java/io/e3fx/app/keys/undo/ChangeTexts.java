@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ChangeSummaries;
@@ -124,6 +125,7 @@ public final class ChangeTexts {
 
     /** Explains why a key was left unchanged. */
     public String describeFailure(TaskFailure failure) {
+        ShownErrors.logCause(failure instanceof TaskFailure.LogFailed log ? log.cause() : failure);
         return switch (failure) {
             case TaskFailure.Unsuccessful(var _, WriteOutcome.Rejected(var cause), var wanted)
             when wanted.isEmpty() && cause.is(EtcdException.Reason.NO_SPACE) -> texts.get("delete.full");

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
@@ -93,8 +94,10 @@ final class InterruptedRuns {
     private void recover() {
         if (!hasRecovered && page.session().clusterId().isPresent()) {
             hasRecovered = true;
-            changes.recover((file, failure) ->
-                    page.host().warn(page.text("interrupted.unreadable", file, String.valueOf(failure.getMessage()))));
+            changes.recover((file, failure) -> {
+                ShownErrors.logCause(failure);
+                page.host().warn(page.text("interrupted.unreadable", file, String.valueOf(failure.getMessage())));
+            });
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Describes a failure to the user and suggests a next step. */
+/** Describes a failure to the user and suggests a next step. Also logs it. */
 public final class FailureMessages implements Function<EtcdException, String> {
 
     private static final int NOT_FOUND = 404;
@@ -50,6 +50,7 @@ public final class FailureMessages implements Function<EtcdException, String> {
 
     @Override
     public String apply(EtcdException failure) {
+        ShownErrors.logCause(failure);
         return switch (failure.reason()) {
             case NOT_FOUND, COMPACTED, PERMISSION_DENIED, LEASE_NOT_FOUND, NO_SPACE, REJECTED, TOO_LARGE ->
                 failure instanceof RejectedException rejected ? explain(rejected.error()) : failure.details();
@@ -86,6 +87,7 @@ public final class FailureMessages implements Function<EtcdException, String> {
 
     /** Says what is wrong with a certificate, and what to do. */
     public static String describe(CertificateProblem problem, Messages texts) {
+        ShownErrors.logCause(problem);
         return switch (problem) {
             case CertificateProblem.NotValid dates ->
                 texts.get(

@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.page.Page;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.SavePrompt;
@@ -82,6 +83,7 @@ final class SaveValueDialog extends RequestDialog {
             });
             return () -> finish(target, saved);
         } catch (IOException failure) {
+            ShownErrors.logCause(failure);
             return () -> showError(texts.get("saveValue.failed", ClusterException.reason(failure)));
         }
     }

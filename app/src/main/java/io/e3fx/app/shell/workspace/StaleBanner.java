@@ -5,6 +5,7 @@ import io.e3fx.app.cluster.members.Downtime;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.ssh.ProcessTunnel;
 import io.e3fx.app.ui.Banner;
@@ -103,7 +104,10 @@ final class StaleBanner {
         Optional<EtcdException> failure = now.failure();
         boolean isOther = now.isDifferentCluster();
         String message = tunnel.flatMap(ProcessTunnel::failure)
-                .map(ssh -> ssh.describe(context.texts()::get))
+                .map(ssh -> {
+                    ShownErrors.logCause(ssh.kind());
+                    return ssh.describe(context.texts()::get);
+                })
                 .or(() -> failure.map(context.failureMessages()))
                 .orElse("");
         Optional<Downtime> downtime = members.downtime();

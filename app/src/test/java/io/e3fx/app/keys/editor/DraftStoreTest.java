@@ -110,9 +110,26 @@ class DraftStoreTest {
         assertThat(errors).isEmpty();
         type(editor, "/c", "3");
         type(editor, "/c", "34");
+        assertThat(editor.unstoredDraftsProperty().get()).containsExactly(TreePath.of("/c"));
         assertThat(errors).isEqualTo(List.of(new Drafts.StorageError.LimitExceeded(List.of(TreePath.of("/c")))));
         open("one");
         assertThat(restored.getLast()).containsExactlyInAnyOrder("/a", "/b");
+    }
+
+    @Test
+    void flushReportsUnstoredDraftOfClosedTabOnce() throws IOException {
+        Files.createFile(home.resolve("local"));
+        Drafts drafts = new Drafts(home, background);
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        Subscription tab = drafts.join("local", "id", editor, listener);
+        type(editor, "/lost", "1");
+        type(join(drafts), "/stored", "2");
+        tab.unsubscribe();
+        List<TreePath> unstored = new ArrayList<>();
+
+        drafts.flush(unstored::addAll);
+
+        assertThat(unstored).containsExactly(TreePath.of("/lost"));
     }
 
     @Test
@@ -154,9 +171,11 @@ class DraftStoreTest {
         type(editor, "/a", "1");
         type(editor, "/b", "2");
         assertThat(errors).hasSize(1).first().isInstanceOf(Drafts.StorageError.NotWritten.class);
+        assertThat(editor.unstoredDraftsProperty().get()).hasSize(2);
         Files.delete(blocked);
         kit.clock().advance(Duration.ofSeconds(2));
         assertThat(draftFiles(blocked)).isEqualTo(2);
+        assertThat(editor.unstoredDraftsProperty().get()).isEmpty();
         assertThat(errors).as("reported once").hasSize(1);
     }
 

@@ -63,7 +63,7 @@ public final class FxMailbox {
         });
     }
 
-    Scheduler scheduler() {
+    public Scheduler scheduler() {
         return scheduler;
     }
 

@@ -49,7 +49,6 @@ public final class LinesPane extends LineFlow<KeyCell> {
     void follow(Optional<LineId> cursor) {
         awaited = cursor;
         refresh();
-        layout();
         notifyAccessibleAttributeChanged(AccessibleAttribute.FOCUS_ITEM);
     }
 
@@ -98,6 +97,8 @@ public final class LinesPane extends LineFlow<KeyCell> {
     }
 
     private Optional<KeyCell> cursorCell() {
+        // The cursor may have moved since the last frame.
+        layout();
         return cells().stream().filter(KeyCell::isCursor).findFirst();
     }
 }

@@ -15,12 +15,15 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import java.util.List;
 import java.util.Optional;
+import javafx.event.ActionEvent;
+import javafx.event.Event;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
@@ -30,6 +33,8 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     /** The maximum displayed length of a key. A longer key is truncated for display, but copied in full. */
     private static final int MAX_KEY_CHARS = 400;
 
+    private final EditorViewModel model;
+    private final LoadingDelay loading;
     private final Texts texts;
     private final TtlPane ttl;
     private final Optional<RecentHistoryPane> history;
@@ -38,6 +43,14 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     private final VBox properties = Nodes.column("details-properties");
     private final VBox content = Nodes.column("details-content");
     private final Subscriptions subscriptions = new Subscriptions();
+    private final Label kind = Nodes.label("", "property-name");
+    private final Label key = Nodes.paragraph("", "command-text");
+    private final Label modified;
+    private final Label created;
+    private final Label version;
+    private final Label size;
+    private final Label noLease;
+    private final Label pastLease;
     private boolean isPast;
     private Optional<KeyNode> shown = Optional.empty();
 
@@ -58,6 +71,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
             ConnectionSettings access,
             List<MenuItem> copyItems,
             FxMailbox mailbox) {
+        this.model = model;
         this.texts = texts;
         this.ttl = ttl;
         this.history = history;
@@ -69,13 +83,29 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         HBox head = new HBox(Nodes.label(texts.get("details.title"), "section-title"), Nodes.spacer(), copyAs);
         head.setAlignment(Pos.CENTER_LEFT);
         getStyleClass().addAll("details", "edge-to-edge");
-        content.getChildren().addAll(head, properties);
+        key.setId("exact-key");
+        properties.getChildren().add(Nodes.column("exact-key", kind, key));
+        modified = addProperty("details.modifiedIndex", "modified-index");
+        created = addProperty("details.createdIndex", "created-index");
+        version = addProperty("details.version", "version");
+        size = addProperty("details.size", "size");
+        noLease = addProperty("details.lease", "no-lease");
+        pastLease = addProperty("details.lease", "past-lease");
+        content.getChildren().addAll(head, properties, ttl);
+        history.ifPresent(content.getChildren()::add);
+        content.addEventFilter(ActionEvent.ACTION, this::ignoreIfOutdated);
+        content.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ENTER) {
+                ignoreIfOutdated(press);
+            }
+        });
         setContent(content);
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
-        subscriptions.add(model.stateProperty()
-                .subscribe(
-                        _ -> mailbox.post(() -> show(model.stateProperty().get().latest(), model.isPast()))));
+        loading = new LoadingDelay(mailbox.scheduler(), this::update);
+        subscriptions.add(loading::stop);
+        show(Optional.empty(), false);
+        subscriptions.add(model.stateProperty().subscribe(_ -> mailbox.post(this::update)));
     }
 
     /** Disables the controls that change the TTL. */
@@ -95,78 +125,70 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         history.ifPresent(RecentHistoryPane::close);
     }
 
-    private void show(Optional<KeyNode> node, boolean isPastRevision) {
-        if (node.equals(shown)
-                && isPast == isPastRevision
-                && !properties.getChildren().isEmpty()) {
-            return;
+    /** The previous key's controls stay on screen for a moment, and must not act. */
+    private void ignoreIfOutdated(Event event) {
+        if (!shown.map(KeyNode::path)
+                .equals(model.stateProperty().get().latest().map(KeyNode::path))) {
+            event.consume();
         }
+    }
+
+    private void update() {
+        EditState state = model.stateProperty().get();
+        boolean isCurrent = state.latest().equals(shown) && isPast == model.isPast();
+        if (!loading.defers(state) && !isCurrent) {
+            show(state.latest(), model.isPast());
+        }
+    }
+
+    private void show(Optional<KeyNode> node, boolean isPastRevision) {
         shown = node;
         isPast = isPastRevision;
         copyAs.setDisable(node.isEmpty());
-        properties.getChildren().clear();
-        node.ifPresent(this::addProperties);
+        Nodes.show(properties, node.isPresent());
+        node.ifPresent(this::showProperties);
 
         // Show the TTL only for keys and v2 directories. A v3 directory is only a prefix, and has no TTL.
         Optional<KeyNode> expiring =
                 node.filter(now -> !now.path().isRoot() && (access.has(Trait.DIRECTORIES) || now instanceof KeyRow));
         expiring.ifPresent(ttl::show);
-        include(ttl, expiring.isPresent() && !isPast);
+        Nodes.show(ttl, expiring.isPresent() && !isPast);
         history.ifPresent(pane -> {
             // A restored draft does not know its key's version until the key has been read.
             Optional<KeyEntry> versioned = expiring.map(now -> now instanceof KeyRow row ? row.entry() : null)
                     .filter(entry -> entry.version() > 0);
             versioned.ifPresent(pane::show);
-            include(pane, versioned.isPresent());
+            Nodes.show(pane, versioned.isPresent());
         });
     }
 
-    /** Adds or removes a part. A part that is already present is not re-added, because it would lose the focus. */
-    private void include(Node part, boolean isIncluded) {
-        if (!isIncluded) {
-            content.getChildren().remove(part);
-        } else if (part.getParent() == null) {
-            content.getChildren()
-                    .add(
-                            part.equals(ttl)
-                                    ? content.getChildren().indexOf(properties) + 1
-                                    : content.getChildren().size(),
-                            part);
-        }
-    }
-
-    private void addProperties(KeyNode node) {
+    private void showProperties(KeyNode node) {
         String name = node.path().toString();
-        Label key = Nodes.paragraph(
-                name.length() > MAX_KEY_CHARS ? name.substring(0, MAX_KEY_CHARS) + "\u2026" : name, "command-text");
-        key.setId("exact-key");
-        VBox named = Nodes.column(
-                "exact-key",
-                Nodes.label(
-                        texts.get(node instanceof DirectoryNode ? "details.directory" : "details.key"),
-                        "property-name"),
-                key);
-        properties.getChildren().add(named);
-        if (node.createRevision() > 0) {
-            property("details.modifiedIndex", "modified-index", Texts.number(node.modRevision()));
-            property("details.createdIndex", "created-index", Texts.number(node.createRevision()));
-        }
-        if (node instanceof KeyRow entry && entry.entry().version() > 0) {
-            property("details.version", "version", Texts.number(entry.entry().version()));
-        }
-        node.value()
-                .ifPresent(value ->
-                        property("details.size", "size", texts.get("details.bytes", Texts.number(value.size()))));
-        if (access.has(Trait.LEASES) && node instanceof KeyRow && !node.expires()) {
-            property("details.lease", "no-lease", texts.get("details.lease.none"));
-        } else if (isPast && node instanceof KeyRow leased) {
-            property("details.lease", "past-lease", Lease.hexId(leased.lease()));
-        }
+        key.setText(name.length() > MAX_KEY_CHARS ? name.substring(0, MAX_KEY_CHARS) + "\u2026" : name);
+        kind.setText(texts.get(node instanceof DirectoryNode ? "details.directory" : "details.key"));
+        boolean hasRevisions = node.createRevision() > 0;
+        modified.setText(hasRevisions ? Texts.number(node.modRevision()) : "");
+        created.setText(hasRevisions ? Texts.number(node.createRevision()) : "");
+        long writes = node instanceof KeyRow row ? row.entry().version() : 0;
+        version.setText(writes > 0 ? Texts.number(writes) : "");
+        size.setText(node.value()
+                .map(value -> texts.get("details.bytes", Texts.number(value.size())))
+                .orElse(""));
+        boolean hasNoLease = access.has(Trait.LEASES) && node instanceof KeyRow && !node.expires();
+        boolean hadLease = isPast && node instanceof KeyRow && !hasNoLease;
+        noLease.setText(hasNoLease ? texts.get("details.lease.none") : "");
+        pastLease.setText(hadLease ? Lease.hexId(node.lease()) : "");
     }
 
-    private void property(String name, String id, String value) {
-        Label label = Nodes.label(value, "property-value");
+    /** Adds a line that is hidden while the returned label is empty. */
+    private Label addProperty(String name, String id) {
+        Label label = Nodes.label("", "property-value");
         label.setId(id);
-        properties.getChildren().add(new PropertyLine(texts.get(name), label));
+        properties
+                .getChildren()
+                .add(Nodes.shownWhen(
+                        new PropertyLine(texts.get(name), label),
+                        label.textProperty().isNotEmpty()));
+        return label;
     }
 }

@@ -116,7 +116,7 @@ final class EditorHeader extends HBox {
         }
         Nodes.show(this, state.path().isPresent());
         boolean isEditing = state instanceof EditState.Editing;
-        boolean isViewing = state instanceof EditState.Viewing;
+        boolean isViewing = state instanceof EditState.Viewing || state instanceof EditState.Loading;
         boolean isBusy = state.typed().isPresent() && !isEditing;
         boolean isMerging = page instanceof EditorPages.Page.Merging;
         Nodes.show(edit, isViewing);
@@ -134,7 +134,7 @@ final class EditorHeader extends HBox {
     }
 
     void enableWhen(BooleanExpression canEdit, BooleanExpression canSave, BooleanExpression canDelete) {
-        edit.disableProperty().bind(canEdit.not());
+        edit.disableProperty().bind(canEdit.not().or(isNotViewing));
         save.disableProperty().bind(canSave.not());
         delete.disableProperty().bind(canDelete.not().or(isNotViewing));
     }

@@ -7,6 +7,7 @@ import io.e3fx.app.keys.editor.EditorPages.Page;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Slot;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.TextAction;
 import io.e3fx.app.ui.Texts;
@@ -30,6 +31,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /**
@@ -48,6 +50,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     private final EditorBanner banner;
     private final EmptyState empty = new EmptyState();
     private final ValuePane value;
+    private final Slot content;
+    private final LoadingDelay loading;
     private final ComparisonView comparison;
     private final MergeView merge;
     private final Finder comparisonFinder;
@@ -84,7 +88,11 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         merge.setFindBar(mergeFinder.bar());
         merge.addEventHandler(KeyEvent.KEY_PRESSED, mergeFinder::escape);
         setTop(new VBox(header, banner.pane()));
+        content = new Slot(value);
+        setCenter(content);
         setBottom(footer);
+        loading = new LoadingDelay(values.background().scheduler(), this::show);
+        subscriptions.add(loading::stop);
         value.deferLayout();
         model.setTypingFinisher(value::finishTyping);
         subscriptions.add(() -> model.setTypingFinisher(() -> {}));
@@ -118,6 +126,13 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         return value;
     }
 
+    /** Whether the content is the selected key's value, rather than a diff, a message or the previous key's value. */
+    public BooleanExpression showsValue() {
+        return content.shownProperty()
+                .isEqualTo(value)
+                .and(value.inertProperty().not());
+    }
+
     /** The value pane, if it is visible. */
     public Optional<ValuePane> shownValue() {
         return isDisplayed(value) ? Optional.of(value) : Optional.empty();
@@ -142,7 +157,10 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     }
 
     private boolean isDisplayed(Node node) {
-        return getScene() != null && node.equals(getCenter());
+        return getScene() != null
+                && isVisible()
+                && content.shows(node)
+                && model.stateProperty().get().shown().isPresent();
     }
 
     /** Focuses the visible content: the value, the diff or the merge editor. */
@@ -248,8 +266,26 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         Page page = pages.pageProperty().get();
         header.show(state, page);
         banner.show(state, page);
-        state.shown().ifPresentOrElse(node -> show(state, node, page), () -> showEmpty(state));
+        Optional<KeyNode> node = state.shown();
+        if (node.isEmpty() && value.isFocusWithin()) {
+            // Hold the focus until a value returns, or the user's keys would go to whichever control is next.
+            requestFocus();
+        }
+        value.inertProperty().set(node.isEmpty());
+        if (loading.defers(state)) {
+            showWaiting();
+        } else {
+            node.ifPresentOrElse(base -> show(state, base, page), () -> showEmpty(state));
+        }
         value.setEditable(state.typed().isPresent());
+    }
+
+    /** Leaves a value that is on screen in place. Anything else has buttons that would act on the previous key. */
+    private void showWaiting() {
+        if (!isVisible() || !content.shows(value)) {
+            Nodes.show(footer, false);
+            content.show(new Region());
+        }
     }
 
     private void show(EditState state, KeyNode base, Page page) {
@@ -259,7 +295,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         footer.show(state, base, text);
         Nodes.show(footer, page instanceof Page.Value);
         boolean leavesMerge = merge.isFocusWithin() && !(page instanceof Page.Merging);
-        setCenter(
+        content.show(
                 switch (page) {
                     case Page.Value _ -> value;
                     case Page.DraftChange _ -> compared(base, text);
@@ -345,11 +381,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
             case EditState.Loading _ -> empty.display(Icon.STARTING, texts.get("editor.loading"), "");
             default -> empty.display(Icon.KEY, texts.get("editor.nothing.title"), texts.get("editor.nothing.sentence"));
         }
-        if (value.isFocusWithin()) {
-            // Hold the focus until a value returns, or the user's keys would go to whichever control is next.
-            requestFocus();
-        }
-        setCenter(empty);
+        content.show(empty);
     }
 
     /** Whether the changes of the draft are shown instead of the value. */

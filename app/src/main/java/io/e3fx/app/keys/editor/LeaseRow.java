@@ -52,7 +52,7 @@ final class LeaseRow extends PropertyLine {
 
     /** Reads the lease if that is due. */
     void tick() {
-        if (getScene() != null) {
+        if (Nodes.onScreen(getParent()).getValue()) {
             countdowns.load(List.of(lease()));
         }
     }

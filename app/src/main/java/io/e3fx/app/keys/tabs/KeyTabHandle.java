@@ -50,7 +50,11 @@ final class KeyTabHandle extends HBox {
                 Icon.CLOSE, texts.get("tabs.close", path), () -> host.close(path::equals), Styles.SMALL);
         close.setFocusTraversable(false);
         getChildren().addAll(glyph, title, dot, close);
-        Tooltip.install(this, new Tooltip(path.toString()));
+        // Create the tooltip lazily, because it has its own scene and each selected key gets a new tab.
+        setOnMouseEntered(_ -> {
+            setOnMouseEntered(null);
+            Tooltip.install(this, new Tooltip(path.toString()));
+        });
         addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
         setOnContextMenuRequested(request -> {
             menu().show(getScene().getWindow(), request.getScreenX(), request.getScreenY());

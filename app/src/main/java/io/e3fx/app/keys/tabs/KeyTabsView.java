@@ -57,9 +57,11 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
 
     /**
      * The width by which the tabs overflowed this view at the last layout. A layout scrolls to the active tab only if
-     * this value has changed, so that it does not undo the user's scrolling.
+     * this value or the tabs have changed, so that it does not undo the user's scrolling.
      */
     private double excess;
+
+    private boolean shouldReveal;
 
     /**
      * Creates the strip.
@@ -124,7 +126,8 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
             if (hadFocus) {
                 handle.requestFocus();
             }
-            reveal(handle);
+            shouldReveal = true;
+            requestLayout();
         });
     }
 
@@ -134,7 +137,6 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
 
     /** Scrolls just enough to make the tab visible. */
     private void reveal(Node handle) {
-        scroll.applyCss();
         scroll.layout();
         double hidden = strip.getWidth() - scroll.getViewportBounds().getWidth();
         if (hidden <= 0) {
@@ -159,7 +161,8 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         double now = strip.prefWidth(-1) - getWidth() + snappedLeftInset() + snappedRightInset();
         Nodes.show(all, now > 0);
         super.layoutChildren();
-        if (now != excess) {
+        if (shouldReveal || now != excess) {
+            shouldReveal = false;
             excess = now;
             model.tabsProperty().get().shown().map(handles::get).ifPresent(this::reveal);
         }

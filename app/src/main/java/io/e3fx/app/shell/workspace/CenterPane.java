@@ -12,6 +12,7 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Slot;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.DirectoryNode;
@@ -37,6 +38,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     private final ClusterViewModel cluster;
     private final EditorView editor;
     private final DirectoryView directory;
+    private final Slot content;
     private final BooleanProperty hasDetails = new SimpleBooleanProperty(true);
     private final Texts texts;
     private final EmptyState addedLater = new EmptyState();
@@ -67,6 +69,8 @@ final class CenterPane extends BorderPane implements AutoCloseable {
                 new WindowChanges(cluster.changes(), context.texts()));
         directory = new DirectoryView(
                 cluster.keys(), commands, columns, cluster.browsingProperty(), context.texts(), context.background());
+        content = new Slot(editor);
+        setCenter(content);
         subscriptions.add(cluster.editor().stateProperty().subscribe(this::show));
         subscriptions.watch(cluster.keys().linesProperty(), _ -> {
             if (cluster.editor().stateProperty().get() instanceof EditState.Gone gone) {
@@ -83,8 +87,9 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     void register(CommandTable table, Banners banners) {
         editor.value().setOnTyping(() -> table.run(AppCommand.EDIT));
         ChangesTool.bindShortcuts(directory, table);
-        BooleanExpression editorHasBanner =
-                editor.hasBanner().and(editor.sceneProperty().isNotNull());
+        BooleanExpression editorHasBanner = editor.hasBanner()
+                .and(editor.visibleProperty())
+                .and(editor.sceneProperty().isNotNull());
         table.on(AppCommand.FOCUS_BANNER, () -> {
                     if (editorHasBanner.get()) {
                         editor.focusBanner();
@@ -97,8 +102,8 @@ final class CenterPane extends BorderPane implements AutoCloseable {
 
         table.on(AppCommand.FIT_COLUMNS, directory::fitColumns)
                 .on(AppCommand.RESET_COLUMNS, directory::resetColumns)
-                .enableWhen(AppCommand.FIT_COLUMNS, centerProperty().isEqualTo(directory))
-                .enableWhen(AppCommand.RESET_COLUMNS, centerProperty().isEqualTo(directory));
+                .enableWhen(AppCommand.FIT_COLUMNS, content.shownProperty().isEqualTo(directory))
+                .enableWhen(AppCommand.RESET_COLUMNS, content.shownProperty().isEqualTo(directory));
         ReadOnlyBooleanProperty canCreate = table.enabledProperty(AppCommand.NEW_KEY);
         ReadOnlyBooleanProperty canDelete = table.enabledProperty(AppCommand.DELETE);
         editor.enableWhen(
@@ -137,7 +142,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     }
 
     void focusValue() {
-        if (directory.equals(getCenter())) {
+        if (content.shows(directory)) {
             directory.table().requestFocus();
         } else {
             editor.focus();
@@ -162,17 +167,21 @@ final class CenterPane extends BorderPane implements AutoCloseable {
                     Icon.ADD_DIRECTORY,
                     texts.get("past.added.title"),
                     texts.get("past.added", added, path.orElseThrow()));
-            setCenter(addedLater);
+            content.show(addedLater);
             hasDetails.set(false);
         } else if (state.typed().isEmpty()
                 && (isDirectory
                         || state.shown().filter(DirectoryNode.class::isInstance).isPresent())) {
             directory.show(path.orElse(TreePath.ROOT));
-            setCenter(directory);
+            boolean hadFocus = editor.isFocusWithin();
+            content.show(directory);
+            if (hadFocus) {
+                focusValue();
+            }
             hasDetails.set(state.shown().filter(KeyNode::expires).isPresent());
         } else {
             boolean hadFocus = directory.isFocusWithin();
-            setCenter(editor);
+            content.show(editor);
             if (hadFocus) {
                 editor.requestFocus();
             }

@@ -8,7 +8,7 @@ import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValuePane;
 import java.util.List;
 import java.util.function.Consumer;
-import javafx.beans.binding.BooleanBinding;
+import javafx.beans.binding.BooleanExpression;
 
 /** The commands on the displayed value. Confined to the FX thread. */
 final class ValueCommands {
@@ -28,13 +28,13 @@ final class ValueCommands {
                         choices.wrapsProperty(),
                         () -> choices.wrapsProperty()
                                 .set(!choices.wrapsProperty().get()));
-        BooleanBinding isShown = editor.parentProperty().isNotNull();
+        BooleanExpression isShown = editor.visibleProperty();
         for (AppCommand command :
                 List.of(AppCommand.FIND, AppCommand.REPLACE, AppCommand.FIND_NEXT, AppCommand.FIND_PREVIOUS)) {
             table.enableWhen(command, isShown.and(table.enabledProperty(AppCommand.COPY_VALUE)));
         }
         for (AppCommand command : List.of(AppCommand.GO_TO_LINE, AppCommand.FORMAT, AppCommand.MINIFY)) {
-            table.enableWhen(command, isShown.and(editor.centerProperty().isEqualTo(editor.value())));
+            table.enableWhen(command, isShown.and(editor.showsValue()));
         }
         table.enableWhen(AppCommand.FORMAT, editor.value().formattableProperty())
                 .enableWhen(AppCommand.MINIFY, editor.value().formattableProperty());

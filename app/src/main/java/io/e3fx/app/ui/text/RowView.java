@@ -67,13 +67,16 @@ final class RowView extends Pane {
     /** Shows the content. The text starts at {@code textX}, and the line number ends at {@code numberX}. */
     void show(RowContent next, FontMetrics metrics, double numberX, double textX) {
         if (content.filter(next::equals).isEmpty()) {
+            boolean keepsStyles = content.map(RowView::styles).equals(Optional.of(styles(next)));
             content = Optional.of(next);
             rowOffset = next.offset();
             length = next.end() - rowOffset;
             number.setText(next.number());
             setRuns(next.runs());
-            // Apply the stylesheets now, because measuring the text needs the fonts that they set.
-            flow.applyCss();
+            if (!keepsStyles) {
+                // Apply the stylesheets now, because measuring the text needs the fonts that they set.
+                flow.applyCss();
+            }
         }
         number.relocate(
                 numberX - metrics.charWidth() * next.number().length(),
@@ -165,6 +168,10 @@ final class RowView extends Pane {
                         new LineTo(right, metrics.rowHeight()),
                         new LineTo(left, metrics.rowHeight()),
                         new LineTo(left, 0));
+    }
+
+    private static List<Optional<String>> styles(RowContent row) {
+        return row.runs().stream().map(Run::styleClass).toList();
     }
 
     private void setRuns(List<Run> runs) {

@@ -71,6 +71,10 @@ public final class TextKeyBindings {
     }
 
     private void perform(TextAction action, boolean extendsSelection) {
+        if (view.isDisabled()) {
+            // Its context menu may still be open.
+            return;
+        }
         lastInput = LastInput.OTHER;
         loadText.run();
         switch (action.kind()) {

@@ -122,7 +122,9 @@ final class TextPage extends Pane {
         Spans shownColours = uncommitted.map(colours::after).orElse(colours);
         FontMetrics metrics = viewport.metrics();
         growPool(Math.min(viewport.scroll().pageRows() + 3, viewport.rows().count()));
-        pool.forEach(view -> view.setVisible(false));
+        for (int row = viewport.scroll().lastRow() + 1; row < viewport.scroll().firstRow() + pool.size(); row++) {
+            row(row).setVisible(false);
+        }
         int firstColumn = (int) (viewport.scrollX() / metrics.charWidth());
         int columnCount = (int) (viewport.textWidth() / metrics.charWidth()) + 2;
         double numbersEnd = viewport.gutterWidth() - PAD;

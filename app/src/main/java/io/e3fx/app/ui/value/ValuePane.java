@@ -14,6 +14,7 @@ import io.e3fx.keyspace.syntax.Formats;
 import java.nio.charset.Charset;
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -50,6 +51,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         Nodes.addLazily(bars, formatBar, finder.bar(), goToBar);
         setTop(bars);
         setCenter(view);
+        mouseTransparentProperty().bind(inertProperty());
         setBottom(problems);
         view.wrapsProperty()
                 .bind(Bindings.createBooleanBinding(
@@ -136,6 +138,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     /** Sets the stored value of the key that is shown next, so that a draft of it keeps its layout. */
     public void setBase(Bytes stored) {
         model.layout().setBase(stored);
+    }
+
+    /** While true, the pane looks the same, but ignores the mouse, and its text cannot be focused, copied or edited. */
+    public BooleanProperty inertProperty() {
+        return view.disableProperty();
     }
 
     public void setEditable(boolean isEditable) {

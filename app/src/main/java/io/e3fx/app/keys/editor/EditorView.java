@@ -97,6 +97,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         model.setTypingFinisher(value::finishTyping);
         subscriptions.add(() -> model.setTypingFinisher(() -> {}));
         subscriptions.add(value.provisionalProperty().subscribe(footer::holdSize));
+        subscriptions.add(model.unstoredDraftsProperty().subscribe(footer::setUnstored));
         subscriptions.add(value.valueProperty().subscribe(this::typed));
         subscriptions.add(value.invalidInputProperty().subscribe(model::setSavingBlocked));
         subscriptions.add(value.charsetProperty().subscribe(model::setCharset));

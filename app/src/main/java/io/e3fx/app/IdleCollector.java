@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.transport.Scheduler;
@@ -19,11 +20,13 @@ import javafx.stage.Window;
 import javafx.util.Subscription;
 
 /**
- * Runs one full garbage collection when the app has become idle, so that G1 shrinks the heap to the {@code
- * MaxHeapFreeRatio} of {@code window.options}. The collection pauses all threads. Confined to the FX thread.
+ * Runs one full garbage collection when the app has become idle, so that it returns unused memory. The collection
+ * pauses all threads. Confined to the FX thread.
  */
 final class IdleCollector {
 
+    private static final String MIN_FREE = "MinHeapFreeRatio";
+    private static final String MAX_FREE = "MaxHeapFreeRatio";
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     /** The app is idle after this many consecutive checks without activity. */
@@ -58,7 +61,7 @@ final class IdleCollector {
 
     /** Collects this JVM's heap after each period of activity, until the subscription ends. */
     static Subscription start(BooleanSupplier hasRunningTasks) {
-        IdleCollector collector = new IdleCollector(hasRunningTasks, System::gc);
+        IdleCollector collector = new IdleCollector(hasRunningTasks, IdleCollector::shrinkHeap);
         FxMailbox mailbox = FxMailbox.onPulse();
         Thread checks = Scheduler.SYSTEM.start("idle-collector", () -> {
             try {
@@ -72,6 +75,22 @@ final class IdleCollector {
             }
         });
         return collector.observeInput().and(checks::interrupt);
+    }
+
+    /**
+     * Tightens G1's sizing only for this collection. As JVM options, these ratios would also shrink the heap during the
+     * launch and during tasks, which then collect more often.
+     */
+    private static void shrinkHeap() {
+        HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        String usualMin = jvm.getVMOption(MIN_FREE).getValue();
+        String usualMax = jvm.getVMOption(MAX_FREE).getValue();
+        // The order matters, because the JVM rejects a minimum above the maximum.
+        jvm.setVMOption(MIN_FREE, "0");
+        jvm.setVMOption(MAX_FREE, "30");
+        System.gc();
+        jvm.setVMOption(MAX_FREE, usualMax);
+        jvm.setVMOption(MIN_FREE, usualMin);
     }
 
     /** Observes all windows, including the dialogs and menus that open before the subscription ends. */

@@ -2,6 +2,7 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.launcher.cluster.ClusterHome;
@@ -17,8 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.CheckMenuItem;
-import javafx.scene.control.MenuBar;
-import javafx.scene.control.MenuItem;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,7 +77,7 @@ class AppDetachedClusterIT {
         driver.await("live", START, () -> driver.shows("Live"));
         assertThat(pids()).isEqualTo(pids);
         assertThat(known.readStatus().ownership()).isEqualTo(ClusterStatus.Ownership.DETACHED);
-        CheckMenuItem keep = keep(robot);
+        CheckMenuItem keep = (CheckMenuItem) driver.menuItem(AppCommand.KEEP_RUNNING);
         assertThat(keep.isSelected()).isTrue();
         assertThat(keep.isDisable()).isFalse();
 
@@ -94,16 +93,5 @@ class AppDetachedClusterIT {
         return known.readStatus().members().stream()
                 .flatMap(member -> member.state().processId().stream())
                 .toList();
-    }
-
-    private static CheckMenuItem keep(FxRobot robot) {
-        MenuBar bar = robot.lookup((MenuBar each) -> true).query();
-        List<MenuItem> items = bar.getMenus().stream()
-                .flatMap(menu -> menu.getItems().stream())
-                .toList();
-        return (CheckMenuItem) items.stream()
-                .filter(item -> "menu-keep-running".equals(item.getId()))
-                .findFirst()
-                .orElseThrow();
     }
 }

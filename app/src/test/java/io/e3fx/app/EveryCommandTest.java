@@ -6,7 +6,6 @@ import io.e3fx.app.diagnostics.Diagnostics;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
-import io.e3fx.app.local.KeepRunningItem;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.ToolPanes;
@@ -161,7 +160,8 @@ class EveryCommandTest extends KitWindow {
     }
 
     static boolean isTested(MenuItem item) {
-        boolean isPreference = item instanceof RadioMenuItem || item instanceof KeepRunningItem;
+        boolean isPreference =
+                item instanceof RadioMenuItem || labels(AppCommand.KEEP_RUNNING).contains(item.getText());
         return !isPreference
                 && !(item instanceof SeparatorMenuItem)
                 && !labels(LEAVE_THE_APP).contains(item.getText());

@@ -3,6 +3,7 @@ package io.e3fx.app.console;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -22,7 +23,8 @@ import java.util.function.Supplier;
 public final class RequestsTool implements Tool {
 
     /** Prompts for an etcdctl or curl command and runs it. */
-    public static final AppCommand RUN = new AppCommand("runCurl", Icon.TERMINAL, AppCommand.Place.CLUSTER);
+    public static final AppCommand RUN =
+            new AppCommand("runCurl", Icon.TERMINAL, AppCommand.Place.CLUSTER, Needs.NO_DIALOG);
 
     private final Page page;
     private final RequestSender sender;

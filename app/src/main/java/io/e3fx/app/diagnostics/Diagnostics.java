@@ -1,6 +1,7 @@
 package io.e3fx.app.diagnostics;
 
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
@@ -24,9 +25,10 @@ import javafx.scene.Node;
 /** Shows the latest unexpected error in a banner, opens the manual and the log, and copies diagnostics. Confined to the FX thread. */
 public final class Diagnostics {
 
-    public static final AppCommand MANUAL = new AppCommand("manual", Icon.BOOK, AppCommand.Place.WINDOW);
-    public static final AppCommand OPEN_LOG = new AppCommand("openLog", AppCommand.Place.WINDOW);
-    public static final AppCommand COPY = new AppCommand("copyDiagnostics", Icon.COPY, AppCommand.Place.WINDOW);
+    public static final AppCommand MANUAL = new AppCommand("manual", Icon.BOOK, AppCommand.Place.WINDOW, Needs.NOTHING);
+    public static final AppCommand OPEN_LOG = new AppCommand("openLog", AppCommand.Place.WINDOW, Needs.NOTHING);
+    public static final AppCommand COPY =
+            new AppCommand("copyDiagnostics", Icon.COPY, AppCommand.Place.WINDOW, Needs.NOTHING);
 
     private static final String MANUAL_PAGE = "app/manual/README.html";
 

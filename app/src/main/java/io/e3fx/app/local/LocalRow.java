@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -112,7 +111,7 @@ public final class LocalRow extends VBox implements AutoCloseable {
         settings = item("settings", "localClusters.settings", actions::configure);
         reset = item("reset", "localClusters.reset", actions::reset);
         delete = item("delete", "localClusters.delete", actions::delete);
-        KeepRunningItem keepRunning = new KeepRunningItem(new SimpleObjectProperty<>(model), texts);
+        KeepRunningItem keepRunning = new KeepRunningItem(model, texts);
         keepRunning.setId(id("keep"));
         row.menu().setId(id("menu"));
         row.menu().getItems().addAll(terminal, new SeparatorMenuItem(), startAll, keepRunning, settings);

@@ -314,7 +314,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     /** The option changes the cluster's owner, which would interrupt a request. */
-    boolean canToggleKeepRunning() {
+    public boolean canToggleKeepRunning() {
         boolean isIdle = pending.get() == Pending.NONE && inFlight.isEmpty();
         return isIdle && state() instanceof LocalState.Present present && !present.endsWithOtherProcess();
     }

@@ -50,6 +50,7 @@ public final class CommandTable {
 
     private final Map<AppCommand, Entry> entries = new HashMap<>();
     private final List<Supplier<List<PaletteAction>>> offers = new ArrayList<>();
+    private Consumer<AppCommand> addRules = _ -> {};
     private Consumer<AppCommand> beforeRun = _ -> {};
     private Consumer<String> onDenied = _ -> {};
 
@@ -59,12 +60,21 @@ public final class CommandTable {
         onDenied = denied;
     }
 
+    /** Calls {@code rules} once for each command that has an action, now or later. */
+    public void setRules(Consumer<AppCommand> rules) {
+        addRules = rules;
+        List.copyOf(entries.keySet()).stream()
+                .filter(command -> entry(command).action.isPresent())
+                .forEach(rules);
+    }
+
     /** Sets the action of a command. */
     public CommandTable on(AppCommand command, Runnable action) {
         Entry entry = entry(command);
         if (entry.action.isPresent()) {
             throw new IllegalArgumentException(command.name() + " already has an action");
         }
+        addRules.accept(command);
         entry.action = Optional.of(action);
         entry.update();
         return this;

@@ -4,6 +4,7 @@ import io.e3fx.app.copyas.ApiRequests;
 import io.e3fx.app.copyas.RequestText.Program;
 import io.e3fx.app.format.ByteEncoding;
 import io.e3fx.app.keys.editor.EditState;
+import io.e3fx.app.page.Needs.Condition;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Write;
@@ -19,15 +20,18 @@ import javafx.beans.value.ObservableValue;
 /** Copies keys, values and equivalent command lines to the clipboard. */
 public record CopyCommands(Page page) {
 
+    private static final Needs FOR_SHOWN_NODE =
+            Needs.of(Condition.LIVE, Condition.CURRENT_REVISION, Condition.KEYS_SHOWN);
+
     /** The three "Copy as" commands for one program, such as curl: one each for a read, a write and a watch. */
     private record Lines(Program program, AppCommand read) {
 
         AppCommand write() {
-            return new AppCommand(read.name() + "Write", AppCommand.Place.PAGE);
+            return new AppCommand(read.name() + "Write", AppCommand.Place.PAGE, FOR_SHOWN_NODE);
         }
 
         AppCommand watch() {
-            return new AppCommand(read.name() + "Watch", AppCommand.Place.PAGE);
+            return new AppCommand(read.name() + "Watch", AppCommand.Place.PAGE, FOR_SHOWN_NODE);
         }
     }
 

@@ -1,7 +1,10 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.Dialogs;
+import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -90,8 +94,23 @@ final class CommandPalette extends VBox {
 
     /** Lists all commands that have a shortcut, including disabled ones. */
     void showShortcuts() {
+        if (Dialogs.isAnyOpen(getScene().getWindow())) {
+            showShortcutsInDialog();
+            return;
+        }
         searched = Optional.empty();
         open("palette.shortcuts", command -> !command.shortcut().isEmpty());
+    }
+
+    /** The palette is part of the main window, where it could not be scrolled or closed behind a modal dialog. */
+    private void showShortcutsInDialog() {
+        String title = texts.get(AppCommand.SHORTCUTS.textKey());
+        Node lines = FormArea.readOnly(PaletteEntry.of(menus, List.of()).stream()
+                .filter(entry -> !entry.shortcut().isEmpty())
+                .map(entry -> "%-16s %s".formatted(entry.shortcut(), entry.title()))
+                .collect(Collectors.joining("\n")));
+        lines.setAccessibleText(title);
+        Dialogs.show(getScene().getWindow(), Icon.BOOK, title, lines);
     }
 
     private void open(String name, Predicate<PaletteEntry> isListed) {

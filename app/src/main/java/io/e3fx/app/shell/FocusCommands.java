@@ -2,6 +2,7 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Shortcuts;
 import java.util.List;
 import javafx.scene.Node;
@@ -30,6 +31,7 @@ final class FocusCommands {
                     command,
                     () -> Window.getWindows().stream()
                             .filter(window -> window instanceof Stage && window.isFocused())
+                            .filter(window -> !Dialogs.isAnyOpen(window))
                             .findFirst()
                             .map(window -> window.getScene().getFocusOwner())
                             .ifPresent(control -> send(keys, control)));

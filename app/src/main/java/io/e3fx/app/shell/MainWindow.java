@@ -6,7 +6,6 @@ import io.e3fx.app.connect.snapshot.OpenSnapshotDialog;
 import io.e3fx.app.connect.snapshot.SnapshotDrop;
 import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.diagnostics.Diagnostics;
-import io.e3fx.app.local.KeepRunningItem;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalNotifications;
 import io.e3fx.app.local.LocalViewModel;
@@ -49,6 +48,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Scene;
@@ -125,7 +126,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         MenuModel menu = new MenuModel(
                 context.texts(),
                 theme,
-                new KeepRunningItem(shown.map(local::selected), context.texts()),
+                Bindings.createBooleanBinding(() -> Dialogs.isAnyOpen(stage), Window.getWindows()),
                 commands,
                 shown.map(page -> page.map(Workspace::commands).orElse(null)));
         palette = new CommandPalette(
@@ -554,6 +555,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 .on(AppCommand.NEW_LOCAL, local::create)
                 .on(AppCommand.STOP_LOCAL, () -> local.selected(workspace()).stop())
                 .on(AppCommand.RESET_LOCAL, () -> local.reset(local.selected(workspace())))
+                .toggle(
+                        AppCommand.KEEP_RUNNING,
+                        observeLocal(LocalViewModel::keepsRunning),
+                        () -> local.selected(workspace()).toggleKeepRunning())
                 .on(AppCommand.CONNECT, connections::add)
                 .on(
                         AppCommand.OPEN_SNAPSHOT,
@@ -571,17 +576,16 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 .on(Diagnostics.COPY, diagnostics::copy)
                 .on(AppCommand.ABOUT, () -> AboutDialog.show(stage, context))
                 .enableWhen(AppCommand.CLOSE_TAB, tabs.workspaceProperty().map(Optional::isPresent))
-                .enableWhen(
-                        AppCommand.STOP_LOCAL,
-                        tabs.workspaceProperty()
-                                .flatMap(page -> local.selected(page).observe(LocalViewModel::canStop)))
+                .enableWhen(AppCommand.STOP_LOCAL, observeLocal(LocalViewModel::canStop))
                 .enableWhen(AppCommand.START_LOCAL, tabs.workspaceProperty().flatMap(local::canStart))
-                .enableWhen(
-                        AppCommand.RESET_LOCAL,
-                        tabs.workspaceProperty()
-                                .flatMap(page -> local.selected(page).observe(LocalViewModel::canReset)))
+                .enableWhen(AppCommand.RESET_LOCAL, observeLocal(LocalViewModel::canReset))
+                .enableWhen(AppCommand.KEEP_RUNNING, observeLocal(LocalViewModel::canToggleKeepRunning))
                 .enableWhen(AppCommand.ZOOM_IN, theme.zoomPercentProperty().isNotEqualTo(Theme.ZOOMS.getLast()))
                 .enableWhen(AppCommand.ZOOM_OUT, theme.zoomPercentProperty().isNotEqualTo(Theme.ZOOMS.getFirst()));
+    }
+
+    private ObservableValue<Boolean> observeLocal(Function<LocalViewModel, Boolean> fact) {
+        return tabs.workspaceProperty().flatMap(page -> local.selected(page).observe(fact));
     }
 
     private void run(AppCommand command) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
@@ -27,6 +28,9 @@ import javafx.scene.input.KeyEvent;
 
 /**
  * The menu bar. It lists every command with its shortcut, except commands that the displayed keyspace does not support.
+ *
+ * <p>On macOS, the menu bar stays active during a modal dialog, so its items are disabled here. The command tables do
+ * not change, because a dialog may itself run a command.
  */
 final class MenuModel {
 
@@ -41,7 +45,7 @@ final class MenuModel {
             AppCommand.FOCUS_BANNER);
 
     private final Texts texts;
-
+    private final ObservableValue<Boolean> hasDialog;
     private final Map<AppCommand, MenuItem> items = new HashMap<>();
     private final MenuItems window;
     private final MenuItems page;
@@ -50,12 +54,13 @@ final class MenuModel {
     MenuModel(
             Texts texts,
             Theme theme,
-            MenuItem keepRunning,
+            ObservableValue<Boolean> hasDialog,
             CommandTable windowTable,
             ObservableValue<CommandTable> pageTable) {
         this.texts = texts;
-        window = new MenuItems(texts, windowTable);
-        page = new MenuItems(texts, pageTable);
+        this.hasDialog = hasDialog;
+        window = new MenuItems(texts, new SimpleObjectProperty<>(windowTable), hasDialog);
+        page = new MenuItems(texts, pageTable, hasDialog);
         new FocusCommands().register(windowTable);
         bar.setUseSystemMenuBar(true);
         bar.getMenus()
@@ -64,7 +69,7 @@ final class MenuModel {
                         editMenu(),
                         viewMenu(theme),
                         goMenu(),
-                        clusterMenu(keepRunning),
+                        clusterMenu(),
                         keyMenu(),
                         menu(
                                 "help",
@@ -184,6 +189,7 @@ final class MenuModel {
         for (Settings.Appearance appearance : Settings.Appearance.values()) {
             RadioMenuItem item = new RadioMenuItem(texts.get("appearance." + appearance));
             item.setToggleGroup(group);
+            item.disableProperty().bind(hasDialog);
             item.setOnAction(_ -> theme.appearanceProperty().set(appearance));
             theme.appearanceProperty().subscribe(now -> item.setSelected(now == appearance));
             menu.getItems().add(item);
@@ -208,15 +214,15 @@ final class MenuModel {
                                 AppCommand.FOCUS_BANNER))));
     }
 
-    private Menu clusterMenu(MenuItem keepRunning) {
+    private Menu clusterMenu() {
         return menu(
                 "cluster",
-                List.of(
-                        item(AppCommand.START_LOCAL),
-                        item(AppCommand.NEW_LOCAL),
-                        item(AppCommand.STOP_LOCAL),
-                        item(AppCommand.RESET_LOCAL),
-                        keepRunning),
+                items(
+                        AppCommand.START_LOCAL,
+                        AppCommand.NEW_LOCAL,
+                        AppCommand.STOP_LOCAL,
+                        AppCommand.RESET_LOCAL,
+                        AppCommand.KEEP_RUNNING),
                 items(Place.CLUSTER),
                 items(AppCommand.RECONNECT, AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS, AppCommand.PRODUCTION));
     }

@@ -53,7 +53,6 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Scene;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
@@ -128,7 +127,11 @@ class WorkspaceTest {
     @Test
     void everyClusterCommandHasAction() {
         MenuModel menu = new MenuModel(
-                workspace.texts(), theme, new MenuItem(), new CommandTable(), new SimpleObjectProperty<>());
+                workspace.texts(),
+                theme,
+                new SimpleObjectProperty<>(false),
+                new CommandTable(),
+                new SimpleObjectProperty<>());
         Set<AppCommand> needed = new HashSet<>(menu.commands());
         needed.removeIf(command -> !command.needsCluster());
 

@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.activity;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -17,7 +18,8 @@ import javafx.scene.layout.StackPane;
 public final class ActivityTool implements Tool {
 
     private static final String ID = "activity";
-    private static final AppCommand OPEN = new AppCommand(ID, Icon.LIVE, "Shortcut+6", AppCommand.Place.RAIL);
+    private static final AppCommand OPEN =
+            new AppCommand(ID, Icon.LIVE, "Shortcut+6", AppCommand.Place.RAIL, Needs.NO_DIALOG);
 
     private final Page page;
 

@@ -6,6 +6,7 @@ import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Link;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
@@ -37,7 +38,8 @@ public final class AccountsTool implements Tool {
     private static final String ID = "access";
     private static final int MIN_POLL_SECONDS = 10;
 
-    public static final AppCommand OPEN = new AppCommand("accessPage", Icon.USERS, "Shortcut+4", AppCommand.Place.RAIL);
+    public static final AppCommand OPEN =
+            new AppCommand("accessPage", Icon.USERS, "Shortcut+4", AppCommand.Place.RAIL, Needs.NO_DIALOG);
 
     private final Page page;
     private final ClusterAccounts accounts;

@@ -2,9 +2,10 @@ package io.e3fx.app.cluster.health;
 
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.page.Availability;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -19,7 +20,8 @@ public final class MemberComparisonTool implements Tool {
     private static final String ID = "compare";
 
     /** Opens the comparison section and compares the selected key across the members. */
-    public static final AppCommand OPEN = new AppCommand("compareMembers", Icon.CLUSTER, AppCommand.Place.MARK);
+    public static final AppCommand OPEN =
+            new AppCommand("compareMembers", Icon.CLUSTER, AppCommand.Place.MARK, Needs.of(Need.READ_MEMBERS));
 
     private final Page page;
     private final ObservableValue<Boolean> isOffered;
@@ -49,7 +51,6 @@ public final class MemberComparisonTool implements Tool {
                 new MemberComparisonView(model, page.session().access()::path, page.context()));
         panes.offerSectionWhen(ID, isOffered);
         commands.offerWhen(OPEN, isOffered);
-        commands.denyWhen(OPEN, page.availability().denial(Availability.Need.READ_MEMBERS));
         commands.on(OPEN, () -> {
             page.cluster()
                     .keys()

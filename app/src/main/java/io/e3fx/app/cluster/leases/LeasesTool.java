@@ -4,6 +4,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Link;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -26,7 +27,8 @@ public final class LeasesTool implements Tool {
     private static final String ID = "leases";
     private static final int MAX_LISTED_KEYS = 100;
 
-    public static final AppCommand OPEN = new AppCommand(ID, Icon.CLOCK, "Shortcut+3", AppCommand.Place.RAIL);
+    public static final AppCommand OPEN =
+            new AppCommand(ID, Icon.CLOCK, "Shortcut+3", AppCommand.Place.RAIL, Needs.NO_DIALOG);
 
     private final Page page;
 

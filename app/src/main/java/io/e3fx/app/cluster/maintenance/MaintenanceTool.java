@@ -5,6 +5,7 @@ import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PaletteAction;
@@ -38,8 +39,8 @@ import javafx.scene.control.TextField;
 public final class MaintenanceTool {
 
     /** Compacts, defragments and disarms NOSPACE. */
-    public static final AppCommand RECLAIM =
-            new AppCommand("reclaimSpace", Icon.REFRESH, "Shortcut+Shift+R", AppCommand.Place.CLUSTER);
+    public static final AppCommand RECLAIM = new AppCommand(
+            "reclaimSpace", Icon.REFRESH, "Shortcut+Shift+R", AppCommand.Place.CLUSTER, Needs.of(Need.MAINTAIN));
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
     private static final DateTimeFormatter FILE_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss");
@@ -98,9 +99,7 @@ public final class MaintenanceTool {
                         denial,
                         model.progressProperty(),
                         model.outcomeProperty());
-        commands.on(RECLAIM, () -> confirm(Action.RECLAIM))
-                .enableWhen(RECLAIM, view.enabled(Action.RECLAIM))
-                .denyWhen(RECLAIM, page.availability().denial(Need.MAINTAIN));
+        commands.on(RECLAIM, () -> confirm(Action.RECLAIM)).enableWhen(RECLAIM, view.enabled(Action.RECLAIM));
         // Omit RECLAIM, which the palette already lists as a menu command.
         commands.offer(() -> Stream.of(Action.values())
                 .filter(action ->

@@ -4,6 +4,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -15,7 +16,7 @@ public final class TimelineTool implements Tool {
 
     private static final String ID = "timeline";
 
-    public static final AppCommand OPEN = new AppCommand(ID, Icon.HISTORY, AppCommand.Place.CLUSTER);
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.HISTORY, AppCommand.Place.CLUSTER, Needs.NO_DIALOG);
 
     private final Page page;
     private final TimelineViewModel model;

@@ -4,6 +4,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -27,7 +28,8 @@ import javafx.scene.layout.StackPane;
 public final class StorageTool implements Tool {
     private static final String ID = "storage";
 
-    public static final AppCommand OPEN = new AppCommand(ID, Icon.STORAGE, "Shortcut+5", AppCommand.Place.RAIL);
+    public static final AppCommand OPEN =
+            new AppCommand(ID, Icon.STORAGE, "Shortcut+5", AppCommand.Place.RAIL, Needs.NO_DIALOG);
 
     private final Page page;
     private final ObservableValue<ObservedCluster> members;

@@ -1,10 +1,14 @@
 package io.e3fx.app.keys.events;
 
+import static io.e3fx.app.page.Needs.Condition.KEYS_SHOWN;
+import static io.e3fx.app.page.Needs.Condition.SELECTED_PATH;
+
 import io.e3fx.app.keys.undo.UndoViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.MarkedKeys;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
@@ -34,10 +38,11 @@ public final class EventsTool implements Tool {
 
     private static final String ID = "events";
 
-    public static final AppCommand OPEN = new AppCommand(ID, Icon.LIVE, AppCommand.Place.PAST);
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.LIVE, AppCommand.Place.PAST, Needs.NO_DIALOG);
 
     /** Toggles notifications about other clients' changes to the selected key or directory. */
-    public static final AppCommand WATCH = new AppCommand("watch", Icon.BELL, AppCommand.Place.MARK).asToggle();
+    public static final AppCommand WATCH =
+            new AppCommand("watch", Icon.BELL, AppCommand.Place.MARK, Needs.of(KEYS_SHOWN, SELECTED_PATH)).asToggle();
 
     private final Page page;
     private final ShownCluster cluster;
@@ -123,7 +128,6 @@ public final class EventsTool implements Tool {
                     followSelected();
                     openPane.run();
                 })
-                .enableWhen(WATCH, cluster.keys().selectedProperty().map(Optional::isPresent))
                 .toggle(
                         WATCH,
                         marked.isMarked(cluster.keys().selectedProperty()),

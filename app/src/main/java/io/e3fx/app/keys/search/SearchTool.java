@@ -1,5 +1,10 @@
 package io.e3fx.app.keys.search;
 
+import static io.e3fx.app.page.Needs.Condition.CURRENT_REVISION;
+import static io.e3fx.app.page.Needs.Condition.KEYS_SHOWN;
+import static io.e3fx.app.page.Needs.Condition.LIVE;
+import static io.e3fx.app.page.Needs.Condition.SELECTED_PATH;
+
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchViewModel.State;
@@ -8,6 +13,7 @@ import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.MarkedKeys;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.ShownCluster;
@@ -31,17 +37,19 @@ import javafx.scene.input.KeyEvent;
 public final class SearchTool {
     /** Focuses the Find field to search the whole cluster. */
     public static final AppCommand OPEN =
-            new AppCommand("search", Icon.SEARCH, "Shortcut+Shift+F", AppCommand.Place.FIND);
+            new AppCommand("search", Icon.SEARCH, "Shortcut+Shift+F", AppCommand.Place.FIND, Needs.NO_DIALOG);
 
     /** Focuses the Find field to search the selected directory. */
-    public static final AppCommand BELOW = new AppCommand("searchBelow", AppCommand.Place.FIND);
+    public static final AppCommand BELOW = new AppCommand("searchBelow", AppCommand.Place.FIND, Needs.NO_DIALOG);
 
     /** Lists the keys that expire soon. */
-    public static final AppCommand EXPIRING = new AppCommand("ending", Icon.CLOCK, AppCommand.Place.FIND);
+    public static final AppCommand EXPIRING =
+            new AppCommand("ending", Icon.CLOCK, AppCommand.Place.FIND, Needs.of(LIVE, CURRENT_REVISION));
 
     /** Toggles the bookmark of the selected key or directory. */
-    public static final AppCommand BOOKMARK =
-            new AppCommand("bookmark", Icon.STAR, "Shortcut+B", AppCommand.Place.MARK).asToggle();
+    public static final AppCommand BOOKMARK = new AppCommand(
+                    "bookmark", Icon.STAR, "Shortcut+B", AppCommand.Place.MARK, Needs.of(KEYS_SHOWN, SELECTED_PATH))
+            .asToggle();
 
     public static final List<AppCommand> COMMANDS = List.of(OPEN, BELOW, EXPIRING, BOOKMARK);
 

@@ -9,11 +9,13 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.page.Deck;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.page.WritePermissions.Target;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.TextAction;
 import io.e3fx.app.ui.diff.ComparisonView;
@@ -45,9 +47,11 @@ import javafx.scene.layout.VBox;
 /** Provides undo, redo, and the Changes pane with its tasks and drafts. Confined to the FX thread. */
 public final class ChangesTool implements ChangesView.Actions, Tool {
 
-    public static final AppCommand UNDO = new AppCommand("undo", Icon.REVERT, AppCommand.Place.EDIT);
+    public static final AppCommand UNDO =
+            new AppCommand("undo", Icon.REVERT, AppCommand.Place.EDIT, Needs.of(Need.DELETE, Target.ANYWHERE));
 
-    public static final AppCommand REDO = new AppCommand("redo", Icon.RESTART, AppCommand.Place.EDIT);
+    public static final AppCommand REDO =
+            new AppCommand("redo", Icon.RESTART, AppCommand.Place.EDIT, Needs.of(Need.DELETE, Target.ANYWHERE));
 
     private final Page page;
     private final TasksViewModel tasks;
@@ -105,9 +109,6 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
                         page.availability().denial(Need.PUT));
         commands.denyWhen(UNDO, undoDenial);
         commands.denyWhen(REDO, redoDenial);
-        Stream.of(UNDO, REDO)
-                .forEach(command ->
-                        commands.denyWhen(command, page.availability().denial(Need.DELETE)));
         commands.enableWhen(UNDO, journal.map(now -> now.nextUndo().isPresent()))
                 .enableWhen(REDO, journal.map(now -> now.nextRedo().isPresent()));
         commands.on(UNDO, () -> undoOrRedoOnKeysPage(Direction.UNDO, panes))

@@ -9,6 +9,7 @@ import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
@@ -32,9 +33,10 @@ public final class ExperimentsTool implements Tool {
 
     private static final String ID = "experiments";
 
-    public static final AppCommand OPEN = new AppCommand(ID, Icon.KILL, AppCommand.Place.CLUSTER);
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.KILL, AppCommand.Place.CLUSTER, Needs.NO_DIALOG);
 
-    public static final AppCommand CANCEL = new AppCommand("cancelExperiment", AppCommand.Place.CLUSTER);
+    public static final AppCommand CANCEL =
+            new AppCommand("cancelExperiment", AppCommand.Place.CLUSTER, Needs.NO_DIALOG);
 
     private final Page page;
     private final ExperimentsViewModel experiments;

@@ -6,6 +6,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Link;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -18,7 +19,7 @@ public final class LogsTool implements Tool {
 
     private static final String ID = "logs";
 
-    public static final AppCommand OPEN = new AppCommand(ID, Icon.TERMINAL, AppCommand.Place.CLUSTER);
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.TERMINAL, AppCommand.Place.CLUSTER, Needs.NO_DIALOG);
 
     private final Page page;
     private final MembersViewModel members;

@@ -1,161 +1,147 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.keys.editor.EditState;
-import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.operations.TtlCommands;
-import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.Selection;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.page.Availability;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
-import io.e3fx.app.page.CopyCommands;
+import io.e3fx.app.page.Needs;
+import io.e3fx.app.page.Needs.Condition;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.tree.KeyNode;
-import java.util.List;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
-/** The rules that decide which key commands of a page can run. Confined to the FX thread. */
+/** Offers and enables the commands of a page according to their {@link Needs}. Confined to the FX thread. */
 final class CommandRules {
-
-    private static final List<AppCommand> PUTS = List.of(
-            AppCommand.NEW_KEY,
-            AppCommand.NEW_DIRECTORY,
-            AppCommand.NEW_IN_ORDER,
-            AppCommand.FILES,
-            AppCommand.LOAD_SAMPLES,
-            AppCommand.SAVE,
-            AppCommand.RENAME,
-            AppCommand.MOVE_TO,
-            AppCommand.COPY_TO,
-            AppCommand.DUPLICATE,
-            AppCommand.TTL,
-            AppCommand.IMPORT,
-            AppCommand.IMPORT_HERE);
-    private static final List<AppCommand> DELETES = List.of(AppCommand.DELETE, AppCommand.WRITE);
-    private static final List<AppCommand> DRAFTS = List.of(AppCommand.EDIT, AppCommand.REPLACE);
-    private static final List<AppCommand> READS = List.of(
-            AppCommand.HISTORY,
-            AppCommand.DELETED,
-            AppCommand.PREVIOUS_CHANGE,
-            AppCommand.NEXT_CHANGE,
-            AppCommand.COPY_TO_CLUSTER,
-            AppCommand.COPY_TO_OTHER_API,
-            AppCommand.EXPORT,
-            AppCommand.COMPARE_WITH);
-    private static final List<AppCommand> NOT_FOR_SNAPSHOTS = List.of(
-            AppCommand.REVERT,
-            AppCommand.COMPARE,
-            AppCommand.RECONNECT,
-            AppCommand.PRODUCTION,
-            AppCommand.ALLOW_CHANGES,
-            AppCommand.CLUSTER_PAGE,
-            AppCommand.FOCUS_MEMBERS,
-            SearchTool.EXPIRING);
-    private static final List<AppCommand> REQUESTS =
-            CopyCommands.groups().stream().flatMap(List::stream).toList();
 
     private final Page page;
     private final ClusterViewModel cluster;
     private final CommandTable commands;
+    private final WritePermissions permissions;
+    private final ObservableValue<Integer> liveTabs;
+    private final ObservableValue<Boolean> showsKeys;
+    private final boolean isLive;
 
-    CommandRules(Page page, ClusterViewModel cluster, CommandTable commands) {
+    /** Each condition is computed once for all commands that need it. */
+    private final Map<Condition, Consumer<AppCommand>> rules = new EnumMap<>(Condition.class);
+
+    CommandRules(
+            Page page,
+            ClusterViewModel cluster,
+            CommandTable commands,
+            WritePermissions permissions,
+            ObservableValue<Integer> liveTabs,
+            ObservableValue<Boolean> showsKeys) {
         this.page = page;
         this.cluster = cluster;
         this.commands = commands;
+        this.permissions = permissions;
+        this.liveTabs = liveTabs;
+        this.showsKeys = showsKeys;
+        this.isLive = !cluster.session().isSnapshot();
     }
 
-    void install(ObservableValue<KeyCounts> counts, WritePermissions permissions, ObservableValue<Integer> liveTabs) {
-        boolean isLive = !cluster.session().isSnapshot();
-        ObservableValue<Boolean> live = new SimpleBooleanProperty(isLive);
-        Stream.of(PUTS, DELETES, DRAFTS, NOT_FOR_SNAPSHOTS, REQUESTS)
-                .flatMap(List::stream)
-                .forEach(command -> commands.offerWhen(command, live));
-        ObservableValue<Boolean> hasOtherApi = computed(
-                () -> isLive
-                        && counts.getValue()
-                                .serves(cluster.session().access().api().other()),
-                counts);
-        commands.offerWhen(
-                AppCommand.LOAD_SAMPLES,
-                computed(() -> cluster.memberActions().isLocal() || isEmpty(counts.getValue()), counts));
-        commands.offerWhen(
-                AppCommand.NEW_IN_ORDER,
-                new SimpleBooleanProperty(cluster.session().has(Trait.IN_ORDER_KEYS)));
-        commands.offerWhen(AppCommand.OTHER_API, hasOtherApi);
-        commands.offerWhen(AppCommand.COPY_TO_OTHER_API, hasOtherApi);
-        ObservableValue<Optional<String>> noDestination = computed(
-                () -> Optional.of(page.text("copyToCluster.none")).filter(_ -> liveTabs.getValue() <= (isLive ? 1 : 0)),
-                liveTabs);
-        commands.denyWhen(AppCommand.COPY_TO_CLUSTER, noDestination);
-        Availability availability = page.availability();
-        commands.denyWhen(AppCommand.RESTORE_KEYS, isLive ? availability.denial(Need.RESTORE) : noDestination);
-        Map.of(Need.PUT, PUTS, Need.DELETE, DELETES, Need.DRAFT, DRAFTS, Need.READ, READS)
-                .forEach((need, group) ->
-                        group.forEach(command -> commands.denyWhen(command, availability.denial(need))));
-        // While a past revision is shown, keep this toggle enabled, so that the user can always return to the current
-        // keys.
-        commands.denyWhen(
-                AppCommand.BROWSE_REVISION,
-                cluster.sourceProperty()
-                        .flatMap(source -> source.isPast() ? null : availability.denial(Need.READ))
-                        .orElse(Optional.empty()));
-        for (AppCommand command : WritePermissions.commands()) {
-            commands.denyWhen(
-                    command,
-                    permissions
-                            .deniedProperty()
-                            .map(denied -> Optional.ofNullable(denied.get(command))
-                                    .map(path -> page.text("readOnly.denied", path))));
+    void apply(AppCommand command) {
+        Needs needs = command.needs();
+        needs.conditions().forEach(condition -> require(command, condition));
+        if (!isLive && needs.target().isPresent()) {
+            // A snapshot cannot change, but its keys can be restored to a cluster.
+            boolean restores = needs.operation().equals(Optional.of(Need.RESTORE));
+            require(command, restores ? Condition.OTHER_CLUSTER : Condition.LIVE);
+            return;
         }
-        // These commands always use the current keys, so disable them while a past revision is shown.
-        ObservableValue<Boolean> isPresent = cluster.sourceProperty().map(source -> !source.isPast());
-        require(
-                isPresent,
-                AppCommand.COMPARE_WITH,
-                AppCommand.COPY_TO_CLUSTER,
-                AppCommand.COPY_TO_OTHER_API,
-                SearchTool.EXPIRING);
-        REQUESTS.forEach(command -> require(isPresent, command));
-        followSelection();
-        followEditor();
+        needs.operation().ifPresent(operation -> commands.denyWhen(command, unavailable(command, operation)));
+        needs.target().ifPresent(target -> commands.denyWhen(command, forbidden(target)));
     }
 
-    /** Disables the commands that act on the selection while another page hides it. */
-    void requireKeysPage(ObservableValue<Boolean> isShown) {
-        require(
-                isShown,
-                AppCommand.DELETE,
-                AppCommand.RENAME,
-                AppCommand.MOVE_TO,
-                AppCommand.COPY_TO,
-                AppCommand.DUPLICATE,
-                AppCommand.TTL,
-                AppCommand.WRITE,
-                AppCommand.EDIT,
-                AppCommand.HISTORY,
-                AppCommand.OPEN_IN_TAB,
-                AppCommand.COPY_PATH,
-                AppCommand.COPY_VALUE,
-                AppCommand.EXPORT,
-                AppCommand.COMPARE_WITH,
-                AppCommand.COPY_TO_CLUSTER,
-                AppCommand.COPY_TO_OTHER_API,
-                SearchTool.BOOKMARK,
-                EventsTool.WATCH);
-        REQUESTS.forEach(command -> require(isShown, command));
+    /** A toggle can always be turned off, so that the user can leave a past revision during an outage. */
+    private ObservableValue<Optional<String>> unavailable(AppCommand command, Need operation) {
+        return commands.checkedProperty(command)
+                .flatMap(isOn -> isOn ? null : page.availability().denial(operation))
+                .orElse(Optional.empty());
+    }
+
+    private ObservableValue<Optional<String>> forbidden(WritePermissions.Target target) {
+        return permissions
+                .deniedProperty()
+                .map(denied -> Optional.ofNullable(denied.get(target)).map(path -> page.text("readOnly.denied", path)));
+    }
+
+    private void require(AppCommand command, Condition condition) {
+        rules.computeIfAbsent(condition, this::rule).accept(command);
+    }
+
+    private Consumer<AppCommand> rule(Condition condition) {
+        KeyTreeViewModel keys = cluster.keys();
+        ObservableValue<KeyCounts> counts = page.counts();
+        ObservableValue<EditState> state = cluster.editor().stateProperty();
+        ObservableValue<Selection> selection = keys.selectionProperty();
+        return switch (condition) {
+            case LIVE -> offerWhen(new SimpleBooleanProperty(isLive));
+            case BOTH_APIS -> offerWhen(computed(() -> isLive && servesOtherApi(counts.getValue()), counts));
+            case IN_ORDER_KEYS ->
+                offerWhen(new SimpleBooleanProperty(cluster.session().has(Trait.IN_ORDER_KEYS)));
+            case LOCAL_OR_EMPTY ->
+                offerWhen(computed(() -> cluster.memberActions().isLocal() || isEmpty(counts.getValue()), counts));
+            case OTHER_CLUSTER -> denyWhen(computed(this::missingDestination, liveTabs));
+            case CURRENT_REVISION -> enableWhen(cluster.sourceProperty().map(source -> !source.isPast()));
+            case KEYS_SHOWN -> enableWhen(showsKeys);
+            case SELECTED_PATH -> enableWhen(keys.selectedProperty().map(Optional::isPresent));
+            case SELECTED_KEYS ->
+                enableWhen(computed(
+                        this::hasSelectedKeys, selection, keys.selectedProperty(), state, keys.treeProperty()));
+            case SELECTED_VALUE -> enableWhen(computed(() -> hasValue(state.getValue()), state, selection));
+            case EXPIRABLE -> enableWhen(computed(this::canExpire, state, selection, keys.treeProperty()));
+            case OTHER_KEY_TAB ->
+                enableWhen(cluster.tabs()
+                        .tabsProperty()
+                        .map(tabs ->
+                                cluster.tabs().paths().size() > (tabs.shown().isPresent() ? 1 : 0)));
+            case EDITING -> enableWhen(state.map(now -> now instanceof EditState.Editing));
+            case CHANGED_DRAFT ->
+                enableWhen(state.map(now -> now instanceof EditState.Editing editing && editing.isChanged()));
+            case NO_DRAFT ->
+                enableWhen(computed(
+                        () -> state.getValue().typed().isEmpty()
+                                || selection.getValue().keys().size() > 1,
+                        state,
+                        selection));
+        };
+    }
+
+    private Consumer<AppCommand> offerWhen(ObservableValue<Boolean> condition) {
+        return command -> commands.offerWhen(command, condition);
+    }
+
+    private Consumer<AppCommand> enableWhen(ObservableValue<Boolean> condition) {
+        return command -> commands.enableWhen(command, condition);
+    }
+
+    private Consumer<AppCommand> denyWhen(ObservableValue<Optional<String>> reason) {
+        return command -> commands.denyWhen(command, reason);
+    }
+
+    private Optional<String> missingDestination() {
+        int otherTabs = liveTabs.getValue() - (isLive ? 1 : 0);
+        return otherTabs > 0 ? Optional.empty() : Optional.of(page.text("copyToCluster.none"));
+    }
+
+    private boolean servesOtherApi(KeyCounts counts) {
+        return counts.serves(cluster.session().access().api().other());
     }
 
     /** Whether the whole cluster is known to have no keys. A connection that sees only a part of it cannot tell. */
@@ -166,76 +152,19 @@ final class CommandRules {
                 && counts.served().values().stream().allMatch(none::equals);
     }
 
-    private void followSelection() {
+    private boolean hasSelectedKeys() {
+        return cluster.keys().selection().count() > 1
+                || cluster.selection().paths().stream().anyMatch(key -> !key.isRoot());
+    }
+
+    private boolean hasValue(EditState state) {
+        return state.shown().flatMap(KeyNode::value).isPresent() || cluster.isKeyRowSelected();
+    }
+
+    private boolean canExpire() {
         KeyTreeViewModel keys = cluster.keys();
-        require(
-                keys.selectedProperty().map(Optional::isPresent),
-                AppCommand.OPEN_IN_TAB,
-                AppCommand.COPY_PATH,
-                AppCommand.COPY_CURL,
-                AppCommand.COPY_ETCDCTL,
-                AppCommand.COPY_HTTPIE,
-                SearchTool.BOOKMARK);
-        require(
-                computed(
-                        () -> keys.selection().count() > 1
-                                || cluster.selection().paths().stream().anyMatch(key -> !key.isRoot()),
-                        keys.selectionProperty(),
-                        keys.selectedProperty(),
-                        cluster.editor().stateProperty(),
-                        keys.treeProperty()),
-                AppCommand.RENAME,
-                AppCommand.MOVE_TO,
-                AppCommand.COPY_TO,
-                AppCommand.DUPLICATE,
-                AppCommand.TTL,
-                AppCommand.DELETE);
-        require(
-                computed(
-                        () -> keys.selectionProperty().get().keys().stream()
-                                        .anyMatch(path -> TtlCommands.canExpire(cluster, path))
-                                || (cluster.openKey().isPresent()
-                                        && keys.selection().count() == 0),
-                        cluster.editor().stateProperty(),
-                        keys.selectionProperty(),
-                        keys.treeProperty()),
-                AppCommand.TTL);
-        require(
-                cluster.tabs()
-                        .tabsProperty()
-                        .map(tabs ->
-                                cluster.tabs().paths().size() > (tabs.shown().isPresent() ? 1 : 0)),
-                AppCommand.NEXT_TAB,
-                AppCommand.PREVIOUS_TAB);
-    }
-
-    private void followEditor() {
-        ObservableValue<EditState> state = cluster.editor().stateProperty();
-        ObservableValue<Selection> selection = cluster.keys().selectionProperty();
-        require(
-                computed(
-                        () -> state.getValue().shown().flatMap(KeyNode::value).isPresent()
-                                || cluster.isKeyRowSelected(),
-                        state,
-                        selection),
-                AppCommand.EDIT,
-                AppCommand.COPY_VALUE);
-        require(
-                computed(
-                        () -> state.getValue().typed().isEmpty()
-                                || selection.getValue().keys().size() > 1,
-                        state,
-                        selection),
-                AppCommand.DELETE);
-        require(state.map(now -> now instanceof EditState.Editing), AppCommand.REVERT);
-        require(
-                state.map(now -> now instanceof EditState.Editing editing && editing.isChanged()),
-                AppCommand.COMPARE,
-                AppCommand.SAVE);
-    }
-
-    private void require(ObservableValue<Boolean> condition, AppCommand... affected) {
-        Stream.of(affected).forEach(command -> commands.enableWhen(command, condition));
+        return keys.selectionProperty().get().keys().stream().anyMatch(path -> TtlCommands.canExpire(cluster, path))
+                || (cluster.openKey().isPresent() && keys.selection().count() == 0);
     }
 
     /** Returns a value derived from the inputs. Stops observing them when the page closes, as they may outlive it. */

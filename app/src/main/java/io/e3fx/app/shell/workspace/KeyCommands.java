@@ -61,7 +61,6 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                 .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.selectedDirectory()))
                 .on(AppCommand.DELETE, this::deleteSelected)
                 .on(AppCommand.SAVE_VALUE, () -> page.withSelectedNode(this::saveValue))
-                .enableWhen(AppCommand.SAVE_VALUE, table.enabledProperty(AppCommand.COPY_VALUE))
                 .on(AppCommand.REFRESH, this::refresh)
                 .on(AppCommand.LOAD_SAMPLES, this::loadSamples);
         if (hasDirectories()) {

@@ -22,20 +22,23 @@ public final class MenuItems {
 
     private final Texts texts;
     private final ObservableValue<CommandTable> table;
+    private final ObservableValue<Boolean> hasDialog;
 
     /**
      * Creates a factory whose menu items use the commands of the page that is currently shown.
      *
      * @param table the commands of that page; holds null if no page is shown
+     * @param hasDialog whether a modal dialog is open above the menu's window
      */
-    public MenuItems(Texts texts, ObservableValue<CommandTable> table) {
+    public MenuItems(Texts texts, ObservableValue<CommandTable> table, ObservableValue<Boolean> hasDialog) {
         this.texts = texts;
         this.table = table;
+        this.hasDialog = hasDialog;
     }
 
-    /** Creates a factory whose menu items always use the given command table. */
+    /** Creates a factory for menus inside a page, which the user cannot reach while a modal dialog is open. */
     public MenuItems(Texts texts, CommandTable table) {
-        this(texts, new SimpleObjectProperty<>(table));
+        this(texts, new SimpleObjectProperty<>(table), new SimpleObjectProperty<>(false));
     }
 
     /** Creates an item without an accelerator, because only one item per window may register a given accelerator. */
@@ -43,7 +46,9 @@ public final class MenuItems {
         MenuItem item = command.isToggle() ? checkItem(command) : plainItem(command);
         item.setText(texts.get(command.textKey()));
         item.setMnemonicParsing(false);
-        table.flatMap(commands -> commands.enabledProperty(command))
+        hasDialog
+                .flatMap(_ -> isBlocked(command) ? null : table)
+                .flatMap(commands -> commands.enabledProperty(command))
                 .orElse(false)
                 .subscribe(isEnabled -> item.setDisable(!isEnabled));
         table.flatMap(commands -> commands.offeredProperty(command))
@@ -52,9 +57,15 @@ public final class MenuItems {
         return item;
     }
 
-    /** Runs a command of the current page. Returns false if the page does not offer the command. */
+    /** Runs a command of the current page. Returns false if the page does not offer it, or a dialog blocks it. */
     public boolean run(AppCommand command) {
-        return table.getValue() != null && table.getValue().run(command);
+        return !isBlocked(command)
+                && table.getValue() != null
+                && table.getValue().run(command);
+    }
+
+    private boolean isBlocked(AppCommand command) {
+        return hasDialog.getValue() && !command.needs().worksInDialog();
     }
 
     private MenuItem plainItem(AppCommand command) {

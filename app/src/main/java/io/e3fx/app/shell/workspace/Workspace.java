@@ -27,6 +27,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Safeguard;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.page.WritePermissions;
+import io.e3fx.app.page.WritePermissions.Target;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.shell.settings.Settings;
@@ -191,9 +192,14 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
         tabs.register(commands, panes.drawer(), center::focusValue);
         register(host);
-        CommandRules rules = new CommandRules(page, cluster, commands);
-        rules.requireKeysPage(panes.drawer().parentProperty().isNotNull());
-        rules.install(counts, permissions, host.liveTabCountProperty());
+        CommandRules rules = new CommandRules(
+                page,
+                cluster,
+                commands,
+                permissions,
+                host.liveTabCountProperty(),
+                panes.drawer().parentProperty().isNotNull());
+        commands.setRules(rules::apply);
 
         cluster.session().snapshotSummary().ifPresent(snapshot -> registerSnapshot(snapshot, host));
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));
@@ -207,7 +213,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         subscriptions.watch(
                 permissions.deniedProperty(),
                 denied -> center.showDenial(
-                        Optional.ofNullable(denied.getOrDefault(AppCommand.EDIT, denied.get(AppCommand.NEW_KEY)))
+                        Optional.ofNullable(denied.getOrDefault(Target.SELECTION, denied.get(Target.DIRECTORY)))
                                 .map(path -> texts.get("readOnly.denied", path))));
         subscriptions.add(permissions.follow());
         subscriptions.add(production.follow());

@@ -28,6 +28,8 @@ public enum Goal {
     LISTING("first rows, or first match of a path in Find, among a million keys", 200, 2),
     SORTING("read 10,000 rows and sort them by a JSON field", 300, 2),
     CLOSED_TABS("heap that 20 closed tabs leave behind", 30),
+    NEXT_KEY_NODES("nodes added to the scene when you select the next key", 60),
+    IDLE_MEMORY("memory after three saves of 1 MiB, relative to that after connecting", 160),
     IDLE_REQUESTS("requests of a minimized tab with three members", 60),
     IDLE_CPU("CPU use of a minimized app", 1),
     PUTS_DURING_DELETE("p99 of another client's puts while a million keys are deleted in batches", 1_000),

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import javafx.stage.Stage;
+import javafx.util.Subscription;
 import org.testfx.api.FxRobot;
 
 /** A new window with new settings. */
@@ -41,6 +42,10 @@ final class TimedApp implements AutoCloseable {
         var access = ConnectionSettings.of(Endpoint.parseList(url)).with(ApiVersion.V3);
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.requireLive(ApiVersion.V3);
+    }
+
+    Subscription collectWhenIdle() {
+        return FxExtension.onFx(() -> IdleCollector.start(wiring.window()::hasRunningTasks));
     }
 
     Duration time(String what, Runnable action, Callable<Boolean> condition) {

@@ -2,7 +2,6 @@ package io.e3fx.app;
 
 import io.e3fx.app.SingleInstance.Claim;
 import io.e3fx.app.diagnostics.AppLog;
-import io.e3fx.app.ui.PointerGrabs;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.files.TemporaryPath;
@@ -80,7 +79,6 @@ public final class Main {
 
     private static void show(Class<? extends Application> application, String... arguments) {
         try {
-            PointerGrabs.disable();
             Application.launch(application, arguments);
         } catch (RuntimeException e) {
             // The log omits the messages of exceptions, and these have the only hint.

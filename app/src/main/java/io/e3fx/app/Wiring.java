@@ -15,6 +15,10 @@ import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Gtk;
+import io.e3fx.app.ui.PointerGrabs;
+import io.e3fx.app.ui.Popups;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.transport.Environment;
@@ -35,6 +39,8 @@ public final class Wiring {
     private final ExecutorService executor;
     private final LocalClusters clusters;
     private final Theme theme;
+    private final Popups popups = new Popups();
+    private final Subscriptions subscriptions = new Subscriptions();
     private final AppLog log;
     private final MainWindow window;
 
@@ -74,6 +80,11 @@ public final class Wiring {
                 choices);
         theme = new Theme(settings.preferences().appearance());
         theme.zoomPercentProperty().set(settings.preferences().zoomPercent());
+        Gtk.ifRunning().ifPresent(gtk -> {
+            subscriptions.add(PointerGrabs.releaseStale(stage, gtk));
+            background.execute(
+                    () -> gtk.watchColorScheme(scheme -> mailbox.post(() -> theme.setDesktopScheme(scheme))));
+        });
         ClusterTexts clusterTexts = new ClusterTexts(texts);
         clusters = new LocalClusters(
                 home.map(ClusterHome::new).orElseGet(ClusterHome::ofUser),
@@ -143,6 +154,8 @@ public final class Wiring {
         window.close();
         clusters.close();
         theme.close();
+        popups.close();
+        subscriptions.close();
         Thread.ofPlatform().name("closing").start(() -> {
             clusters.releaseAll();
             executor.close();

@@ -214,6 +214,21 @@ class WindowOnDisplay {
                 .isEqualTo(menu.getScene().getWidth());
     }
 
+    /** As with a click on the title bar, the window keeps the focus, so only a pointer grab reports the click. */
+    @Test
+    void clickOutsideTheContentClosesMenu() {
+        Window window = driver.robot().window(driver.label("key"));
+        driver.robot().interact(() -> window.setY(60));
+        driver.robot().clickOn("File");
+        driver.await("the menu opens", WindowOnDisplay::showsMenu);
+        driver.robot().clickOn(new Point2D(400, 20));
+        driver.await("the menu closes", () -> !showsMenu());
+    }
+
+    private static boolean showsMenu() {
+        return Window.getWindows().stream().anyMatch(ContextMenu.class::isInstance);
+    }
+
     private static String read(Path file) {
         try {
             return file.getFileName() + ": " + Files.readString(file);

@@ -70,10 +70,6 @@ public final class FxExtension extends ApplicationExtension implements Execution
      */
     public static final boolean IS_HEADLESS = "Headless".equals(System.getProperty("glass.platform"));
 
-    static {
-        PointerGrabs.disable();
-    }
-
     private Runnable settle = FxExtension::flush;
 
     /** Runs all that is queued on the FX thread, including CSS and layout, and rethrows its uncaught exceptions. */

@@ -55,7 +55,7 @@ public record Settings(
         OFF
     }
 
-    /** A window's position and size. */
+    /** A window's position and size, frame included. A maximized window stores those that it returns to. */
     public record Bounds(double x, double y, double width, double height, boolean isMaximized) {}
 
     /**

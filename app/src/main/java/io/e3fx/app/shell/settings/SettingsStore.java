@@ -7,7 +7,6 @@ import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.RecentExports;
-import io.e3fx.app.ui.Screens;
 import io.e3fx.client.ApiVersion;
 import java.io.IOException;
 import java.util.List;
@@ -17,9 +16,6 @@ import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Rectangle2D;
-import javafx.scene.Scene;
-import javafx.stage.Screen;
 import javafx.stage.Stage;
 
 /** Holds the current settings, saves changes in the background, and restores the window's position. */
@@ -28,8 +24,6 @@ public final class SettingsStore {
     public static final double WIDTH = 1280;
 
     public static final double HEIGHT = 800;
-
-    private static final double MIN_VISIBLE = 80;
 
     private final SettingsFile file;
     private final Background background;
@@ -190,8 +184,7 @@ public final class SettingsStore {
 
     /** Saves the window's position and size. */
     public void remember(Stage stage) {
-        windowBounds.set(Optional.of(new Settings.Bounds(
-                stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight(), stage.isMaximized())));
+        WindowBounds.store(stage, windowBounds);
     }
 
     /** The keys that were open when the cluster was last used. */
@@ -243,42 +236,9 @@ public final class SettingsStore {
         this.dividers.set(dividers);
     }
 
-    /** Restores the window's saved bounds, if they are still on a screen. */
+    /** Restores the bounds of a window that has its scene, and saves them when they change. */
     public void restore(Stage stage) {
-        Optional<Settings.Bounds> bounds = settings.bounds().filter(SettingsStore::isOnScreen);
-        bounds.ifPresentOrElse(
-                known -> {
-                    stage.setX(known.x());
-                    stage.setY(known.y());
-                    stage.setWidth(known.width());
-                    stage.setHeight(known.height());
-                    stage.setMaximized(known.isMaximized());
-                },
-                () -> {
-                    Rectangle2D screen = Screen.getPrimary().getVisualBounds();
-                    stage.setWidth(Math.min(WIDTH, screen.getWidth()));
-                    stage.setHeight(Math.min(HEIGHT, screen.getHeight()));
-                });
-        Screens.limitMinimumSize(stage);
-        // Fit the window to the screen again after it is shown, because the size of its frame is unknown until then.
-        stage.sceneProperty()
-                .flatMap(Scene::yProperty)
-                .subscribe((_, _) -> background.mailbox().post(() -> {
-                    boolean spansScreens = Screen.getScreensForRectangle(
-                                            stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight())
-                                    .size()
-                            > 1;
-                    if (!stage.isMaximized() && !stage.isFullScreen() && !(bounds.isPresent() && spansScreens)) {
-                        Screens.keepInside(stage);
-                    }
-                }));
-    }
-
-    private static boolean isOnScreen(Settings.Bounds bounds) {
-        return Screen.getScreensForRectangle(bounds.x() + MIN_VISIBLE / 2, bounds.y(), MIN_VISIBLE, MIN_VISIBLE)
-                .stream()
-                .anyMatch(screen ->
-                        screen.getVisualBounds().contains(bounds.x() + MIN_VISIBLE, bounds.y() + MIN_VISIBLE / 2));
+        new WindowBounds(stage, windowBounds, background.mailbox()).restore();
     }
 
     /**

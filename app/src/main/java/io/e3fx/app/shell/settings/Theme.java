@@ -51,6 +51,7 @@ public final class Theme implements AutoCloseable {
 
     private final ObjectProperty<Settings.Appearance> appearance;
     private final ObjectProperty<Integer> zoomPercent = new SimpleObjectProperty<>(DEFAULT_ZOOM_PERCENT);
+    private final ObjectProperty<Optional<ColorScheme>> desktopScheme = new SimpleObjectProperty<>(Optional.empty());
     private final String monospace = monospace(
             OperatingSystem.current(), family -> Font.font(family).getFamily().equals(family));
     private String common = commonSheet(DEFAULT_ZOOM_PERCENT, monospace);
@@ -67,6 +68,7 @@ public final class Theme implements AutoCloseable {
         Window.getWindows().addListener(onNewWindows);
         subscriptions.add(() -> Window.getWindows().removeListener(onNewWindows));
         subscriptions.add(appearance.subscribe(_ -> apply()));
+        subscriptions.add(desktopScheme.subscribe((_, _) -> apply()));
         subscriptions.add(zoomPercent.subscribe((_, percent) -> {
             common = commonSheet(percent, monospace);
             List.copyOf(Window.getWindows()).forEach(this::applyTo);
@@ -82,6 +84,11 @@ public final class Theme implements AutoCloseable {
         return zoomPercent;
     }
 
+    /** Sets the desktop's preference, which the system theme follows instead of the scheme that JavaFX detects. */
+    public void setDesktopScheme(Optional<ColorScheme> scheme) {
+        desktopScheme.set(scheme);
+    }
+
     /** Zooms in by the given number of steps, or out if it is negative. */
     public void zoom(int steps) {
         int now = ZOOMS.indexOf(zoomPercent.get());
@@ -92,7 +99,7 @@ public final class Theme implements AutoCloseable {
         return switch (appearance.get()) {
             case LIGHT -> false;
             case DARK -> true;
-            case SYSTEM -> Platform.getPreferences().getColorScheme() == ColorScheme.DARK;
+            case SYSTEM -> desktopScheme.get().orElseGet(Platform.getPreferences()::getColorScheme) == ColorScheme.DARK;
         };
     }
 

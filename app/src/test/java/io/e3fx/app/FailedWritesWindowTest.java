@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.app.session.connection.ShownErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.AppCommand;
@@ -27,6 +28,17 @@ class FailedWritesWindowTest extends KitWindow {
         driver.robot().interact(() -> wiring.window().onQuit(quits::incrementAndGet));
         driver.reveal("/motd");
         driver.choose(AppCommand.EDIT);
+    }
+
+    @Test
+    void draftSaysThatItIsNotStoredUntilARetrySucceeds() throws IOException {
+        driver.type("x");
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the state", () -> driver.shows("Draft not stored on disk"));
+
+        Files.delete(obstacle);
+        driver.advance(Duration.ofSeconds(10));
+        driver.expect("a stored draft", () -> driver.showsPartly("Draft of revision"));
     }
 
     @Test

@@ -118,7 +118,7 @@ class DraftStoreTest {
 
     @Test
     void flushReportsUnstoredDraftOfClosedTabOnce() throws IOException {
-        Files.createFile(home.resolve("local"));
+        Path obstacle = Files.createFile(home.resolve("local"));
         Drafts drafts = new Drafts(home, background);
         EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
         Subscription tab = drafts.join("local", "id", editor, listener);
@@ -128,6 +128,9 @@ class DraftStoreTest {
         List<TreePath> unstored = new ArrayList<>();
 
         drafts.flush(unstored::addAll);
+        // Let the retries end.
+        Files.delete(obstacle);
+        kit.clock().advance(Duration.ofMinutes(1));
 
         assertThat(unstored).containsExactly(TreePath.of("/lost"));
     }

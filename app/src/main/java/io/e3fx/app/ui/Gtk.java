@@ -23,6 +23,9 @@ public final class Gtk {
 
     private static final int GDK_CURRENT_TIME = 0;
 
+    /** JavaFX's {@code WindowContextBase::sm_mouse_drag_window}. {@code WindowOnDisplay} fails if it is renamed. */
+    private static final String DRAG_WINDOW = "_ZN17WindowContextBase20sm_mouse_drag_windowE";
+
     // The values of GDesktopColorScheme.
     private static final int PREFER_DARK = 1;
     private static final int PREFER_LIGHT = 2;
@@ -39,6 +42,10 @@ public final class Gtk {
 
     /** Ends the app's grab of the pointer, if it has one. Call on the FX thread. */
     void ungrabPointer() {
+        // While JavaFX has a drag window, each change of the cursor grabs the pointer again.
+        SymbolLookup.loaderLookup()
+                .find(DRAG_WINDOW)
+                .ifPresent(field -> field.reinterpret(ADDRESS.byteSize()).set(ADDRESS, 0, MemorySegment.NULL));
         var _ = call("gdk_pointer_ungrab", FunctionDescriptor.ofVoid(JAVA_INT), GDK_CURRENT_TIME);
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.app.ui;
 import java.util.HashMap;
 import java.util.Map;
 import javafx.collections.ListChangeListener;
+import javafx.event.Event;
 import javafx.stage.PopupWindow;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -30,8 +31,16 @@ public final class Popups implements AutoCloseable {
             open.put(
                     popup,
                     Subscription.combine(
-                            owner.xProperty().subscribe((_, _) -> popup.hide()),
-                            owner.yProperty().subscribe((_, _) -> popup.hide())));
+                            owner.xProperty().subscribe((_, _) -> autoHide(popup)),
+                            owner.yProperty().subscribe((_, _) -> autoHide(popup))));
+        }
+    }
+
+    /** Hides a popup as JavaFX does. Without the event, a menu bar stays active, and its next click opens nothing. */
+    private static void autoHide(PopupWindow popup) {
+        popup.hide();
+        if (popup.getOnAutoHide() != null) {
+            popup.getOnAutoHide().handle(new Event(popup, popup, Event.ANY));
         }
     }
 

@@ -10,6 +10,7 @@ import javafx.application.Application;
 import javafx.application.ColorScheme;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
+import javafx.stage.Screen;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,15 @@ class DesktopWindowTest extends KitWindow {
         driver.robot().interact(() -> stage.setWidth(990));
         changeAndRest(() -> stage.setMaximized(true));
         assertThat(storedBounds()).contains(new Settings.Bounds(10, 20, 940, 620, true));
+
+        changeAndRest(() -> {
+            stage.setMaximized(false);
+            stage.setX(0);
+            stage.setY(0);
+            stage.setWidth(Screen.getPrimary().getBounds().getWidth());
+            stage.setHeight(Screen.getPrimary().getBounds().getHeight());
+        });
+        assertThat(storedBounds()).contains(new Settings.Bounds(10, 20, 940, 620, false));
     }
 
     @Test

@@ -27,6 +27,7 @@ final class WindowBounds {
     private final FxMailbox mailbox;
     private final Bounds opening;
     private boolean isFitted;
+    private boolean hasLeftMaximized;
     private boolean isWaiting;
 
     WindowBounds(Stage stage, ObjectProperty<Optional<Bounds>> stored, FxMailbox mailbox) {
@@ -52,6 +53,7 @@ final class WindowBounds {
                 stage.heightProperty(),
                 stage.maximizedProperty(),
                 stage.getScene().yProperty());
+        stage.maximizedProperty().addListener((_, _, isMaximized) -> hasLeftMaximized = !isMaximized);
         geometry.forEach(value -> value.addListener((_, _, _) -> awaitRest()));
     }
 
@@ -67,12 +69,26 @@ final class WindowBounds {
                 return;
             }
             if (boundsOf(stage).equals(before)) {
+                returnToNormal();
                 fitOnce();
                 store(stage, stored);
             } else {
                 awaitRest();
             }
         });
+    }
+
+    /** If the maximized size arrives before the state, as under Openbox, JavaFX takes it for the normal size. */
+    private void returnToNormal() {
+        WindowPlacement placement = placement();
+        if (hasLeftMaximized && !stage.isFullScreen() && placement.fillsScreen(boundsOf(stage))) {
+            Bounds normal = placement.opening(stored.get());
+            stage.setX(normal.x());
+            stage.setY(normal.y());
+            stage.setWidth(normal.width());
+            stage.setHeight(normal.height());
+        }
+        hasLeftMaximized = false;
     }
 
     /** Corrects the window for its frame, whose size is unknown until it is shown. */

@@ -57,7 +57,7 @@ record WindowPlacement(List<Rectangle2D> screens) {
                 > 1;
     }
 
-    private boolean fillsScreen(Bounds bounds) {
+    boolean fillsScreen(Bounds bounds) {
         Rectangle2D screen = screenOf(bounds);
         boolean isAsLarge = bounds.width() > screen.getWidth() - ROUNDING_PIXELS
                 && bounds.height() > screen.getHeight() - ROUNDING_PIXELS;

@@ -36,7 +36,7 @@ final class SaveValueDialog extends RequestDialog {
         prompt = new SavePrompt(
                 () -> path.getScene().getWindow(), texts, page.context().background());
         path.addChooser("connect.choose", () -> prompt.choose(path));
-        path.textField().setText(new File(System.getProperty("user.home"), fileName(key)).getPath());
+        path.textField().setText(new File(page.host().recentExports().get().folder(), fileName(key)).getPath());
         append(paths(List.of(key.path()), texts), field(texts.get("saveValue.path"), path));
         if (page.cluster().editor().draftKeys().contains(key.path())) {
             append(message(texts.get("saveValue.draft", Texts.number(key.modRevision()))));

@@ -84,7 +84,7 @@ final class LeasesView extends BorderPane {
                 .atLeast(130);
         list.setShown(this::shown);
         setTop(header());
-        setCenter(Nodes.masterDetail(table, details(revoke, reveal), 0.68));
+        setCenter(Nodes.masterDetail(table, details(revoke, reveal), 0.75));
         setBottom(note);
         setMinHeight(0);
 

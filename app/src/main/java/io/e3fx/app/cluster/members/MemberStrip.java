@@ -24,7 +24,7 @@ import javafx.scene.layout.Region;
 /**
  * The one-line strip above every page. It shows each member with its role, followed by the quorum, the Raft term and the
  * indexes. If space is short, parts are omitted instead of truncated, but never the leader or the Raft index. Above the
- * table of members, it omits the followers and the numbers that the table shows.
+ * table of members, it omits what the table shows.
  */
 public final class MemberStrip extends HBox implements AutoCloseable {
 
@@ -107,7 +107,7 @@ public final class MemberStrip extends HBox implements AutoCloseable {
     private void fit() {
         List<MemberChip> listed = model.tableShownProperty().get() ? List.of() : chips;
         List<MemberChip> leaders =
-                chips.stream().filter(chip -> chip.appearance().isLeader()).toList();
+                listed.stream().filter(chip -> chip.appearance().isLeader()).toList();
         List<MemberChip> others = listed.stream()
                 .filter(chip -> !leaders.contains(chip))
                 .sorted(Comparator.comparing(chip -> !chip.appearance().isTroubled()))

@@ -47,6 +47,26 @@ class ClusterSecretsTest {
     }
 
     @Test
+    void recordedClusterGetsFormat4OnlyWhenItMoves(@TempDir Path folder) throws Exception {
+        Path file = Files.copy(RECORDED.resolve("cluster.json"), folder.resolve("cluster.json"));
+        ClusterFiles files = new ClusterFiles(folder);
+        ClusterRecord recorded = files.record().orElseThrow();
+        files.save(recorded);
+        assertThat(JsonObject.parse(Files.readString(file)).number("format")).isEqualTo(2);
+
+        ClusterRecord moved = recorded.movedTo(19_000);
+        files.save(moved);
+
+        assertThat(JsonObject.parse(Files.readString(file)).number("format")).isEqualTo(4);
+        assertThat(files.record()).contains(moved);
+        assertThat(moved.firstPort()).isEqualTo(19_000);
+        assertThat(moved.settings())
+                .usingRecursiveComparison()
+                .ignoringFields("initialPeerPorts")
+                .isEqualTo(recorded.settings());
+    }
+
+    @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX file permissions")
     void onlyTheUserCanAccessSecretFiles() throws IOException {
         try (Stream<Path> files = Files.walk(access.secrets())) {

@@ -34,6 +34,7 @@ final class EditorMessage extends VBox {
         notice.setId("editor-notice");
         notice.setWrapText(true);
         notice.textProperty().bind(title.textProperty());
+        notice.accessibleTextProperty().bind(accessibleTextProperty().orElse(""));
         change.setTooltip(new Tooltip());
         change.getTooltip().textProperty().bind(change.textProperty());
         getChildren().addAll(title, change, sentence, choices);

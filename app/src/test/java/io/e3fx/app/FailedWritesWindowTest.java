@@ -1,6 +1,5 @@
 package io.e3fx.app;
 
-import io.e3fx.app.session.connection.ShownErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.AppCommand;

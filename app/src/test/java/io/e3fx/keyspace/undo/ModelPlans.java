@@ -59,10 +59,12 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         Transfer.Route route = new Transfer.Route(TreePath.of(source), TreePath.of(target));
         Differences preview = planner().compareDirectory(reader.session().keys(), Plan.Kind.COPY, route, Scope.BOTH);
         for (String key : ModelRun.atOrBelow(source, shown)) {
+            // For a user who may not read it, the key with the directory's name is not part of that directory.
+            boolean isReported = !reader.isPermitted().test(key) && !key.equals(source);
             assertThat(preview.plan().unreadable().source().stream()
                             .anyMatch(range -> range.contains(TreePath.of(key).key())))
                     .as("whether the preview names a range with %s", key)
-                    .isNotEqualTo(reader.isPermitted().test(key));
+                    .isEqualTo(isReported);
         }
         List<String> covered = ModelRun.atOrBelow(target, shown).stream()
                 .filter(key -> reader.isPermitted().test(source + key.substring(target.length())))

@@ -39,6 +39,7 @@ public final class Nodes {
 
     private static final double MIN_SIDE_BY_SIDE_WIDTH = 800;
     private static final double MIN_STACKED_HEIGHT = 360;
+    private static final double MAX_STACKED_SHARE = 0.68;
 
     private Nodes() {}
 
@@ -217,7 +218,7 @@ public final class Nodes {
                 .map(size -> size.getWidth() < MIN_SIDE_BY_SIDE_WIDTH && size.getHeight() >= MIN_STACKED_HEIGHT)
                 .subscribe(isStacked -> {
                     split.setOrientation(isStacked ? Orientation.VERTICAL : Orientation.HORIZONTAL);
-                    split.setDividerPositions(isStacked ? Math.max(0.5, share) : share);
+                    split.setDividerPositions(isStacked ? Math.clamp(share, 0.5, MAX_STACKED_SHARE) : share);
                 });
         List.of(split, master, detail).forEach(part -> part.setMinHeight(0));
         return split;

@@ -3,11 +3,15 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.LocalLogin;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.AppCluster;
 import io.e3fx.launcher.cluster.ClusterHome;
@@ -228,6 +232,10 @@ class AppLocalClusterIT {
         Map<String, String> environment = Map.of("E3FX_HOME", folder.toString());
         assertThat(OmittedKeys.warning(environment, endpoints)).isEmpty();
         String key = endpoints.getFirst() + "/v2/keys/motto";
+        ConnectionSettings v3 = ConnectionSettings.of(endpoints).with(ApiVersion.V3);
+        assertThat(KeyCounts.NONE.otherKeyspaceInUse(v3, Optional.of(known()))).isEmpty();
+        driver.put(endpoints.getFirst() + "/v2/keys/_hidden", "1");
+        assertThat(KeyCounts.NONE.otherKeyspaceInUse(v3, Optional.of(known()))).contains("v2");
         driver.put(key, "fresh-plums");
         assertThat(OmittedKeys.warning(environment, endpoints)).isPresent();
         driver.switchTo(ApiVersion.V2);
@@ -255,6 +263,7 @@ class AppLocalClusterIT {
 
         changePassword("second", true);
         assertThat(login().credentials().map(Credentials::password)).contains("second");
+        copiedCommandsOmitOutdatedPassword();
         changePassword("third", false);
         assertThat(known().readStatus().layout().access().credentials()).isEmpty();
         driver.switchTo(ApiVersion.V2);
@@ -266,6 +275,15 @@ class AppLocalClusterIT {
         driver.await("v2 is open", () -> driver.showsPartly("Authentication is disabled"));
         driver.switchTo(ApiVersion.V3);
         driver.await("v3 is open", START, () -> driver.showsPartly("Authentication is disabled"));
+    }
+
+    private void copiedCommandsOmitOutdatedPassword() throws Exception {
+        Credentials root = login().credentials().orElseThrow();
+        ConnectionSettings tab = ConnectionSettings.of(known().endpoints()).withCredentials(root, Accounts.UNKNOWN);
+        var _ = known().updateLogin(new Credentials("root", "pw"), true);
+        assertThat(LocalLogin.usesFile(LocalLogin.verify(known(), tab))).isFalse();
+        var _ = known().updateLogin(root, true);
+        assertThat(LocalLogin.usesFile(LocalLogin.verify(known(), tab))).isTrue();
     }
 
     private void changePassword(String password, boolean stores) {

@@ -250,7 +250,8 @@ class OneTabWindowTest extends KitWindow {
     }
 
     private boolean showsCounts(int v3, int v2) {
-        return driver.showsPartly("v3 (" + v3 + " key") && driver.showsPartly("v2 (" + v2 + " key");
+        return driver.showsPartly("v3 (" + v3 + " key")
+                && driver.showsPartly("v2 (" + v2 + (v2 == 0 ? " listed" : " key"));
     }
 
     private List<String> tabs() {

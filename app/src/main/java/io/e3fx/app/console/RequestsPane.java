@@ -112,7 +112,7 @@ final class RequestsPane extends BorderPane {
     }
 
     private Optional<String> line(Program program) {
-        ConnectionSettings access = page.session().access();
+        ConnectionSettings access = page.cluster().shellAccess();
         return table.selected()
                 .filter(sent -> sent.body() != LoggedRequest.BodyState.TOO_LARGE)
                 .flatMap(sent -> RequestText.to(access, sent.endpoint()).line(program, sent.request()));

@@ -383,10 +383,22 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         return pending.get() == Pending.NONE && !state().isRunning();
     }
 
+    /** Passes on the settings for a copied command, after checking their password file if they have one. */
+    public void verifyLogin(ConnectionSettings access, Consumer<ConnectionSettings> then) {
+        if (LocalLogin.usesFile(access)) {
+            KnownCluster cluster = new KnownCluster(folder());
+            var _ = background.runInterruptibly(() -> LocalLogin.verify(cluster, access), then);
+        } else {
+            then.accept(access);
+        }
+    }
+
     @Override
     public Optional<String> loginAdvice(ConnectionSettings rejected) {
         boolean usedStoredLogin = state().connection()
-                .filter(stored -> stored.credentials().equals(rejected.credentials()))
+                .filter(stored -> LocalLogin.prompting(stored)
+                        .credentials()
+                        .equals(LocalLogin.prompting(rejected).credentials()))
                 .isPresent();
         if (!usedStoredLogin) {
             return Optional.empty();

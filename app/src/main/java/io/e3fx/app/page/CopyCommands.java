@@ -138,11 +138,10 @@ public record CopyCommands(Page page) {
 
     private void copyAs(RawRequest request, Program program) {
         page.cluster()
-                .requestText()
-                .line(program, request)
-                .ifPresentOrElse(
-                        line -> copy(line, "copied.line." + program),
-                        () -> page.host().warn(page.text("copied.line.none")));
+                .withRequestText(text -> text.line(program, request)
+                        .ifPresentOrElse(
+                                line -> copy(line, "copied.line." + program),
+                                () -> page.host().warn(page.text("copied.line.none"))));
     }
 
     private void copy(String text, String what) {

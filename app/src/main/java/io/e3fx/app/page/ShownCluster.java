@@ -6,6 +6,7 @@ import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.client.transport.Endpoint;
@@ -94,9 +95,24 @@ public interface ShownCluster {
                 .orElse(session().access().endpoints().getFirst());
     }
 
+    /** The settings for shell commands. They lack a password file that is known to be outdated. */
+    default ConnectionSettings shellAccess() {
+        return session().access();
+    }
+
     /** Formats requests to {@link #endpoint} as shell commands. */
     default RequestText requestText() {
-        return RequestText.to(session().access(), endpoint());
+        return RequestText.to(shellAccess(), endpoint());
+    }
+
+    /** Like {@link #requestText}, but checks a stored password first, so the action may run later. */
+    default void withRequestText(Consumer<RequestText> action) {
+        verifyLogin(access -> action.accept(RequestText.to(access, endpoint())));
+    }
+
+    /** Passes on the settings for shell commands, after a local cluster has been asked about its stored password. */
+    default void verifyLogin(Consumer<ConnectionSettings> action) {
+        action.accept(shellAccess());
     }
 
     /** Returns a builder of the v2 or v3 requests that correspond to key operations, for display to the user. */

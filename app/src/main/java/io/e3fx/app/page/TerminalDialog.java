@@ -28,11 +28,8 @@ public final class TerminalDialog {
 
     /** Starts with an example for the keyspace that the tab shows. */
     public static void show(Window owner, ShownCluster cluster, Texts texts) {
-        show(
-                owner,
-                cluster.requestText(),
-                QuickStartCommands.of(cluster.session().access()),
-                texts);
+        cluster.withRequestText(member ->
+                show(owner, member, QuickStartCommands.of(cluster.session().access()), texts));
     }
 
     public static void show(Window owner, RequestText member, QuickStartCommands first, Texts texts) {

@@ -3,6 +3,8 @@ package io.e3fx.app.session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.OmittedKeys;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -35,19 +37,20 @@ public record KeyCounts(Map<ApiVersion, Optional<KeyCount>> served) {
         return Optional.of(access.api().other()).filter(this::serves).map(ApiVersion::toString);
     }
 
-    /** Like {@link #otherKeyspace}, if keys have been found in it. */
-    public Optional<String> otherKeyspaceInUse(ConnectionSettings access) {
-        return of(access.api().other())
-                .filter(count -> count.keys() > 0 || count.precision() == KeyCount.Precision.AT_LEAST)
-                .flatMap(_ -> otherKeyspace(access));
+    /** Like {@link #otherKeyspace}, unless it was found empty. Blocks to ask a local cluster, which reports hidden keys. */
+    public Optional<String> otherKeyspaceInUse(ConnectionSettings access, Optional<KnownCluster> local)
+            throws InterruptedException {
+        ApiVersion other = access.api().other();
+        if (other == ApiVersion.V2 && local.isPresent()) {
+            return OmittedKeys.mayHaveV2Keys(local.get()) ? Optional.of(other.toString()) : Optional.empty();
+        }
+        boolean isEmpty = of(other).equals(Optional.of(new KeyCount(0, KeyCount.Precision.EXACT)));
+        return isEmpty ? Optional.empty() : otherKeyspace(access);
     }
 
-    /** Whether the cluster has, or may have, keys that etcd's snapshot format cannot hold. */
-    public boolean snapshotOmitsKeys(ConnectionSettings access) {
-        // A count covers only the connection's start directory.
-        boolean isEmpty = access.start().isRoot()
-                && of(ApiVersion.V2).equals(Optional.of(new KeyCount(0, KeyCount.Precision.EXACT)));
-        return serves(ApiVersion.V2) && !isEmpty;
+    /** Whether the cluster may have keys that etcd's snapshot format cannot hold. No count rules out hidden ones. */
+    public boolean snapshotOmitsKeys() {
+        return serves(ApiVersion.V2);
     }
 
     KeyCounts without(ApiVersion api) {

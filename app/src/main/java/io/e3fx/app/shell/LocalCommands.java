@@ -113,8 +113,14 @@ final class LocalCommands implements LocalRow.Actions {
     public void showTerminalCommands(LocalViewModel cluster) {
         LocalState state = cluster.state();
         state.runningEndpoint()
-                .flatMap(member -> state.connection().map(access -> RequestText.to(access, member)))
-                .ifPresent(member -> TerminalDialog.show(host.window(), member, QuickStartCommands.ETCDCTL, texts));
+                .ifPresent(member -> state.connection()
+                        .ifPresent(stored -> cluster.verifyLogin(
+                                stored,
+                                access -> TerminalDialog.show(
+                                        host.window(),
+                                        RequestText.to(access, member),
+                                        QuickStartCommands.ETCDCTL,
+                                        texts))));
     }
 
     /** Returns an action for each cluster, which opens it as its button on the welcome page does. */

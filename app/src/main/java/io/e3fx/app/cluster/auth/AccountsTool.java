@@ -110,7 +110,8 @@ public final class AccountsTool implements Tool {
             AccountForm input = fields.read();
             Optional<KnownCluster> enablesBoth =
                     page.cluster().localCluster().filter(_ -> fields.coversBothKeyspaces());
-            LocalRoot local = new LocalRoot(page, fields.storesPassword());
+            LocalRoot local =
+                    new LocalRoot(page.cluster().localCluster(), page.session().access(), fields.storesPassword());
             background.change(
                     () -> apply(action, selection, input, enablesBoth, local),
                     outcome -> {

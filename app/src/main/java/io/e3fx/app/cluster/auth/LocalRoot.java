@@ -1,7 +1,6 @@
 package io.e3fx.app.cluster.auth;
 
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
-import io.e3fx.app.page.Page;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ShownErrors;
@@ -15,8 +14,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * What remains to be done in a local cluster after an action has succeeded in the page's keyspace. Create it on the FX
- * thread; {@link #complete} blocks.
+ * What remains to be done in a local cluster after an action has succeeded in the page's keyspace. Such a cluster
+ * always serves both keyspaces. {@link #complete} blocks.
  */
 final class LocalRoot {
 
@@ -38,14 +37,12 @@ final class LocalRoot {
 
     private final Optional<KnownCluster> cluster;
     private final ConnectionSettings access;
-    private final boolean hasOtherKeyspace;
     private final boolean storesPassword;
 
-    LocalRoot(Page page, boolean storesPassword) {
+    LocalRoot(Optional<KnownCluster> cluster, ConnectionSettings access, boolean storesPassword) {
+        this.cluster = cluster;
+        this.access = access;
         this.storesPassword = storesPassword;
-        cluster = page.cluster().localCluster();
-        access = page.session().access();
-        hasOtherKeyspace = page.counts().getValue().otherKeyspace(access).isPresent();
     }
 
     Result complete(Action action, AccountSelection selection, AccountForm input) throws InterruptedException {
@@ -62,10 +59,9 @@ final class LocalRoot {
         Optional<EtcdException> otherFailure =
                 action == Action.SET_PASSWORD ? repeat(new AccountChange.SetPassword(root)) : Optional.empty();
         boolean isShared = ClusterAccounts.otherKeyspaceAccepts(access, root);
-        boolean otherMayNeedStored = hasOtherKeyspace && !isShared;
         Optional<String> storeFailure = Optional.empty();
         try {
-            if (storesPassword || !otherMayNeedStored) {
+            if (storesPassword || isShared) {
                 root = cluster.get().updateLogin(root, storesPassword);
             }
         } catch (IOException e) {
@@ -77,9 +73,7 @@ final class LocalRoot {
 
     private Optional<EtcdException> repeat(AccountChange change) throws InterruptedException {
         try {
-            if (hasOtherKeyspace) {
-                ClusterAccounts.completeInOtherKeyspace(access, change);
-            }
+            ClusterAccounts.completeInOtherKeyspace(access, change);
             return Optional.empty();
         } catch (EtcdException failure) {
             return Optional.of(failure);

@@ -200,7 +200,7 @@ public final class MaintenanceTool {
             withV2.selectedProperty()
                     .subscribe((_, isSelected) ->
                             path.setText(path.getText().replaceFirst("\\.(db|e3fx)$", isSelected ? ".e3fx" : ".db")));
-        } else if (page.counts().getValue().snapshotOmitsKeys(page.session().access())) {
+        } else if (page.counts().getValue().snapshotOmitsKeys()) {
             form.paragraph(ui.text("SNAPSHOT.omits"));
         }
         return () -> form.submit(done -> prompt.confirm(

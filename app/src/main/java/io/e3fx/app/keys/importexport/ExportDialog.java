@@ -43,7 +43,7 @@ final class ExportDialog extends RequestDialog {
     private final Texts texts;
     private final PageHost host;
     private final String name;
-    private final String omitted;
+    private String omitted = "";
     private final ComboBox<FileFormat> format;
     private final CheckBox lists;
     private final ObjectOptions objects;
@@ -53,11 +53,10 @@ final class ExportDialog extends RequestDialog {
     private final TextArea preview = new FormArea();
     private final SavePrompt prompt;
 
-    /** Starts reading the keys. {@code omitted} is a note, or empty. */
-    ExportDialog(PageHost host, ExportViewModel model, KeyScope keys, String omitted, PageContext context) {
+    /** Starts reading the keys. */
+    ExportDialog(PageHost host, ExportViewModel model, KeyScope keys, PageContext context) {
         super(host.window(), Icon.SAVE, context.texts(), "export");
         this.host = host;
-        this.omitted = omitted;
         this.model = model;
         this.context = context;
         this.texts = context.texts();
@@ -101,6 +100,14 @@ final class ExportDialog extends RequestDialog {
         widen();
 
         model.read(keys.paths());
+    }
+
+    /** Adds to the summary that the keys of this keyspace are not exported. */
+    void showOmitted(String keyspace) {
+        omitted = texts.get("export.otherKeyspace", keyspace);
+        if (model.stateProperty().get() instanceof State.Ready ready) {
+            summary.setText(summary(ready));
+        }
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -23,6 +24,7 @@ import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
+import io.e3fx.launcher.cluster.KnownCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -122,19 +124,18 @@ public final class ImportExportTool implements Tool {
             model.formatProperty().set(FileFormat.KUBERNETES);
         }
 
-        new ExportDialog(
-                        page.host(),
-                        model,
-                        scope,
-                        page.counts()
-                                .getValue()
-                                .otherKeyspaceInUse(page.session().access())
-                                .filter(_ -> scope.paths()
-                                        .contains(page.cluster().keys().top()))
-                                .map(other -> page.text("export.otherKeyspace", other))
-                                .orElse(""),
-                        page.context())
-                .show();
+        ExportDialog dialog = new ExportDialog(page.host(), model, scope, page.context());
+        if (scope.paths().contains(page.cluster().keys().top())) {
+            KeyCounts counts = page.counts().getValue();
+            ConnectionSettings access = page.session().access();
+            Optional<KnownCluster> local = page.cluster().localCluster();
+            var _ = page.context()
+                    .background()
+                    .runInterruptibly(
+                            () -> counts.otherKeyspaceInUse(access, local),
+                            other -> other.ifPresent(dialog::showOmitted));
+        }
+        dialog.show();
     }
 
     private void importFile(Optional<TreePath> into) {

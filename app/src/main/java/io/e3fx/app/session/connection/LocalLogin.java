@@ -2,9 +2,11 @@ package io.e3fx.app.session.connection;
 
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.StoredPassword;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import java.io.IOException;
@@ -39,7 +41,35 @@ public final class LocalLogin {
                 Thread.currentThread().interrupt();
             }
         }
-        return isOutdated ? stored.map(root -> new Credentials(root.user(), root.password())) : stored;
+        return isOutdated ? stored.map(LocalLogin::withoutFile) : stored;
+    }
+
+    /** Tries the stored password in both APIs, as {@code env} does, and drops its file if it is outdated. Blocks. */
+    public static ConnectionSettings verify(KnownCluster cluster, ConnectionSettings access)
+            throws InterruptedException {
+        try {
+            boolean isCurrent = cluster.login(cluster.readStatus(), ApiVersion.values())
+                    .credentials()
+                    .isPresent();
+            return isCurrent ? access : prompting(access);
+        } catch (ClusterException | IOException _) {
+            return prompting(access);
+        }
+    }
+
+    public static boolean usesFile(ConnectionSettings access) {
+        return access.credentials().flatMap(Credentials::passwordFile).isPresent();
+    }
+
+    /** Returns a copy whose copied commands prompt for the password. */
+    public static ConnectionSettings prompting(ConnectionSettings access) {
+        return access.credentials()
+                .map(login -> access.withCredentials(withoutFile(login), Accounts.UNKNOWN))
+                .orElse(access);
+    }
+
+    private static Credentials withoutFile(Credentials login) {
+        return new Credentials(login.user(), login.password());
     }
 
     public static ClusterRejection advice(LocalAccess access, ConnectionSettings rejected) {

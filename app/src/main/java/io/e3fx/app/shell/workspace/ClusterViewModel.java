@@ -20,7 +20,9 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.session.connection.LocalLogin;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
@@ -412,6 +414,24 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         }
         keys.acceptSilent(event);
         listeners.forEach(listener -> listener.accept(List.of(new WatchUpdate.Changed(event))));
+    }
+
+    @Override
+    public ConnectionSettings shellAccess() {
+        boolean isOutdated = memberActions instanceof LocalViewModel local
+                && !local.state().connection().map(LocalLogin::usesFile).orElse(false);
+        return isOutdated || loginAdvice().isPresent()
+                ? LocalLogin.prompting(session().access())
+                : session().access();
+    }
+
+    @Override
+    public void verifyLogin(Consumer<ConnectionSettings> action) {
+        if (memberActions instanceof LocalViewModel local) {
+            local.verifyLogin(session().access(), action);
+        } else {
+            action.accept(shellAccess());
+        }
     }
 
     @Override

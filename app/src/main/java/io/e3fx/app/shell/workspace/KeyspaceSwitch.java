@@ -53,6 +53,14 @@ final class KeyspaceSwitch extends HBox {
         Nodes.show(this, counts.serves(shown.other()));
         buttons.forEach((api, button) -> {
             Optional<KeyCount> count = counts.of(api);
+            if (api == ApiVersion.V2
+                    && count.filter(known -> known.keys() == 0 && known.precision() != KeyCount.Precision.AT_LEAST)
+                            .isPresent()) {
+                // A v2 listing omits hidden keys, so the keyspace need not be empty.
+                button.setText(texts.get("keyspace.noneListed", api));
+                button.setAccessibleText(texts.get("keyspace.noneListed.detail", api));
+                return;
+            }
             button.setText(count.map(known ->
                             texts.get("keyspace.button." + known.precision(), api, number(known), known.keys()))
                     .orElse(api.toString()));

@@ -22,6 +22,7 @@ final class Watcher {
     private final long id;
     private final KeyRange keys;
     private final WatchCreateRequest request;
+    private final long minProgressRevision;
 
     /** The oldest unread revision that may have changed the watched keys, or {@code NOTHING} if there is none. */
     private final AtomicLong firstUnreadRevision = new AtomicLong(NOTHING);
@@ -55,6 +56,7 @@ final class Watcher {
         this.id = id;
         this.keys = keys;
         this.request = request;
+        this.minProgressRevision = request.getStartRevision() == 0 ? revision : start;
         this.nextRevision = start;
         this.isCatchingUp = start <= revision;
     }
@@ -70,6 +72,14 @@ final class Watcher {
     /** Returns whether the client accepts fragmented responses. */
     boolean acceptsFragments() {
         return request.getFragment();
+    }
+
+    /**
+     * Returns the lowest revision that a progress notification may report. A client resumes after that revision, so a
+     * lower one could move its watch to before its start.
+     */
+    long minProgressRevision() {
+        return minProgressRevision;
     }
 
     long nextRevision() {
@@ -154,11 +164,9 @@ final class Watcher {
                 return read;
             }
         }
-        if (owesProgress) {
-            owesProgress = false;
-            return new Update.Events(List.of(), notifiedRevision, null);
-        }
-        return new Update.None();
+        boolean sendsProgress = owesProgress && notifiedRevision >= minProgressRevision;
+        owesProgress = false;
+        return sendsProgress ? new Update.Events(List.of(), notifiedRevision, null) : new Update.None();
     }
 
     private Update.Events read(Keyspace keyspace, long from) {

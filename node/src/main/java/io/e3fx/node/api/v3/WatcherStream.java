@@ -250,13 +250,12 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private Optional<Message> update() {
         while (true) {
             if (progressRequestedAt.isPresent() && watchersUntilCheck-- == 0) {
-                long seen = minSyncedRevision();
-                if (seen >= progressRequestedAt.getAsLong()
-                        && watchers.values().stream().noneMatch(this::stall)) {
-                    progressRequestedAt = OptionalLong.empty();
-                    return Optional.of(response(NO_ID, seen).build());
+                Optional<Message> progress = requestedProgress();
+                if (progress.isPresent()) {
+                    return progress;
                 }
-                watchersUntilCheck = readyQueue.size();
+                // This iteration serves the first of the ready watchers.
+                watchersUntilCheck = Math.max(0, readyQueue.size() - 1);
             }
             Watcher watcher = readyQueue.poll();
             if (watcher == null) {
@@ -268,6 +267,26 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
                 return response;
             }
         }
+    }
+
+    /**
+     * Returns the response to the pending progress request, if all watchers have caught up. As in etcd, the request is
+     * dropped if a watcher starts at a future revision.
+     */
+    private Optional<Message> requestedProgress() {
+        long required = watchers.values().stream()
+                .mapToLong(Watcher::minProgressRevision)
+                .reduce(progressRequestedAt.orElseThrow(), Math::max);
+        if (required > feed.revision()) {
+            progressRequestedAt = OptionalLong.empty();
+            return Optional.empty();
+        }
+        long seen = minSyncedRevision();
+        if (seen < required || watchers.values().stream().anyMatch(this::stall)) {
+            return Optional.empty();
+        }
+        progressRequestedAt = OptionalLong.empty();
+        return Optional.of(response(NO_ID, seen).build());
     }
 
     /** Sets the watcher aside if an injected fault stalls it, and returns whether it did. */

@@ -262,6 +262,48 @@ class WatcherStreamTest {
     }
 
     @Test
+    void dropsProgressRequestUntilEveryWatcherHasStarted() {
+        assertCreated(key("a"), "0@1 created");
+        assertCreated(key("b").setStartRevision(3), "1@1 created");
+        for (String value : List.of("1", "2")) {
+            driver.send(progress());
+            assertThat(driver.drain()).isEmpty();
+            store.put("x", value);
+        }
+
+        assertThat(driver.drain()).isEmpty();
+        assertThat(WatchDriver.summary(driver.exchange(progress()))).isEqualTo("-1@3");
+    }
+
+    @Test
+    void pendingProgressDoesNotPrecedeNewWatcher() {
+        assertCreated(key("a"), "0@1 created");
+        driver.send(progress());
+        store.put("a", "1");
+        driver.create(key("b"));
+
+        assertThat(driver.drain()).extracting(WatchDriver::summary).containsExactly("0@2 a=1", "-1@2");
+    }
+
+    @Test
+    void sendsPeriodicProgressOnlyToWatchersThatHaveStarted() throws Exception {
+        WatchDriver notified = new WatchDriver(store, Duration.ofMillis(1));
+        store.put("x", "1");
+        notified.create(key("a").setProgressNotify(true).setStartRevision(3));
+
+        assertThat(notified.wakeUps.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(notified.next()).isEmpty();
+
+        store.put("x", "2");
+        Optional<WatchResponse> response = notified.next();
+        while (response.isEmpty() && notified.wakeUps.tryAcquire(20, TimeUnit.SECONDS)) {
+            response = notified.next();
+        }
+        assertThat(response.map(WatchDriver::summary)).contains("0@3");
+        notified.stream.close();
+    }
+
+    @Test
     void idleWatchersSendProgressIfRequested() throws Exception {
         WatchDriver notified = new WatchDriver(store, Duration.ofMillis(1));
         notified.create(key("a"));

@@ -14,6 +14,7 @@ import io.e3fx.os.ProcessArguments;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.List;
 import java.util.Optional;
 import java.util.logging.Level;
@@ -36,6 +37,9 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] decoded) {
+        // A restarted peer may have another address. By default, the JVM caches a lookup for 30 s, and a failure for 10 s.
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
         String[] args = ProcessArguments.of(Main.class, decoded);
         NativeText.checkText(List.of(args)).map(IOException::new).ifPresent(Main::fail);
         try {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +27,13 @@ import org.jspecify.annotations.Nullable;
 public final class PeerLink implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
+    /** The minimum age of a connection that is replaced because of a rejection. */
+    static final Duration REDIAL_DELAY = Duration.ofSeconds(1);
+
     private final String name;
     private final Dialer dialer;
     private final Supplier<Optional<Effect>> faults;
+    private final LongSupplier nanoTime;
     private final Timeouts timeouts = new Timeouts();
 
     // The following fields are guarded by this.
@@ -37,6 +42,8 @@ public final class PeerLink implements AutoCloseable {
     private State state = State.CONNECTING;
     private String failureMessage = "";
     private long lastCallId;
+    private long nextRedialNanos;
+    private int redials;
     private @Nullable Connection connection;
 
     private enum State {
@@ -50,8 +57,12 @@ public final class PeerLink implements AutoCloseable {
 
     @FunctionalInterface
     interface Dialer {
-        /** Connects to the peer. Blocks for a bounded time. */
-        PeerConnection dial() throws IOException;
+        /**
+         * Connects to the peer. Blocks for a bounded time.
+         *
+         * @param redials how many connections were given up because of a rejection
+         */
+        PeerConnection dial(int redials) throws IOException;
     }
 
     /** An established connection and its fault injector. */
@@ -61,10 +72,11 @@ public final class PeerLink implements AutoCloseable {
         }
     }
 
-    private PeerLink(String name, Dialer dialer, Supplier<Optional<Effect>> faults) {
+    private PeerLink(String name, Dialer dialer, Supplier<Optional<Effect>> faults, LongSupplier nanoTime) {
         this.name = name;
         this.dialer = dialer;
         this.faults = faults;
+        this.nanoTime = nanoTime;
     }
 
     /**
@@ -72,9 +84,10 @@ public final class PeerLink implements AutoCloseable {
      *
      * @param name the peer's name, for error messages and the thread name
      * @param faults supplies the active injected fault, if any
+     * @param nanoTime the clock for {@link #REDIAL_DELAY}
      */
-    static PeerLink open(String name, Dialer dialer, Supplier<Optional<Effect>> faults) {
-        PeerLink link = new PeerLink(name, dialer, faults);
+    static PeerLink open(String name, Dialer dialer, Supplier<Optional<Effect>> faults, LongSupplier nanoTime) {
+        PeerLink link = new PeerLink(name, dialer, faults, nanoTime);
         Thread.ofPlatform().daemon().name("to " + name).start(link::run);
         return link;
     }
@@ -137,7 +150,7 @@ public final class PeerLink implements AutoCloseable {
     private void run() {
         while (awaitNextAttempt()) {
             boolean hasResponded = false;
-            try (PeerConnection wire = dialer.dial()) {
+            try (PeerConnection wire = dialer.dial(redials())) {
                 connected(wire);
                 while (true) {
                     onResponse(wire.read());
@@ -172,6 +185,7 @@ public final class PeerLink implements AutoCloseable {
         }
         Connection established = new Connection(wire, new FaultyChannel(faults, wire));
         connection = established;
+        nextRedialNanos = nanoTime.getAsLong() + REDIAL_DELAY.toNanos();
         state = State.CONNECTED;
         while (!waiting.isEmpty()) {
             established.send(waiting.remove());
@@ -246,6 +260,31 @@ public final class PeerLink implements AutoCloseable {
             state = State.CONNECTING;
             notifyAll();
         }
+    }
+
+    /**
+     * Replaces the connection if a call that names its recipient was rejected, because the address may now belong to
+     * another member. Keeps a connection that is younger than {@link #REDIAL_DELAY}.
+     *
+     * @param failure the failure of the call, or null if it succeeded
+     */
+    public void redialIfRejected(@Nullable Throwable failure) {
+        if (failure instanceof PeerException error && error.reason() == Reason.REJECTED) {
+            redial();
+        }
+    }
+
+    private synchronized void redial() {
+        long now = nanoTime.getAsLong();
+        if (connection != null && now - nextRedialNanos >= 0) {
+            nextRedialNanos = now + REDIAL_DELAY.toNanos();
+            redials++;
+            reconnect();
+        }
+    }
+
+    private synchronized int redials() {
+        return redials;
     }
 
     /** Closes the current connection, if any, which triggers a reconnect. */

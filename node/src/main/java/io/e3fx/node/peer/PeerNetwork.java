@@ -9,6 +9,8 @@ import io.e3fx.node.tls.PeerTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +59,10 @@ public final class PeerNetwork implements AutoCloseable {
         this.faults = faults;
     }
 
-    /** Updates the URLs of the current members. Existing connections to old URLs stay open. */
+    /**
+     * Updates the URLs of the current members. A connection to an old URL stays open while its member responds, because
+     * that member listens at the new URL only after a restart.
+     */
     public void updateUrls(Membership membership) {
         membership.members().forEach(member -> urls.put(member.id(), member.peerUrls()));
     }
@@ -74,8 +79,8 @@ public final class PeerNetwork implements AutoCloseable {
     public PeerLink link(MemberId member) {
         PeerLink link = PeerLink.open(
                 member.text(),
-                () -> dial(member),
-                () -> faults.flatMap(one -> one.effectOn(Optional.of(member), Direction.OUT)));
+                redials -> dial(member, redials),
+                () -> faults.flatMap(one -> one.effectOn(Optional.of(member), Direction.OUT)), System::nanoTime);
         links.computeIfAbsent(member, _ -> ConcurrentHashMap.newKeySet()).add(link);
         if (isClosed) {
             link.close();
@@ -91,7 +96,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Connects to a peer URL whose member is not known yet. The caller closes the connection. */
     public PeerLink link(MemberUrl url) {
-        return PeerLink.open(url.text(), () -> dial(url), Optional::empty);
+        return PeerLink.open(url.text(), _ -> dial(url), Optional::empty, System::nanoTime);
     }
 
     /** Whether the peer at this URL was found to use an incompatible protocol. */
@@ -115,9 +120,9 @@ public final class PeerNetwork implements AutoCloseable {
         links.getOrDefault(member, Set.of()).forEach(PeerLink::retryNow);
     }
 
-    private PeerConnection dial(MemberId member) throws IOException {
+    private PeerConnection dial(MemberId member, int redials) throws IOException {
         try {
-            PeerConnection wire = dial(urls.getOrDefault(member, List.of()));
+            PeerConnection wire = dial(urls.getOrDefault(member, List.of()), redials);
             incompatibleMembers.remove(member);
             return wire;
         } catch (PeerSockets.OtherReleaseException e) {
@@ -133,18 +138,20 @@ public final class PeerNetwork implements AutoCloseable {
 
     private PeerConnection dial(MemberUrl url) throws IOException {
         try {
-            return dial(List.of(url));
+            return dial(List.of(url), 0);
         } catch (PeerSockets.OtherReleaseException e) {
             incompatibleUrls.add(url);
             throw e;
         }
     }
 
-    private PeerConnection dial(List<MemberUrl> candidateUrls) throws IOException {
+    /** Each redial starts at another URL or address, so that one that reaches the wrong member does not hide the rest. */
+    private PeerConnection dial(List<MemberUrl> candidateUrls, int redials) throws IOException {
         IOException failure = new IOException("no known address");
-        for (MemberUrl url : candidateUrls) {
+        for (MemberUrl url : rotated(candidateUrls, redials)) {
             try {
-                for (InetAddress address : InetAddress.getAllByName(url.host())) {
+                List<InetAddress> addresses = List.of(InetAddress.getAllByName(url.host()));
+                for (InetAddress address : rotated(addresses, redials / candidateUrls.size())) {
                     try {
                         return sockets.connect(url, new InetSocketAddress(address, url.port()), self);
                     } catch (IOException e) {
@@ -156,6 +163,12 @@ public final class PeerNetwork implements AutoCloseable {
             }
         }
         throw failure;
+    }
+
+    private static <T> List<T> rotated(List<T> items, int first) {
+        List<T> result = new ArrayList<>(items);
+        Collections.rotate(result, -first);
+        return result;
     }
 
     @Override

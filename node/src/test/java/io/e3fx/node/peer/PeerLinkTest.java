@@ -29,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,32 @@ final class PeerLinkTest {
             case NEVER -> new CompletableFuture<>();
             default -> throw new PeerException(Reason.REJECTED, "no such call: äöü");
         };
+    }
+
+    @Test
+    void redialsOnlyAfterRejectionAndDelay() throws Exception {
+        AtomicLong nanos = new AtomicLong();
+        List<Integer> dials = new CopyOnWriteArrayList<>();
+        PeerException rejected = new PeerException(Reason.REJECTED, "this is member 8");
+        try (PeerServer server = serve();
+                PeerLink opened = PeerLink.open("peer", redials -> {
+                    dials.add(redials);
+                    return new PeerSockets(Optional.empty(), MAX_BYTES).connect(url, server.address(), Optional.empty());
+                }, Optional::empty, nanos::get)) {
+            link = opened;
+            assertEchoes();
+            nanos.set(PeerLink.REDIAL_DELAY.toNanos() - 1);
+            link.redialIfRejected(rejected);
+            nanos.incrementAndGet();
+            link.redialIfRejected(new PeerException(Reason.NOT_DONE, "not the leader"));
+            assertEchoes();
+            assertThat(dials).containsExactly(0);
+
+            link.redialIfRejected(rejected);
+            link.redialIfRejected(rejected);
+            awaitEchoes();
+            assertThat(dials).containsExactly(0, 1);
+        }
     }
 
     @Test

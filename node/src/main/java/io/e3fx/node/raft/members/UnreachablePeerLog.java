@@ -6,8 +6,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** Logs that the handshakes with one peer fail: once, then rarely, and again when they succeed. Thread-safe. */
+/**
+ * Logs that the handshakes with one peer fail: once for each lasting reason, then rarely, and again when they succeed.
+ * Thread-safe.
+ */
 final class UnreachablePeerLog {
     /** Members that start or stop together miss each other for a moment, which deserves no warning. */
     static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
@@ -17,7 +21,9 @@ final class UnreachablePeerLog {
     private final Consumer<String> warn;
     private final Consumer<String> info;
     private boolean isFailing;
-    private boolean hasWarned;
+    private @Nullable String loggedReason;
+    private String lastReason = "";
+    private long lastReasonSinceNanos;
     private long nextWarningNanos;
 
     UnreachablePeerLog(Consumer<String> warn, Consumer<String> info) {
@@ -30,19 +36,26 @@ final class UnreachablePeerLog {
             isFailing = true;
             nextWarningNanos = nowNanos + GRACE_PERIOD.toNanos();
         }
-        if (nowNanos - nextWarningNanos >= 0) {
-            hasWarned = true;
+        String reason = reason(failure);
+        if (!reason.equals(lastReason)) {
+            lastReason = reason;
+            lastReasonSinceNanos = nowNanos;
+        }
+        boolean hasChanged = loggedReason != null && !loggedReason.equals(reason);
+        boolean isLasting = nowNanos - lastReasonSinceNanos >= GRACE_PERIOD.toNanos();
+        if (nowNanos - nextWarningNanos >= 0 || (hasChanged && isLasting)) {
+            loggedReason = reason;
             nextWarningNanos = nowNanos + REPEAT_INTERVAL.toNanos();
-            warn.accept("peer is unreachable " + describe(peer) + ": " + reason(failure));
+            warn.accept("peer is unreachable " + describe(peer) + ": " + reason);
         }
     }
 
     synchronized void responded(ClusterMember peer) {
-        if (hasWarned) {
+        if (loggedReason != null) {
             info.accept("peer is reachable " + describe(peer));
         }
         isFailing = false;
-        hasWarned = false;
+        loggedReason = null;
     }
 
     private static String describe(ClusterMember peer) {

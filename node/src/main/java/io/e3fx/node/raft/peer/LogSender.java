@@ -296,6 +296,7 @@ final class LogSender extends LogAppenderBase {
         }
         if (reply == null) {
             log.debug("no response", failure);
+            parts.link().redialIfRejected(failure);
             parts.measurements().appendFailed(parts.member());
             // The appender thread retries with the next heartbeat.
             sendAgain(sent);
@@ -400,7 +401,7 @@ final class LogSender extends LogAppenderBase {
     private InstallSnapshotReplyProto send(InstallSnapshotRequestProto chunk)
             throws InterruptedException, ExecutionException, InvalidProtocolBufferException {
         getFollower().updateLastRpcSendTime(false);
-        CompletableFuture<byte[]> response = parts.link().call(PeerCalls.SNAPSHOT, chunk.toByteArray());
+        CompletableFuture<byte[]> response = parts.link().call(PeerCalls.SNAPSHOT, chunk.toByteArray()).whenComplete((_, failure) -> parts.link().redialIfRejected(failure));
         InstallSnapshotReplyProto reply = InstallSnapshotReplyProto.parseFrom(response.get());
         getFollower().updateLastRpcResponseTime();
         return reply;

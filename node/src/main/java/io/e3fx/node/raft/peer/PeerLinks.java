@@ -83,8 +83,12 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     public CompletableFuture<View> sendHandshake(MemberId to, Handshake handshake) {
-        return call(to, PeerCalls.HANDSHAKE, handshake.toBytes(), attemptTimeout)
-                .whenComplete((_, failure) -> onHandshakeResult(to, failure))
+        PeerLink link = link(to);
+        return link.call(PeerCalls.HANDSHAKE, handshake.toBytes(), attemptTimeout)
+                .whenComplete((_, failure) -> {
+                    link.redialIfRejected(failure);
+                    onHandshakeResult(to, failure);
+                })
                 .thenApply(View::of);
     }
 

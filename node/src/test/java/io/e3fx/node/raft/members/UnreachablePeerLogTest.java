@@ -40,6 +40,18 @@ class UnreachablePeerLogTest {
     }
 
     @Test
+    void logsNewReasonOnceItPersists() {
+        Throwable rejected = new IOException("this is member 8");
+        List<Throwable> failures = List.of(refused, refused, new TimeoutException(), rejected, rejected, rejected);
+        for (int i = 0; i < failures.size(); i++) {
+            log.failed(PEER, failures.get(i), i * GRACE_NANOS);
+        }
+
+        assertThat(lines).hasSize(2);
+        assertThat(lines.getLast()).endsWith(": this is member 8");
+    }
+
+    @Test
     void ignoresBriefOutages() {
         log.failed(PEER, refused, 0);
         log.failed(PEER, refused, GRACE_NANOS - 1);

@@ -37,7 +37,8 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] decoded) {
-        // A restarted peer may have another address. By default, the JVM caches a lookup for 30 s, and a failure for 10 s.
+        // A restarted peer may have another address. By default, the JVM caches a lookup for 30 s, and a failure for 10
+        // s.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         String[] args = ProcessArguments.of(Main.class, decoded);

@@ -58,9 +58,8 @@ public class AuthIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 3, --user, auth enable", "3, 2, --username, role revoke guest"})
-    void authEnableWarnsUntilBothApisHaveAuth(String first, String second, String userOption, String lastStep)
-            throws Exception {
+    @CsvSource({"2, 3, --user", "3, 2, --username"})
+    void authEnableWarnsUntilBothApisHaveAuth(String first, String second, String userOption) throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
@@ -72,9 +71,12 @@ public class AuthIT {
                     .contains(
                             "the v" + second + " keys stay open",
                             "ETCDCTL_API=" + second + " and " + userOption + " root",
-                            lastStep);
-            assertThat(enableWithCtl(second, endpoints + " " + userOption + " root:p"))
-                    .isEmpty();
+                            "auth enable",
+                            "role revoke guest");
+            assertThat(enableWithCtl(second, endpoints + " " + userOption + " root:p")
+                            .lines())
+                    .hasSize(second.equals("2") ? 1 : 0)
+                    .allMatch(line -> line.startsWith("Warning: the guest role lets "));
 
             assertThat(CommandRun.of(home, "export", "-", endpoints).err()).contains("log in with --user");
             assertThat(CommandRun.of(home, "du", endpoints).err()).contains("log in with --user");

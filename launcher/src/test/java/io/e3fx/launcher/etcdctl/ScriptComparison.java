@@ -106,6 +106,7 @@ final class ScriptComparison {
         return err.lines()
                 .filter(line -> !line.isBlank())
                 .filter(line -> !line.matches("Warning: the v[23] keys stay open .*"))
+                .filter(line -> !line.startsWith("Warning: the guest role lets "))
                 .filter(line -> !line.startsWith("Try: ") && !line.startsWith("stty: "))
                 .toList()
                 .toString();

@@ -80,7 +80,8 @@ public final class PeerNetwork implements AutoCloseable {
         PeerLink link = PeerLink.open(
                 member.text(),
                 redials -> dial(member, redials),
-                () -> faults.flatMap(one -> one.effectOn(Optional.of(member), Direction.OUT)), System::nanoTime);
+                () -> faults.flatMap(one -> one.effectOn(Optional.of(member), Direction.OUT)),
+                System::nanoTime);
         links.computeIfAbsent(member, _ -> ConcurrentHashMap.newKeySet()).add(link);
         if (isClosed) {
             link.close();

@@ -90,10 +90,15 @@ final class PeerLinkTest {
         List<Integer> dials = new CopyOnWriteArrayList<>();
         PeerException rejected = new PeerException(Reason.REJECTED, "this is member 8");
         try (PeerServer server = serve();
-                PeerLink opened = PeerLink.open("peer", redials -> {
-                    dials.add(redials);
-                    return new PeerSockets(Optional.empty(), MAX_BYTES).connect(url, server.address(), Optional.empty());
-                }, Optional::empty, nanos::get)) {
+                PeerLink opened = PeerLink.open(
+                        "peer",
+                        redials -> {
+                            dials.add(redials);
+                            return new PeerSockets(Optional.empty(), MAX_BYTES)
+                                    .connect(url, server.address(), Optional.empty());
+                        },
+                        Optional::empty,
+                        nanos::get)) {
             link = opened;
             assertEchoes();
             nanos.set(PeerLink.REDIAL_DELAY.toNanos() - 1);

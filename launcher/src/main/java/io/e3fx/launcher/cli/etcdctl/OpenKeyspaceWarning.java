@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.RequestListener;
+import io.e3fx.client.v2.AuthRole;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -13,13 +14,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The warning of {@code auth enable} that the other API still has no auth. There is none unless the member says so: it
- * may not serve that API at all.
+ * The warnings of {@code auth enable} about keys that stay open. There is none unless the member says so: it may not
+ * serve the other API at all.
  */
 public final class OpenKeyspaceWarning {
 
-    /** Enabling v2 auth creates the guest role, which may read and write every key. */
-    private static final String REVOKE_GUEST = ", and then 'role revoke guest --path \"/*\" --rw'";
+    /** Enabling v2 auth creates this role, unless one with its name exists. */
+    private static final AuthRole DEFAULT_GUEST = new AuthRole("guest", List.of("/*"), List.of("/*"));
+
+    private static final String REVOKE_GUEST = "'role revoke guest --path \"/*\" --rw'";
 
     private OpenKeyspaceWarning() {}
 
@@ -27,7 +30,7 @@ public final class OpenKeyspaceWarning {
         try (V2Client client = new V2Client(List.of(member), options)) {
             return client.auth().isEnabled().value()
                     ? Optional.empty()
-                    : Optional.of(text(2, "--username") + REVOKE_GUEST);
+                    : Optional.of(text(2, "--username") + ", and then " + REVOKE_GUEST);
         } catch (EtcdException _) {
             return Optional.empty();
         }
@@ -42,6 +45,22 @@ public final class OpenKeyspaceWarning {
         } catch (EtcdException failure) {
             return failure.is(FailureCause.AUTH_DISABLED) ? Optional.of(text(3, "--user")) : Optional.empty();
         }
+    }
+
+    /** Warns if v2's guest role can write, given the roles from before auth was enabled. */
+    public static Optional<String> ofGuest(List<AuthRole> roles) {
+        AuthRole guest = roles.stream()
+                .filter(role -> role.name().equals(DEFAULT_GUEST.name()))
+                .findAny()
+                .orElse(DEFAULT_GUEST);
+        if (guest.write().isEmpty()) {
+            return Optional.empty();
+        }
+        String remedy = guest.equals(DEFAULT_GUEST)
+                ? "to prevent that, run " + REVOKE_GUEST
+                : "to see which, run 'role get guest'";
+        return Optional.of("Warning: the guest role lets clients without credentials write v2 keys; " + remedy
+                + " with --username root");
     }
 
     private static String text(int api, String userOption) {

@@ -401,7 +401,9 @@ final class LogSender extends LogAppenderBase {
     private InstallSnapshotReplyProto send(InstallSnapshotRequestProto chunk)
             throws InterruptedException, ExecutionException, InvalidProtocolBufferException {
         getFollower().updateLastRpcSendTime(false);
-        CompletableFuture<byte[]> response = parts.link().call(PeerCalls.SNAPSHOT, chunk.toByteArray()).whenComplete((_, failure) -> parts.link().redialIfRejected(failure));
+        CompletableFuture<byte[]> response = parts.link()
+                .call(PeerCalls.SNAPSHOT, chunk.toByteArray())
+                .whenComplete((_, failure) -> parts.link().redialIfRejected(failure));
         InstallSnapshotReplyProto reply = InstallSnapshotReplyProto.parseFrom(response.get());
         getFollower().updateLastRpcResponseTime();
         return reply;

@@ -30,7 +30,10 @@ final class PeerLinksTest {
     @Test
     void leavesWrongMemberForAddedUrl() throws Exception {
         List<MemberUrl> urls = Stream.generate(() -> "http://127.0.0.1:" + FreePorts.next())
-                .limit(2).sorted().map(MemberUrl::new).toList();
+                .limit(2)
+                .sorted()
+                .map(MemberUrl::new)
+                .toList();
         Membership membership = Membership.initial(Map.of("peer", urls), "token");
         MemberId peer = membership.members().getFirst().id();
         Handshake handshake = new Handshake(membership.clusterId(), new MemberId(42), new DataId(1), peer);
@@ -43,17 +46,23 @@ final class PeerLinksTest {
 
             network.updateUrls(membership);
 
-            RaftCluster.await("the right member", () -> response(links, handshake).endsWith("right member"));
+            RaftCluster.await(
+                    "the right member", () -> response(links, handshake).endsWith("right member"));
         }
     }
 
     private static String response(PeerLinks links, Handshake handshake) {
-        return links.sendHandshake(handshake.to(), handshake).handle((_, failure) -> String.valueOf(failure)).join();
+        return links.sendHandshake(handshake.to(), handshake)
+                .handle((_, failure) -> String.valueOf(failure))
+                .join();
     }
 
     private static PeerServer serve(MemberUrl url, Reason reason, String response) throws IOException {
         PeerServer server = new PeerServer(
-                List.of(new InetSocketAddress(url.host(), url.port())), Optional.empty(), Optional.empty(), MAX_BYTES,
+                List.of(new InetSocketAddress(url.host(), url.port())),
+                Optional.empty(),
+                Optional.empty(),
+                MAX_BYTES,
                 (_, _) -> {
                     throw new PeerException(reason, response);
                 });

@@ -10,6 +10,9 @@ import io.e3fx.launcher.cluster.files.ProcessTable;
 import io.e3fx.launcher.cluster.process.ProcessIdentity;
 import io.e3fx.launcher.cluster.process.Signals;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.testkit.FreePorts;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -172,8 +175,21 @@ class HomeClustersTest extends KitWindow {
     }
 
     @Test
+    void stoppedClusterDoesNotCopyAddressOfAnotherProgram() throws Exception {
+        int port = FreePorts.next();
+        LocalClusterControl.create(new ClusterHome(home).folder("default"), ClusterSpec.of(1, port));
+        assertThat(textsAfterRefresh(".home-address")).containsExactly("127.0.0.1:" + port);
+
+        try (var _ = new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            driver.click(".home-address");
+
+            driver.expect("the reason", () -> driver.showsPartly("Nothing was copied"));
+        }
+    }
+
+    @Test
     void addressCopiesAllEndpoints() throws Exception {
-        create("default");
+        LocalClusterControl.create(new ClusterHome(home).folder("default"), ClusterSpec.of(3, FreePorts.next()));
         String first = textsAfterRefresh(".home-address").getFirst();
 
         driver.click(".home-address");

@@ -95,7 +95,7 @@ public final class LocalRow extends VBox implements AutoCloseable {
         this.texts = texts;
         getStyleClass().addAll("home-entry", "local-row");
         state = new ClusterStateLabel(texts);
-        row = new ClusterRow(model.name(), Optional.of(state), copy, texts);
+        row = new ClusterRow(model.name(), Optional.of(state), _ -> copyEndpoints(copy), texts);
         row.setMark(state.mark());
         start = button("start", "local.start", () -> actions.start(model));
         open = button("show", "welcome.open", () -> actions.show(model));
@@ -227,11 +227,24 @@ public final class LocalRow extends VBox implements AutoCloseable {
         item.setText(model.isStopped() ? texts.get(textKey) : texts.get("local.stopFirst", texts.get(textKey)));
     }
 
+    private void copyEndpoints(Consumer<String> copy) {
+        model.findOwnEndpoints(own -> {
+            if (own.isEmpty()) {
+                Nodes.show(move, true);
+                banner.display(Banner.Tone.WARNING, texts.get("local.attention"), texts.get("local.portsTaken"), move);
+            } else {
+                copy.accept(join(own));
+            }
+        });
+    }
+
+    private static String join(List<Endpoint> endpoints) {
+        return endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
+    }
+
     private void showAddress() {
         LocalState now = model.state();
-        String endpoints = now instanceof LocalState.Present
-                ? now.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(","))
-                : "";
+        String endpoints = join(now.connectionEndpoints());
         row.setAddress(ClusterRow.firstAddress(endpoints), endpoints);
         Optional<ListenAddress> exposed = now.settings().exposedAddress();
         exposed.ifPresent(address -> exposure.setText(texts.get("local.fact.exposed", address.toString())));

@@ -108,6 +108,14 @@ public sealed interface LocalState {
                         .toList());
     }
 
+    /** The client endpoints. While the cluster runs, they omit those that another program holds. */
+    default List<Endpoint> connectionEndpoints() {
+        if (this instanceof Present && !isRunning()) {
+            return endpoints();
+        }
+        return connection().map(ConnectionSettings::endpoints).orElse(List.of());
+    }
+
     /** The client endpoint of the first member that is up. */
     default Optional<Endpoint> runningEndpoint() {
         return members().stream()

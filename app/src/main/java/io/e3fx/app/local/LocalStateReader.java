@@ -83,7 +83,7 @@ final class LocalStateReader {
                 movedPorts(status));
     }
 
-    /** A stopped cluster is not probed, because the app offers none of its addresses. */
+    /** A stopped cluster is probed only when the user copies its addresses. */
     private List<Endpoint> ownEndpoints(ClusterStatus status) {
         if (!status.isRunning()) {
             return status.layout().endpoints();

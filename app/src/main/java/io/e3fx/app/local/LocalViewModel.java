@@ -9,6 +9,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.LocalLogin;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterSummary;
@@ -289,6 +290,15 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         });
     }
 
+    /** Passes on the endpoints that no other program holds. */
+    void findOwnEndpoints(Consumer<List<Endpoint>> then) {
+        if (state().isRunning()) {
+            then.accept(state().connectionEndpoints());
+        } else {
+            background.run(new KnownCluster(folder())::endpoints, then);
+        }
+    }
+
     /** Whether another program has kept a member from one of its ports. */
     boolean hasBusyPort() {
         for (ClusterStatus.ObservedMember member : state().members()) {
@@ -349,7 +359,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     List<String> problems() {
         List<String> problems = new ArrayList<>(failure.get().map(List::of).orElseGet(this::crashCauses));
         problems.addAll(warnings());
-        return problems;
+        return problems.stream().distinct().toList();
     }
 
     @Override
@@ -487,9 +497,22 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
                     faults.invalidate();
                     boolean isExplained = !warned.containsAll(warnings()) || pending.get() == Pending.STOP;
                     if (problem.isPresent() && !isExplained) {
-                        failure.set(problem);
+                        failure.set(blockedStart(commands).or(() -> problem));
                     }
                 });
+    }
+
+    /** Describes what has kept a member from starting. The owner's own message is written for a terminal. */
+    private Optional<String> blockedStart(List<ClusterCommand> commands) {
+        for (ClusterStatus.ObservedMember observed : state().members()) {
+            boolean wasRequested = commands.stream()
+                    .anyMatch(command -> command instanceof ClusterCommand.Start(List<String> names)
+                            && names.contains(observed.member().name()));
+            if (wasRequested && observed.state() instanceof ProcessState.Failed failed && !failed.wasStarted()) {
+                return texts.failure(observed);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Called when the app exits. The caller must close the control afterwards. */

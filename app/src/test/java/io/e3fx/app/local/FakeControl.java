@@ -30,6 +30,9 @@ public final class FakeControl implements ClusterControl {
     /** If present, changing the keep-running setting fails with this message. */
     volatile Optional<String> problem = Optional.empty();
 
+    /** If present, the cluster begins with this member, whose ports another program holds. */
+    volatile Optional<ClusterStatus.ObservedMember> blocked = Optional.empty();
+
     volatile boolean isRunning;
     volatile Lifetime lifetime = Lifetime.STOPS_WITH_APP;
     volatile ClusterListener listener = _ -> {};
@@ -67,9 +70,8 @@ public final class FakeControl implements ClusterControl {
     @Override
     public LocalState read() {
         ProcessState process = isRunning ? new ProcessState.Running(0) : new ProcessState.Stopped();
-        ClusterStatus status = status(
-                folder(),
-                List.of(new ClusterStatus.ObservedMember(member(folder(), "etcd1", ENDPOINTS.getFirst()), process)));
+        var own = new ClusterStatus.ObservedMember(member(folder(), "etcd1", ENDPOINTS.getFirst()), process);
+        ClusterStatus status = status(folder(), blocked.map(first -> List.of(first, own)).orElse(List.of(own)));
         ClusterSummary summary = new ClusterSummary(
                 ClusterSummary.read(status).condition(),
                 status.quorum(),
@@ -101,7 +103,10 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public void execute(ClusterCommand command) {
+    public void execute(ClusterCommand command) throws ClusterException {
+        if (command instanceof ClusterCommand.Start && blocked.isPresent()) {
+            throw new ClusterException("the message for a terminal");
+        }
         if (!(command instanceof ClusterCommand.Down)) {
             throw new UnsupportedOperationException(command.toString());
         }

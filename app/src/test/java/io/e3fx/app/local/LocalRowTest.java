@@ -7,7 +7,11 @@ import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
@@ -45,6 +49,7 @@ class LocalRowTest implements LocalRow.Actions {
 
     private final ExecutorService executor = kit.clock().executor("test");
     private final List<LocalViewModel> opened = new ArrayList<>();
+    private final List<String> copied = new ArrayList<>();
     private LocalViewModel model;
     private LocalRow row;
 
@@ -52,7 +57,7 @@ class LocalRowTest implements LocalRow.Actions {
     void start(Stage stage) {
         model = new LocalViewModel(
                 control, new ClusterTexts(Texts.load()), new Background(executor, FxExtension.mailbox(kit.clock())));
-        row = new LocalRow(model, new SimpleBooleanProperty(true), this, _ -> {}, Texts.load());
+        row = new LocalRow(model, new SimpleBooleanProperty(true), this, copied::add, Texts.load());
         Scene scene = new Scene(row, 680, 360);
         new Theme(Settings.Appearance.LIGHT).applyTo(scene);
         stage.setScene(scene);
@@ -214,6 +219,33 @@ class LocalRowTest implements LocalRow.Actions {
 
         expect(() -> model.isStopped());
         assertThat(model.failureProperty().get()).isEmpty();
+    }
+
+    @Test
+    void omitsAddressThatAnotherProgramHolds(FxRobot robot) {
+        runWithBlockedMember(robot);
+
+        robot.clickOn(".home-address");
+
+        expect(() -> shows(robot, "127.0.0.1:1"));
+        assertThat(copied).containsExactly("http://127.0.0.1:1");
+    }
+
+    @Test
+    void reportsBusyPortOnceAfterRetry(FxRobot robot) {
+        runWithBlockedMember(robot);
+
+        robot.interact(() -> start(model));
+
+        expect(() -> model.failureProperty().get().isPresent());
+        assertThat(model.problems()).singleElement().asString().contains("Peer port 4 is in use by etcd.");
+    }
+
+    private void runWithBlockedMember(FxRobot robot) {
+        control.blocked = Optional.of(new ClusterStatus.ObservedMember(
+                FakeControl.member(control.folder(), "etcd0", Endpoint.parse("http://127.0.0.1:3")),
+                ProcessState.Failed.notStarted(ClusterRejection.of(ClusterRejection.Reason.PEER_PORT, 4, "etcd", ""))));
+        runDetached(robot);
     }
 
     @Override

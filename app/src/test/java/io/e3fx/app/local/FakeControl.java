@@ -71,7 +71,8 @@ public final class FakeControl implements ClusterControl {
     public LocalState read() {
         ProcessState process = isRunning ? new ProcessState.Running(0) : new ProcessState.Stopped();
         var own = new ClusterStatus.ObservedMember(member(folder(), "etcd1", ENDPOINTS.getFirst()), process);
-        ClusterStatus status = status(folder(), blocked.map(first -> List.of(first, own)).orElse(List.of(own)));
+        ClusterStatus status =
+                status(folder(), blocked.map(first -> List.of(first, own)).orElse(List.of(own)));
         ClusterSummary summary = new ClusterSummary(
                 ClusterSummary.read(status).condition(),
                 status.quorum(),

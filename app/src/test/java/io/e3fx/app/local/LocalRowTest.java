@@ -105,6 +105,8 @@ class LocalRowTest implements LocalRow.Actions {
 
     @Test
     void togglesKeepRunningOptionWhileClusterRuns(FxRobot robot) throws Exception {
+        // The item must keep its bindings alive.
+        System.gc();
 
         robot.clickOn("#start-local");
         expect(() -> model.state().isRunning());

@@ -50,6 +50,7 @@ class OneTabWindowTest extends KitWindow {
         cluster.http("DELETE", "/v2/keys/foo", "");
         driver.advance(KEY_COUNT_POLL);
         driver.expect("v2 points to v3", () -> showsCounts(2, 0) && driver.shows("2 keys in v3"));
+        driver.expect("no claim about hidden keys", () -> driver.showsPartly("v2 lists no keys."));
         assertThat(tabs()).hasSize(2);
     }
 

@@ -73,13 +73,16 @@ public record ClusterTexts(Texts texts) {
 
     /** Explains a cluster that {@linkplain LocalState#hasCrashed has crashed}. */
     List<String> crashCauses(LocalState state) {
-        List<String> causes = failures(state);
-        if (!causes.isEmpty()) {
+        List<String> causes = new ArrayList<>(failures(state));
+        List<ClusterStatus.ObservedMember> crashed =
+                state.status().map(ClusterStatus::startable).orElse(List.of());
+        if (crashed.stream().anyMatch(member -> failure(member).isPresent())) {
             return causes;
         }
-        boolean wereKilled = state.members().stream()
+        boolean wereKilled = crashed.stream()
                 .allMatch(member -> member.state() instanceof ProcessState.Failed failed && failed.isKilled());
-        return List.of(texts.get(wereKilled ? "local.killed" : "local.noCause"));
+        causes.addFirst(texts.get(wereKilled ? "local.killed" : "local.noCause"));
+        return causes;
     }
 
     /** Describes the failed members, and the ports at which clients reach another program. */

@@ -33,6 +33,7 @@ public final class FakeControl implements ClusterControl {
     /** If present, the cluster begins with this member, whose ports another program holds. */
     volatile Optional<ClusterStatus.ObservedMember> blocked = Optional.empty();
 
+    volatile ProcessState exit = new ProcessState.Stopped();
     volatile boolean isRunning;
     volatile Lifetime lifetime = Lifetime.STOPS_WITH_APP;
     volatile ClusterListener listener = _ -> {};
@@ -69,7 +70,7 @@ public final class FakeControl implements ClusterControl {
 
     @Override
     public LocalState read() {
-        ProcessState process = isRunning ? new ProcessState.Running(0) : new ProcessState.Stopped();
+        ProcessState process = isRunning ? new ProcessState.Running(0) : exit;
         var own = new ClusterStatus.ObservedMember(member(folder(), "etcd1", ENDPOINTS.getFirst()), process);
         ClusterStatus status =
                 status(folder(), blocked.map(first -> List.of(first, own)).orElse(List.of(own)));

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -241,6 +242,18 @@ class LocalRowTest implements LocalRow.Actions {
 
         expect(() -> model.failureProperty().get().isPresent());
         assertThat(model.problems()).singleElement().asString().contains("Peer port 4 is in use by etcd.");
+    }
+
+    @Test
+    void memberThatCouldNotStartDoesNotHideCrash(FxRobot robot) {
+        runWithBlockedMember(robot);
+        control.exit = new ProcessState.Failed(OptionalInt.of(ProcessState.Failed.KILLED), List.of());
+        control.isRunning = false;
+
+        robot.interact(() -> model.refresh());
+
+        expect(() -> model.state().hasCrashed());
+        assertThat(model.problems()).hasSize(2).startsWith(Texts.load().get("local.killed"));
     }
 
     private void runWithBlockedMember(FxRobot robot) {

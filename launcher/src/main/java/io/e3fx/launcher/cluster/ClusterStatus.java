@@ -60,8 +60,8 @@ public record ClusterStatus(
     public boolean hasCrashed() {
         int crashed = 0;
         boolean hasCause = false;
-        for (ObservedMember member : members) {
-            if (member.state() instanceof ProcessState.Failed failed && failed.wasStarted()) {
+        for (ObservedMember member : startable()) {
+            if (member.state() instanceof ProcessState.Failed failed) {
                 boolean isExplained = failed.failureMessage().isPresent();
                 hasCause |= isExplained;
                 if (isExplained || failed.exitCode().isPresent()) {
@@ -70,7 +70,15 @@ public record ClusterStatus(
             }
         }
         boolean shouldBeRunning = ownership != Ownership.NONE;
-        return !isRunning() && (crashed == members.size() || (shouldBeRunning && hasCause));
+        boolean haveAllCrashed = crashed > 0 && crashed == startable().size();
+        return !isRunning() && (haveAllCrashed || (shouldBeRunning && hasCause));
+    }
+
+    /** Returns the members without those that could not be started, for example because of a busy port. */
+    public List<ObservedMember> startable() {
+        return members.stream()
+                .filter(member -> !(member.state() instanceof ProcessState.Failed failed) || failed.wasStarted())
+                .toList();
     }
 
     /** Returns the state of the quorum, counting only running, unpaused members as available. */

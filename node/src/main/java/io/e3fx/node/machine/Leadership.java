@@ -8,7 +8,7 @@ import java.util.Optional;
  * The leader, as one member sees it.
  *
  * @param role this member's role
- * @param leader empty during an election
+ * @param leader empty during an election, and while the leader is silent
  * @param since when this member learned of that leader, or that there is none
  * @param raftTerm the current term
  */

@@ -64,7 +64,7 @@ final class LeadershipCheck {
         Round round = new Round(voters);
         round.onResponse(self, true);
         Set<MemberId> first = lastMajority;
-        if (round.areMajority(first)) {
+        if (voters.isMajority(first)) {
             round.probeVoters(first);
             peers.ifSlow(round.result, () -> round.probeVoters(voters.all()));
         } else {
@@ -113,8 +113,8 @@ final class LeadershipCheck {
                 } else {
                     possible.remove(voter);
                 }
-                isCertain = areMajority(agreeing);
-                isPossible = areMajority(possible);
+                isCertain = voters.isMajority(agreeing);
+                isPossible = voters.isMajority(possible);
                 if (isCertain && !result.isDone()) {
                     lastMajority = Set.copyOf(agreeing);
                 }
@@ -126,15 +126,6 @@ final class LeadershipCheck {
             } else if (!agrees) {
                 probeVoters(voters.all());
             }
-        }
-
-        private boolean areMajority(Set<MemberId> some) {
-            return areMajority(some, voters.current())
-                    && (voters.previous().isEmpty() || areMajority(some, voters.previous()));
-        }
-
-        private static boolean areMajority(Set<MemberId> some, Set<MemberId> group) {
-            return 2 * group.stream().filter(some::contains).count() > group.size();
         }
     }
 }

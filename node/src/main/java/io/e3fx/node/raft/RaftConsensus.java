@@ -26,6 +26,7 @@ import io.e3fx.node.raft.log.AppliedIndexFile;
 import io.e3fx.node.raft.log.LogFiles;
 import io.e3fx.node.raft.log.LogRecovery;
 import io.e3fx.node.raft.log.SnapshotFiles;
+import io.e3fx.node.raft.members.KnownLeader;
 import io.e3fx.node.raft.members.KnownMembers;
 import io.e3fx.node.raft.members.MembershipMonitor;
 import io.e3fx.node.raft.members.RatisControl;
@@ -174,7 +175,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 settings.heap(),
                 listener,
                 new Events(measurements, initial.membership()));
-        this.knownLeader = new KnownLeader(clock);
+        this.knownLeader = new KnownLeader(self, timing.maxElectionTimeout(), limits.members(), clock);
         this.administration = new RaftAdministration(
                 this, new RaftAdministration.Parts(machine, senders, links, commits, settings.timing()));
         MovedPeers moved = settings.cluster().movedPeers();
@@ -192,7 +193,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this.members = new MembershipMonitor(
                 settings,
                 limits.members(),
-                new MembershipMonitor.Parts(this, known, links, control, administration::transferLeadership, clock),
+                new MembershipMonitor.Parts(
+                        this, known, knownLeader, links, control, administration::transferLeadership, clock),
                 terminationListener);
         this.lessor = new Lessor(this, clock, leaseNanoTime);
         this.leases = new LeaderLeases(
@@ -224,7 +226,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                                 port.tls(),
                                 port.faults(),
                                 limits.messageBytes(),
-                                new PeerCallHandler(handlerParts, follower))),
+                                trackingLeader(new PeerCallHandler(handlerParts, follower)))),
                 PeerTransport.Parts.class);
         RatisMeters.ofThisProcess().register(self, measurements);
         RaftProperties properties = RatisProperties.of(settings, limits);
@@ -239,6 +241,12 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 .setProperties(properties)
                 .setParameters(parameters)
                 .build();
+    }
+
+    private PeerServer.Service trackingLeader(PeerCallHandler handler) {
+        return (kind, content) -> kind == PeerCalls.APPEND || kind == PeerCalls.SNAPSHOT
+                ? knownLeader.receive(() -> handler.serve(kind, content))
+                : handler.serve(kind, content);
     }
 
     static RaftGroupId groupId(ClusterId clusterId) {
@@ -353,7 +361,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
             case FOLLOWER, LISTENER, UNRECOGNIZED -> Leadership.Role.FOLLOWER;
         };
         Optional<MemberId> leader = Optional.ofNullable(info.getLeaderId()).flatMap(RatisPeers::memberId);
-        return new Leadership(role, leader, knownLeader.since(leader), info.getCurrentTerm());
+        return knownLeader.leadership(role, leader, info.getCurrentTerm());
     }
 
     /**
@@ -556,7 +564,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
 
         @Override
         public void leaderChanged(Optional<MemberId> leader) {
-            knownLeader.update(leader);
+            leader.ifPresent(
+                    id -> knownLeader.onElected(id, division().getInfo().getCurrentTerm()));
         }
 
         @Override

@@ -9,8 +9,13 @@ import io.e3fx.node.faults.Direction;
 import io.e3fx.node.faults.Effect;
 import io.e3fx.node.faults.Fault;
 import io.e3fx.node.faults.Faults;
+import io.e3fx.node.machine.Batch;
+import io.e3fx.node.machine.BatchCodec;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.DataFormat;
+import io.e3fx.node.machine.Origin;
+import io.e3fx.node.peer.PeerNetwork;
+import io.e3fx.node.raft.peer.PeerLinks;
 import io.e3fx.node.raft.peer.RatisPeers;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -153,6 +158,42 @@ class RaftLearnerTest {
             cluster.start(learner);
             cluster.start(voter);
             cluster.set(cluster.leader(), "/a", "2");
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    /** Ratis alone would keep both: a learner never campaigns, and a busy leader never checks its majority. */
+    @Test
+    void busyLeaderAndItsLearnerReportNoLeaderWithoutMajority() throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 2, NO_SNAPSHOTS);
+                PeerNetwork network = cluster.network(Optional.empty());
+                PeerLinks links = new PeerLinks(cluster.clusterId(), network, Duration.ofSeconds(5))) {
+            cluster.ids().forEach(id -> cluster.faults.put(id, new Faults(System::nanoTime)));
+            cluster.startAll();
+            cluster.awaitFormatUpgrade();
+            MemberId learner = cluster.addLearner(cluster.leader());
+            join(cluster, learner, cluster.leader());
+            MemberId leader = cluster.leader();
+            MemberId follower = cluster.ids().stream()
+                    .filter(id -> !id.equals(leader))
+                    .findFirst()
+                    .orElseThrow();
+            byte[] batch = BatchCodec.encode(
+                    new Batch(new Origin(new MemberId(42), 1), 1, List.of(new Command.Barrier(RaftCluster.NOW))));
+
+            Fault cut = new Fault(Optional.empty(), EnumSet.allOf(Direction.class), new Effect.Refuse());
+            assertThat(cluster.faults.get(follower).inject(cut, Duration.ofMinutes(2)))
+                    .isTrue();
+            RaftCluster.await("the leader steps down", () -> {
+                var _ = links.propose(leader, batch);
+                return cluster.member(leader).leadership().leader().isEmpty();
+            });
+            RaftCluster.await(
+                    "the learner reports no leader",
+                    () -> cluster.member(learner).leadership().leader().isEmpty());
+
+            cluster.faults.get(follower).heal();
+            assertThat(cluster.leader()).isIn(leader, follower);
             assertThat(cluster.failures).isEmpty();
         }
     }

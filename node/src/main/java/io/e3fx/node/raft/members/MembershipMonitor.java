@@ -87,6 +87,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     public record Parts(
             Consensus consensus,
             KnownMembers known,
+            KnownLeader leader,
             PeerLinks links,
             RatisControl control,
             Function<Set<MemberId>, CompletableFuture<Void>> transferLeadership,
@@ -155,6 +156,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         if (parts.control().assumeFollowerRole()) {
             gate.markClosed();
         }
+        // Scheduled separately, because it measures time, and tick() also runs on demand.
+        var _ = thread.scheduleWithFixedDelay(
+                this::checkLeader, 0, limits.tickInterval().toMillis(), TimeUnit.MILLISECONDS);
         var _ = thread.scheduleWithFixedDelay(
                 this::tick, 0, limits.tickInterval().toMillis(), TimeUnit.MILLISECONDS);
         isStarted = true;
@@ -213,6 +217,18 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
 
     public MembershipChanges requests() {
         return requests;
+    }
+
+    private void checkLeader() {
+        RatisControl control = parts.control();
+        try {
+            if (parts.leader().tick(control.configuration(), control.respondingFollowers())) {
+                log.warn("stepping down, because a majority of the voters does not respond");
+                var _ = control.stepDown();
+            }
+        } catch (RuntimeException e) {
+            log.warn("leader monitoring failed", e);
+        }
     }
 
     private void tick() {
@@ -326,6 +342,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
 
     @Override
     public CompletableFuture<View> onHandshake(Handshake handshake) {
+        handshakes.views().stream()
+                .filter(view -> view.member().equals(handshake.from()))
+                .forEach(view -> parts.leader().onHandshake(view.member(), view.votes()));
         onCallFrom(handshake.from());
         if (!parts.known().needsDataId(handshake.from())) {
             return CompletableFuture.completedFuture(view(handshake));

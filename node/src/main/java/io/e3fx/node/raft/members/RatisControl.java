@@ -181,6 +181,18 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
         return senders.followers();
     }
 
+    /** Returns the voters that have responded to this member's replication within the longest election timeout. */
+    Set<MemberId> respondingFollowers() {
+        RaftServer.Division here = division.get();
+        Set<MemberId> responding = new HashSet<>();
+        for (var follower : senders.followers(here.getRaftConf())) {
+            if (follower.sinceResponse().toMillis() <= here.properties().maxRpcTimeoutMs()) {
+                responding.add(follower.member());
+            }
+        }
+        return responding;
+    }
+
     @Override
     public CompletableFuture<Void> stepDown() {
         RaftServer.Division here = division.get();

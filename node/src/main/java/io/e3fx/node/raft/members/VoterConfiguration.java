@@ -24,6 +24,15 @@ public record VoterConfiguration(
         return previous.isEmpty() && isCommitted;
     }
 
+    /** Whether these members include a majority of the current voters, and of the previous ones during a change. */
+    public boolean isMajority(Set<MemberId> some) {
+        return isMajority(some, current) && (previous.isEmpty() || isMajority(some, previous));
+    }
+
+    private static boolean isMajority(Set<MemberId> some, Set<MemberId> group) {
+        return 2 * group.stream().filter(some::contains).count() > group.size();
+    }
+
     /** Returns the union of the current and previous voters. */
     public Set<MemberId> all() {
         Set<MemberId> all = new HashSet<>(current);

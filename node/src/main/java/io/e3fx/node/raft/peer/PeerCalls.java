@@ -11,8 +11,8 @@ public final class PeerCalls {
      */
     static final int VOTE = 1;
 
-    static final int APPEND = 2;
-    static final int SNAPSHOT = 3;
+    public static final int APPEND = 2;
+    public static final int SNAPSHOT = 3;
     static final int START_ELECTION = 4;
 
     /**

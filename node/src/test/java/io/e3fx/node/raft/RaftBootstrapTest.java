@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
+import io.e3fx.node.faults.Direction;
+import io.e3fx.node.faults.Effect;
+import io.e3fx.node.faults.Fault;
+import io.e3fx.node.faults.Faults;
 import io.e3fx.node.machine.ClusterInfo;
+import io.e3fx.node.machine.Leadership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -99,6 +105,46 @@ class RaftBootstrapTest {
             cluster.failures.clear();
             cluster.stop(wiped);
             cluster.set(leader, "/a", "1");
+        }
+    }
+
+    /** The stale member has never seen the wiped member's first data directory, so it accepts the second. */
+    @Test
+    void wipedLateMemberCannotElectStaleLeader() throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            MemberId complete = cluster.ids().get(0);
+            MemberId stale = cluster.ids().get(1);
+            MemberId wiped = cluster.ids().get(2);
+            Faults faults = new Faults(System::nanoTime);
+            cluster.faults.put(stale, faults);
+            cluster.start(complete);
+            cluster.start(stale);
+            cluster.set(stale, "/a", "1");
+            cluster.stop(complete);
+            Fault isolation = new Fault(Optional.empty(), EnumSet.allOf(Direction.class), new Effect.Refuse());
+            assertThat(faults.inject(isolation, Faults.MAX_DURATION)).isTrue();
+            RaftCluster.await(
+                    "the isolated member does not lead",
+                    () -> !cluster.division(stale).getInfo().isLeader());
+            cluster.start(complete);
+            cluster.start(wiped);
+            var acknowledged =
+                    cluster.set(wiped, "/a", "2").applied().state().v2().store();
+            cluster.stop(complete);
+            cluster.stop(wiped);
+            delete(folder.resolve(wiped.text()));
+            cluster.data.put(wiped, new DataId(4711));
+            faults.heal();
+
+            cluster.startAndAwaitLog(wiped, "the vote of member " + wiped + " does not count");
+            assertThat(cluster.roleAfterCampaign(stale)).isEqualTo(Leadership.Role.FOLLOWER);
+
+            cluster.stop(wiped);
+            cluster.start(complete);
+            RaftCluster.await(
+                    "the stale member has the acknowledged write",
+                    () -> cluster.member(stale).applied().state().v2().store().equals(acknowledged));
+            assertThat(cluster.failures).isEmpty();
         }
     }
 

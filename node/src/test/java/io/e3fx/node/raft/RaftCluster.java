@@ -34,8 +34,11 @@ import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyOutcome;
 import io.e3fx.node.v2.KeyPath;
 import io.e3fx.testkit.FreePorts;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -357,6 +360,31 @@ public final class RaftCluster implements AutoCloseable {
         }
         running.put(id, consensus);
         return consensus;
+    }
+
+    /** Starts a member, and waits until any member logs this text. */
+    void startAndAwaitLog(MemberId id, String text) throws IOException {
+        PrintStream original = System.err;
+        ByteArrayOutputStream logged = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(logged, true, StandardCharsets.UTF_8));
+        try {
+            start(id);
+            await(
+                    "the log has: " + text,
+                    () -> logged.toString(StandardCharsets.UTF_8).contains(text));
+        } finally {
+            System.setErr(original);
+        }
+    }
+
+    /** Waits until the member is not a candidate, and returns its role. */
+    Leadership.Role roleAfterCampaign(MemberId id) {
+        List<Leadership.Role> seen = new ArrayList<>();
+        await("the campaign ends", () -> {
+            seen.add(member(id).leadership().role());
+            return seen.getLast() != Leadership.Role.CANDIDATE;
+        });
+        return seen.getLast();
     }
 
     public void stop(MemberId id) throws IOException {

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -23,6 +24,8 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -76,6 +79,9 @@ public final class SerialFollower extends ForwardingServer {
      */
     private CompletableFuture<AppendEntriesReplyProto> truncation = newest;
 
+    /** The latest term in which this process has requested votes. */
+    private final AtomicLong campaignTerm = new AtomicLong();
+
     /** Wraps a server, with the default timeout for syncing entries. */
     public SerialFollower(RaftServer server) {
         this(server, SYNC_TIMEOUT);
@@ -103,6 +109,56 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
+     * Whether the candidate may have become a voter in entries that this member lacks. False for an empty log, which
+     * may be that of a wiped member.
+     */
+    public boolean isFromNewVoter(RequestVoteRequestProto request) throws IOException {
+        RaftServer.Division division = division(request.getServerRequest());
+        RaftConfiguration configuration = division.getRaftConf();
+        RaftPeerId candidate = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
+        return configuration.getLogEntryIndex() >= 0
+                && configuration.getPeer(candidate) == null
+                && request.getCandidateLastEntry().getIndex()
+                        > division.getRaftLog().getLastCommittedIndex();
+    }
+
+    /**
+     * Handles the vote request of a {@linkplain #isFromNewVoter new voter}, which Ratis would reject, by presenting it as
+     * this member's own. Ratis applies its other rules, and stores a vote for this member. It would repeat such a vote
+     * for another new voter, so the request must start a new term.
+     */
+    public RequestVoteReplyProto requestVoteForNewVoter(RequestVoteRequestProto request) throws IOException {
+        requestLock.lock();
+        try {
+            RaftRpcRequestProto header = request.getServerRequest();
+            long term = request.getCandidateTerm();
+            if (!request.getPreVote() && term <= division(header).getInfo().getCurrentTerm()) {
+                return requestVote(request);
+            }
+            RequestVoteReplyProto.Builder reply = requestVote(request.toBuilder()
+                            .setServerRequest(header.toBuilder().setRequestorId(header.getReplyId()))
+                            .build())
+                    .toBuilder();
+            reply.getServerReplyBuilder().setRequestorId(header.getRequestorId());
+            // This member may have campaigned since the check above, and counted the same vote. It cannot do so from
+            // now on, because granting a vote ends a campaign.
+            if (!request.getPreVote() && term <= campaignTerm.get()) {
+                reply.getServerReplyBuilder().setSuccess(false);
+            }
+            return reply.build();
+        } finally {
+            requestLock.unlock();
+        }
+    }
+
+    /** Whether Ratis will discard this granted vote, because the voter's log is empty and this member has commits. */
+    public boolean discardsVote(RequestVoteRequestProto request, RequestVoteReplyProto reply) throws IOException {
+        return reply.getServerReply().getSuccess()
+                && reply.getLastEntry().getIndex() < 0
+                && division(request.getServerRequest()).getRaftLog().getLastCommittedIndex() >= 0;
+    }
+
+    /**
      * Delays this member's campaign until its log and its vote for itself are durable. The log must be durable because
      * Ratis's flush index is too high while a truncation is pending. A member elected in that state would count its
      * unsynced entries toward the quorum.
@@ -116,6 +172,7 @@ public final class SerialFollower extends ForwardingServer {
         RaftServer.Division division = division(request.getServerRequest());
         await(newest.handle((_, _) -> true), division.getInfo()::isCandidate, "the log is not synced to disk");
         if (!request.getPreVote()) {
+            campaignTerm.accumulateAndGet(request.getCandidateTerm(), Math::max);
             TermFile.of(division).sync();
         }
     }

@@ -31,6 +31,7 @@ import java.util.function.ObjLongConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
@@ -49,6 +50,7 @@ public final class PeerCallHandler implements PeerServer.Service {
     private static final Logger log = LoggerFactory.getLogger(PeerCallHandler.class);
 
     private final AtomicBoolean hasReportedMismatch = new AtomicBoolean();
+    private final AtomicBoolean hasReportedUnknownCandidate = new AtomicBoolean();
     private final ClusterId clusterId;
     private final int maxBatchBytes;
     private final Leader leader;
@@ -127,11 +129,7 @@ public final class PeerCallHandler implements PeerServer.Service {
     @Override
     public CompletableFuture<byte[]> serve(int kind, byte[] content) throws IOException {
         CompletableFuture<byte[]> response = switch (kind) {
-            case PeerCalls.VOTE -> {
-                var vote = RequestVoteRequestProto.parseFrom(content);
-                check(vote.getServerRequest());
-                yield done(ratis.requestVote(vote));
-            }
+            case PeerCalls.VOTE -> done(vote(RequestVoteRequestProto.parseFrom(content)));
             case PeerCalls.APPEND -> append(content);
             case PeerCalls.SNAPSHOT -> {
                 var chunk = InstallSnapshotRequestProto.parseFrom(input(content));
@@ -168,6 +166,25 @@ public final class PeerCallHandler implements PeerServer.Service {
             default -> throw rejected("unknown call type in this protocol version: " + kind);
         };
         return response.exceptionallyCompose(failure -> CompletableFuture.failedFuture(toPeerError(failure)));
+    }
+
+    private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+        MemberId candidate = check(request.getServerRequest());
+        if (!ratis.isFromNewVoter(request)) {
+            return ratis.requestVote(request);
+        }
+        if (host.clusterInfo().membership().member(candidate).isPresent()) {
+            return ratis.requestVoteForNewVoter(request);
+        }
+        // An unknown candidate may be left over from before --force-new-cluster, and would replace the new cluster's
+        // log.
+        if (!hasReportedUnknownCandidate.getAndSet(true)) {
+            log.warn(
+                    "cannot vote for unknown member {}: if no leader is elected, start the members that are down; if they"
+                            + " are lost, recover with --force-new-cluster on the current member with the highest Raft index",
+                    candidate);
+        }
+        return ratis.requestVote(request);
     }
 
     private CompletableFuture<byte[]> append(byte[] content) throws IOException {

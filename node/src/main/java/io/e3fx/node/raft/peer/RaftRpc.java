@@ -10,7 +10,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -26,6 +28,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Implements Ratis's server transport on top of the peer connections. Thread-safe. */
 final class RaftRpc implements RaftServerRpc {
@@ -35,12 +39,17 @@ final class RaftRpc implements RaftServerRpc {
      */
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
 
+    private static final Logger log = LoggerFactory.getLogger(RaftRpc.class);
+
+    private final Set<String> reportedEmptyVoters = ConcurrentHashMap.newKeySet();
     private final PeerTransport.Parts parts;
+    private final SerialFollower follower;
     private final VoteRequests votes;
     private final PeerServer server;
 
     RaftRpc(PeerTransport.Parts parts, SerialFollower follower, FirstElection first) {
         this.parts = parts;
+        this.follower = follower;
         this.votes = new VoteRequests(this::sendVote, parts.candidacy(), first, follower::prepareElection);
         this.server = parts.server().apply(follower);
     }
@@ -91,6 +100,14 @@ final class RaftRpc implements RaftServerRpc {
     private RequestVoteReplyProto sendVote(RequestVoteRequestProto request) throws IOException {
         RequestVoteReplyProto reply =
                 RequestVoteReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.VOTE, request));
+        String voter = request.getServerRequest().getReplyId().toStringUtf8();
+        if (follower.discardsVote(request, reply) && reportedEmptyVoters.add(voter)) {
+            log.warn(
+                    "the vote of member {} does not count, because its log is empty: if no leader is elected, start the"
+                            + " members that are down; if they are lost, recover with --force-new-cluster on the member"
+                            + " with the highest Raft index",
+                    voter);
+        }
         // Clear the reply's shouldShutdown flag, so that this member keeps running. A Ratis leader sets the flag for
         // any candidate that is not a voter, even one that is about to be added again.
         return reply.toBuilder().clearShouldShutdown().build();

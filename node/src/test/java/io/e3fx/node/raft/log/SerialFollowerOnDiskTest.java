@@ -20,6 +20,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChu
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -172,6 +173,41 @@ class SerialFollowerOnDiskTest {
         }
     }
 
+    @Test
+    void votesForUpToDateNewVoterOncePerTerm(@TempDir Path folder) throws Exception {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
+            Leader leader = leader(cluster);
+            SerialFollower voter = new SerialFollower(leader.division().getRaftServer());
+            MemberId one = new MemberId(1);
+            assertThat(voter.isFromNewVoter(leader.vote(one, 2, 5)))
+                    .as("empty log")
+                    .isFalse();
+            leader.send(1, 0, List.of(leader.configuration(1, 0), leader.configuration(1, 1)))
+                    .get(30, SECONDS);
+            assertThat(voter.isFromNewVoter(leader.vote(one, 2, 5))).isTrue();
+
+            assertThat(grants(voter, leader.vote(one, 2, 0))).as("stale log").isFalse();
+            assertThat(grants(voter, leader.vote(one, 3, 5))).isTrue();
+            assertThat(grants(voter, leader.vote(new MemberId(2), 3, 5)))
+                    .as("second new voter")
+                    .isFalse();
+            assertThat(voter.requestVote(leader.vote(leader.self(), 3, 5))
+                            .getServerReply()
+                            .getSuccess())
+                    .as("old voter")
+                    .isFalse();
+
+            voter.prepareElection(leader.vote(leader.member(), 4, 1));
+            assertThat(grants(voter, leader.vote(one, 4, 5)))
+                    .as("concurrent campaign")
+                    .isFalse();
+        }
+    }
+
+    private static boolean grants(SerialFollower voter, RequestVoteRequestProto request) throws IOException {
+        return voter.requestVoteForNewVoter(request).getServerReply().getSuccess();
+    }
+
     /** Starts one member, and returns a fake leader that poses as another member of its cluster. */
     private static Leader leader(RaftCluster cluster) throws IOException {
         MemberId self = cluster.ids().get(1);
@@ -213,6 +249,15 @@ class SerialFollowerOnDiskTest {
                 assertThat(reply.getIsHearbeat()).isEqualTo(entries.isEmpty());
                 return log.getFlushIndex();
             });
+        }
+
+        RequestVoteRequestProto vote(MemberId candidate, long term, long lastRaftIndex) {
+            return RequestVoteRequestProto.newBuilder()
+                    .setServerRequest(header().toBuilder()
+                            .setRequestorId(RatisPeers.peerId(candidate).toByteString()))
+                    .setCandidateTerm(term)
+                    .setCandidateLastEntry(TermIndex.valueOf(1, lastRaftIndex).toProto())
+                    .build();
         }
 
         RaftRpcRequestProto header() {

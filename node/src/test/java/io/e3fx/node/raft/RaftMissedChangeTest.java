@@ -1,0 +1,79 @@
+package io.e3fx.node.raft;
+
+import static io.e3fx.node.raft.RaftMembershipTest.running;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.Leadership;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("extended")
+class RaftMissedChangeTest {
+    private static final long NO_SNAPSHOTS = 1_000_000;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void memberThatMissedPromotionVotesForPromotedLearner() throws Exception {
+        try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
+            MemberId learner = cluster.addLearner(cluster.leader());
+            cluster.join(learner, cluster.leader());
+            cluster.set(cluster.leader(), "/joined", "1");
+            cluster.awaitSameState();
+            MemberId stale = cluster.ids().getLast();
+            cluster.stop(stale);
+            var promotion = new Command.PromoteMember(learner, RaftCluster.NOW);
+            RaftCluster.await(
+                    "the learner is promoted",
+                    () -> cluster.member(cluster.leader())
+                            .memberChanges()
+                            .request(promotion)
+                            .join()
+                            .isEmpty());
+            leaveOnly(cluster, learner);
+
+            cluster.start(stale);
+
+            cluster.set(cluster.leader(), "/b", "2");
+            cluster.awaitSameState();
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    @Test
+    void memberThatMissedAdditionWaitsForAnotherMember() throws Exception {
+        try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
+            MemberId stale = cluster.ids().getLast();
+            cluster.stop(stale);
+            MemberId added = cluster.add(cluster.leader());
+            cluster.join(added, cluster.leader());
+            leaveOnly(cluster, added);
+
+            cluster.startAndAwaitLog(stale, "cannot vote for unknown member " + added);
+            assertThat(cluster.roleAfterCampaign(added)).isEqualTo(Leadership.Role.FOLLOWER);
+
+            cluster.start(cluster.ids().getFirst());
+            cluster.set(cluster.leader(), "/b", "2");
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    /** Lets a new voter replace the second initial member, and then stops the first. */
+    private static void leaveOnly(RaftCluster cluster, MemberId newVoter) throws Exception {
+        MemberId first = cluster.ids().getFirst();
+        MemberId replaced = cluster.ids().get(1);
+        RaftCluster.await("the member is a voter", () -> cluster.voters(first).contains(newVoter));
+        cluster.remove(first, replaced);
+        cluster.stop(replaced);
+        cluster.set(newVoter, "/a", "1");
+        cluster.stop(first);
+    }
+}

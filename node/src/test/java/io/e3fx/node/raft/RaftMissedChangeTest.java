@@ -66,6 +66,23 @@ class RaftMissedChangeTest {
         }
     }
 
+    /** The advice for a lost quorum selects the member by this index. */
+    @Test
+    void flushedIndexSurvivesRestartWithoutLeader() throws Exception {
+        try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
+            MemberId survivor = cluster.leader();
+            long written = cluster.set(survivor, "/a", "1").applied().raftIndex();
+            for (MemberId id : cluster.ids()) {
+                cluster.stop(id);
+            }
+
+            cluster.start(survivor);
+
+            assertThat(cluster.member(survivor).administration().details().log().flushed())
+                    .isGreaterThanOrEqualTo(written);
+        }
+    }
+
     /** Lets a new voter replace the second initial member, and then stops the first. */
     private static void leaveOnly(RaftCluster cluster, MemberId newVoter) throws Exception {
         MemberId first = cluster.ids().getFirst();

@@ -179,10 +179,7 @@ public final class PeerCallHandler implements PeerServer.Service {
         // An unknown candidate may be left over from before --force-new-cluster, and would replace the new cluster's
         // log.
         if (!hasReportedUnknownCandidate.getAndSet(true)) {
-            log.warn(
-                    "cannot vote for unknown member {}: if no leader is elected, start the members that are down; if they"
-                            + " are lost, recover with --force-new-cluster on the current member with the highest Raft index",
-                    candidate);
+            log.warn("cannot vote for unknown member {}: {}", candidate, RaftRpc.NO_LEADER_ADVICE);
         }
         return ratis.requestVote(request);
     }

@@ -39,6 +39,10 @@ final class RaftRpc implements RaftServerRpc {
      */
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
 
+    /** Names the metric, because a member that restarts without a leader does not know its commit index. */
+    static final String NO_LEADER_ADVICE = "if no leader is elected, start the members that are down; if they are lost,"
+            + " recover with --force-new-cluster on the current member with the highest e3fx_raft_flushed_index in /metrics";
+
     private static final Logger log = LoggerFactory.getLogger(RaftRpc.class);
 
     private final Set<String> reportedEmptyVoters = ConcurrentHashMap.newKeySet();
@@ -102,11 +106,7 @@ final class RaftRpc implements RaftServerRpc {
                 RequestVoteReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.VOTE, request));
         String voter = request.getServerRequest().getReplyId().toStringUtf8();
         if (follower.discardsVote(request, reply) && reportedEmptyVoters.add(voter)) {
-            log.warn(
-                    "the vote of member {} does not count, because its log is empty: if no leader is elected, start the"
-                            + " members that are down; if they are lost, recover with --force-new-cluster on the member"
-                            + " with the highest Raft index",
-                    voter);
+            log.warn("the vote of member {} does not count, because its log is empty: {}", voter, NO_LEADER_ADVICE);
         }
         // Clear the reply's shouldShutdown flag, so that this member keeps running. A Ratis leader sets the flag for
         // any candidate that is not a voter, even one that is about to be added again.

@@ -42,7 +42,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <controlsfx.version>11.2.4</controlsfx.version>
+    <controlsfx.version>11.2.6</controlsfx.version>
     <errorprone.version>2.53.0</errorprone.version>
     <jackson.version>3.3.1</jackson.version>
     <javakeyring.version>1.0.4</javakeyring.version>

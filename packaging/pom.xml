@@ -273,6 +273,23 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
+                <id>licence-texts</id>
+                <phase>prepare-package</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>${jdk.bin}java</executable>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>${project.basedir}/src/build/java/LicenceTexts.java</argument>
+                    <argument>${project.basedir}/licences/index</argument>
+                    <argument>${project.build.directory}/image-input/THIRD-PARTY.txt</argument>
+                    <argument>${project.basedir}/../app/target/lib</argument>
+                    <argument>${project.basedir}/../app/target/javafx</argument>
+                    <argument>${project.basedir}/../node/target/lib</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
                 <!-- Keeps bin/java, which the launcher uses to start nodes. Not compressed: installers compress better. -->
                 <id>runtime</id>
                 <phase>package</phase>

@@ -10,6 +10,8 @@ RUN jlink --add-modules java.base,java.logging,java.management,java.naming,java.
     && mkdir /opt/e3fx/lib \
     && cp -a node/target/lib /opt/e3fx/lib/node \
     && cp -a launcher/target/lib /opt/e3fx/lib/launcher \
+    && cp LICENSE /opt/e3fx \
+    && java packaging/src/build/java/LicenceTexts.java packaging/licences/index /opt/e3fx/THIRD-PARTY.txt /opt/e3fx/lib/* \
     && cp -a packaging/docker/bin /opt/e3fx/bin
 # Creates the AOT cache with the final jar paths and the runtime that will use it (docs/contributing/decisions.md).
 RUN /opt/e3fx/java/bin/java -De3fx.node.lib=/opt/e3fx/lib/node -cp '/opt/e3fx/lib/launcher/*' io.e3fx.launcher.cli.MakeNodeCache --long \

@@ -11,7 +11,6 @@ public final class BoundedEntries<E extends Versioned> implements Scan.Sink<E> {
     private final ReadBounds bounds;
     private final IntConsumer progress;
     private long valueBytes;
-    private boolean wantsTtls = true;
 
     /** Creates a sink that passes the number of entries so far to {@code progress} after each page. */
     public BoundedEntries(ReadBounds bounds, IntConsumer progress) {
@@ -29,17 +28,6 @@ public final class BoundedEntries<E extends Versioned> implements Scan.Sink<E> {
     @Override
     public void pageEnded(Scan.Page page) {
         progress.accept(entries.size());
-    }
-
-    /** Makes the scan omit TTLs, and returns this sink. */
-    public BoundedEntries<E> withoutTtls() {
-        wantsTtls = false;
-        return this;
-    }
-
-    @Override
-    public boolean wantsTtl(E entry) {
-        return wantsTtls;
     }
 
     public List<E> entries() {

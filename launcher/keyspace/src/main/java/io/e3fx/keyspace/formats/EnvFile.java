@@ -20,6 +20,9 @@ final class EnvFile {
     /** Matches a trailing comment. As in a shell, {@code #} starts a comment only after whitespace. */
     private static final Pattern COMMENT = Pattern.compile("\\s#.*", Pattern.DOTALL);
 
+    /** Matches what looks like a comment, but follows a space that a shell does not recognize, or an invisible character. */
+    private static final Pattern APPARENT_COMMENT = Pattern.compile("[\\p{IsWhite_Space}\\p{Cf}]#");
+
     private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\\\\\"$`])");
 
     private static final Pattern NOT_VARIABLE = Pattern.compile("\\W|^(?=\\d|$)");
@@ -70,6 +73,9 @@ final class EnvFile {
         if (quote != '\'' && quote != '"') {
             String value = COMMENT.matcher(text.substring(start.start(2))).replaceFirst("");
             entries.add(new FileEntry(name, value.strip()), line);
+            if (APPARENT_COMMENT.matcher(value).find()) {
+                entries.addLoss(Loss.APPARENT_COMMENT, name);
+            }
             return;
         }
         int close = findClosingQuote(in, text, start.end(), line);

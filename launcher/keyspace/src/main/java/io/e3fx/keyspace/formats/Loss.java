@@ -63,6 +63,8 @@ public enum Loss {
      * characters.
      */
     QUOTES,
+    /** The value is imported including what looks like a comment, because no ordinary space precedes the {@code #}. */
+    APPARENT_COMMENT,
     /** The key gets a doubled separator after the prefix, because the file looks like an export of release 1.0. */
     DOUBLED_SEPARATOR,
     /**

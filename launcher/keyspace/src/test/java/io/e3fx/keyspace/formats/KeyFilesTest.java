@@ -269,6 +269,22 @@ class KeyFilesTest {
     }
 
     @Test
+    void warnsOfCommentAfterUnusualSpace() throws Exception {
+        for (String space : List.of("\u00a0", "\u2003", "\u2007", "\u202f", "\u3000", " \u200b")) {
+            FileContents variables = read("x.env", """
+                    PORT=80_# web
+                    EMPTY=_# none
+                    QUOTED='a_#b'
+                    COMMENTED=a # b_# c
+                    URL=a_b#c
+                    """.replace("_", space));
+
+            assertThat(variables.entries()).contains(new FileEntry("PORT", "80" + space + "# web"));
+            assertThat(variables.losses().names()).isEqualTo(Map.of(Loss.APPARENT_COMMENT, List.of("PORT", "EMPTY")));
+        }
+    }
+
+    @Test
     void propertiesFileSupportsLineContinuations() throws Exception {
         assertThat(read("x.properties", "# comment \\\na=1\\\n  # 2\n\nb=\\\\\nc 3\\")
                         .entries())

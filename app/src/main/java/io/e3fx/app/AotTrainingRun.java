@@ -39,12 +39,16 @@ public final class AotTrainingRun extends Application {
      */
     private static final int MAX_PERIODS = 1_200;
 
+    /** How long to wait for the result of a request before it is repeated. On a busy machine, it may have timed out. */
+    private static final int REPEAT_PERIODS = 200;
+
     /** The start of a port range that other programs are unlikely to use. */
     private static final int BASE_PORT = 41379;
 
     private static final int MEMBERS = 3;
 
     private final Queue<Step> steps = new ArrayDeque<>();
+    private int waitedPeriods;
 
     /** Called by JavaFX. */
     public AotTrainingRun() {}
@@ -75,7 +79,8 @@ public final class AotTrainingRun extends Application {
         window.show();
         ((Button) stage.getScene().lookup("#start-local")).fire();
         browseKeys();
-        when(_ -> stage.getScene().lookup(".keyspaces").isVisible(), page -> page.run(AppCommand.OTHER_API));
+        await(_ -> stage.getScene().lookup(".keyspaces").isVisible());
+        then(page -> page.run(AppCommand.OTHER_API));
         browseKeys();
         Timeline clock =
                 new Timeline(new KeyFrame(PERIOD, _ -> window.workspace().ifPresent(this::next)));
@@ -93,20 +98,19 @@ public final class AotTrainingRun extends Application {
     }
 
     private void browseKeys() {
-        when(
-                page -> hasRead(page, TreePath.ROOT)
-                        && page.commands()
-                                .enabledProperty(AppCommand.LOAD_SAMPLES)
-                                .get(),
-                page -> page.run(AppCommand.LOAD_SAMPLES));
-        when(
+        await(page -> hasRead(page, TreePath.ROOT)
+                && page.commands().enabledProperty(AppCommand.LOAD_SAMPLES).get());
+        repeatUntil(
+                page -> page.run(AppCommand.LOAD_SAMPLES),
                 page -> page.keys()
                         .treeProperty()
                         .get()
                         .entry(TreePath.of("/flags"))
-                        .isPresent(),
-                page -> page.keys().reveal(KEY));
-        when(page -> page.editor().stateProperty().get().shown().isPresent(), page -> page.run(SearchTool.OPEN));
+                        .isPresent());
+        repeatUntil(
+                page -> page.keys().reveal(KEY),
+                page -> page.editor().stateProperty().get().shown().isPresent());
+        then(page -> page.run(SearchTool.OPEN));
         then(page -> page.run(EventsTool.OPEN));
     }
 
@@ -115,19 +119,28 @@ public final class AotTrainingRun extends Application {
     }
 
     private void then(Consumer<Workspace> action) {
-        when(_ -> true, action);
+        repeatUntil(action, _ -> true);
     }
 
-    private void when(Predicate<Workspace> isPossible, Consumer<Workspace> action) {
-        steps.add(new Step(isPossible, action));
+    private void await(Predicate<Workspace> condition) {
+        repeatUntil(_ -> {}, condition);
+    }
+
+    private void repeatUntil(Consumer<Workspace> action, Predicate<Workspace> isDone) {
+        steps.add(new Step(action, isDone));
     }
 
     private void next(Workspace page) {
-        if (steps.element().isPossible().test(page)) {
-            steps.element().action().accept(page);
+        Step step = steps.element();
+        if (waitedPeriods % REPEAT_PERIODS == 0) {
+            step.action().accept(page);
+        }
+        waitedPeriods++;
+        if (step.isDone().test(page)) {
             steps.remove();
+            waitedPeriods = 0;
         }
     }
 
-    private record Step(Predicate<Workspace> isPossible, Consumer<Workspace> action) {}
+    private record Step(Consumer<Workspace> action, Predicate<Workspace> isDone) {}
 }

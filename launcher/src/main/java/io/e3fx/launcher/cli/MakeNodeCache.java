@@ -33,8 +33,13 @@ public final class MakeNodeCache {
     private static int make(Console console, Training training) throws IOException, InterruptedException {
         try (TemporaryPath scratch = TemporaryPath.folder("training")) {
             NodeRuntime found = NodeRuntime.find();
-            NodeRuntime runtime =
-                    found.cache().isPresent() ? found : NodeCache.make(found, scratch.path(), training::run);
+            NodeRuntime runtime = found.cache().isPresent()
+                    ? found
+                    : NodeCache.make(
+                            found,
+                            scratch.path(),
+                            training::run,
+                            warning -> console.err().println("e3fx: " + warning));
             console.out().println("AOT cache: " + runtime.cache().orElseThrow());
             return ExitCode.OK;
         } catch (ClusterException e) {

@@ -38,6 +38,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -144,10 +145,11 @@ public final class NodeCache {
      *
      * @param runtime the runtime to train
      * @param scratch an empty directory, which the caller must clean up
+     * @param warnings receives a message for each step of the training that is skipped
      * @return the runtime with the cache
      * @throws ClusterException if training fails; members then start without a cache, but more slowly
      */
-    public static NodeRuntime make(NodeRuntime runtime, Path scratch, Traffic traffic)
+    public static NodeRuntime make(NodeRuntime runtime, Path scratch, Traffic traffic, Consumer<String> warnings)
             throws ClusterException, InterruptedException {
         NodeRuntime without = runtime.withoutCache();
         PortPlan plan = PortPlan.bootstrapping(
@@ -162,7 +164,7 @@ public final class NodeCache {
             Path file = file(runtime.nodeLib(), runtime.javaHome());
             Path output = scratch.resolve("trained" + FILE_SUFFIX);
             training.start(output);
-            training.train(traffic);
+            training.train(traffic, warnings);
             training.finish();
             Path folder = folder(runtime.nodeLib());
             deleteCaches(folder);
@@ -209,15 +211,21 @@ public final class NodeCache {
     }
 
     /** Sends the training requests to the first member, once while it is a follower and once while it is the leader. */
-    private void train(Traffic traffic) throws EtcdException, ClusterException, IOException, InterruptedException {
-        for (MemberLayout member : layout.members()) {
-            awaitReady(member);
-        }
+    private void train(Traffic traffic, Consumer<String> warnings)
+            throws EtcdException, ClusterException, IOException, InterruptedException {
+        TrainingSteps steps = new TrainingSteps(this::awaitAllReady, warnings);
+        awaitAllReady();
         MemberLayout trainee = layout.members().getFirst();
         for (MemberLayout leader : List.of(layout.members().getLast(), trainee)) {
-            MemberAdmin.of(leader).takeLeadership();
-            write(trainee);
-            traffic.send(trainee.endpoint(), leader.endpoint());
+            steps.run(() -> MemberAdmin.of(leader).takeLeadership());
+            steps.run(() -> write(trainee));
+            steps.run(() -> traffic.send(trainee.endpoint(), leader.endpoint()));
+        }
+    }
+
+    private void awaitAllReady() throws ClusterException, IOException, InterruptedException {
+        for (MemberLayout member : layout.members()) {
+            awaitReady(member);
         }
     }
 

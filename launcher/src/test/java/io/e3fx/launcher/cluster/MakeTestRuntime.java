@@ -49,7 +49,7 @@ public final class MakeTestRuntime {
         if (!runsOnlyDefaultTests && runtime.cache().isEmpty()) {
             Path scratch = Files.createTempDirectory("e3fx-training");
             try {
-                NodeCache.make(runtime, scratch, TRAINING::run);
+                NodeCache.make(runtime, scratch, TRAINING::run, System.out::println);
             } catch (ClusterException e) {
                 System.err.println("Members will start more slowly: " + e.getMessage());
             } finally {

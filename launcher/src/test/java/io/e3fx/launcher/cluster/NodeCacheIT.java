@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.bench.Training;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,9 +13,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,8 +37,18 @@ final class NodeCacheIT {
         Path scratch = Files.createDirectory(folder.resolve("scratch"));
         Path outdated = Files.createFile(runtime.nodeLib().resolve("node-0123456789abcdef.aot"));
 
-        NodeRuntime cached = NodeCache.make(runtime, scratch, new Training(Duration.ofMillis(50))::run);
+        AtomicBoolean isBusy = new AtomicBoolean(true);
+        NodeCache.Traffic timesOutOnce = (member, leader) -> {
+            if (isBusy.getAndSet(false)) {
+                throw new IOException("timed out");
+            }
+            new Training(Duration.ofMillis(50)).run(member, leader);
+        };
+        List<String> skipped = new ArrayList<>();
 
+        NodeRuntime cached = NodeCache.make(runtime, scratch, timesOutOnce, skipped::add);
+
+        assertThat(skipped).isEmpty();
         Path file = cached.cache().orElseThrow();
         assertThat(file)
                 .isEqualTo(NodeCache.file(runtime.nodeLib(), runtime.javaHome()))
@@ -60,7 +73,7 @@ final class NodeCacheIT {
         NodeRuntime broken = new NodeRuntime(NodeRuntime.find().javaHome(), jar, Optional.empty());
         Path scratch = Files.createDirectory(folder.resolve("scratch"));
 
-        assertThatThrownBy(() -> NodeCache.make(broken, scratch, (_, _) -> {}))
+        assertThatThrownBy(() -> NodeCache.make(broken, scratch, (_, _) -> {}, _ -> {}))
                 .isInstanceOf(ClusterException.class)
                 .hasMessageStartingWith("cannot create the AOT cache for members: ");
         assertThat(folder).isDirectoryNotContaining("glob:**.aot");

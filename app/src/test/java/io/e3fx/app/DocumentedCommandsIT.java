@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,6 +51,9 @@ import org.testfx.api.FxRobot;
 @Needs({BASH, CURL})
 class DocumentedCommandsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(120);
+
+    /** A check starts a process, and would otherwise take the CPU from the program that it waits for. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** Maps each program that runs until Ctrl+C to a shell command that checks whether the program is ready. */
     private static final Map<String, String> LONG_RUNNING = Map.of(
@@ -198,6 +202,7 @@ class DocumentedCommandsIT {
                     .extracting(Terminal.Result::output)
                     .isEqualTo("");
             assertThat(Instant.now()).as("%s appears in time", line).isBefore(end);
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 

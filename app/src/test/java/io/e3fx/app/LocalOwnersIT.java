@@ -87,9 +87,15 @@ class LocalOwnersIT {
     private FxRobot robot;
     private ProcessDriver driver;
 
+    /** Covers each pair of way, actor and step, or with {@code -De3fx.owners.all=true} each triple. */
     static Stream<Object[]> cases() {
+        List<Actor> actors = List.of(Actor.values());
+        if (Boolean.getBoolean("e3fx.owners.all")) {
+            return Stream.of(Way.values())
+                    .flatMap(way -> actors.stream().map(actor -> new Object[] {way, List.of(actor)}));
+        }
         return Stream.of(Way.values())
-                .flatMap(way -> Stream.of(Actor.values()).map(actor -> new Object[] {way, actor}));
+                .map(way -> new Object[] {way, way.ordinal() % 2 == 0 ? actors : actors.reversed()});
     }
 
     @BeforeEach
@@ -115,14 +121,16 @@ class LocalOwnersIT {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void homeTabAndPsAgreeAfterEveryAction(Way way, Actor actor) throws Exception {
+    void homeTabAndPsAgreeAfterEveryAction(Way way, List<Actor> actors) throws Exception {
         start(way);
         driver.requireLive(ApiVersion.V3);
         driver.open("overview");
         requireAgreement("the start", ALL, "up up up");
 
-        for (Step step : STEPS) {
-            switch (actor) {
+        for (int i = 0; i < STEPS.size(); i++) {
+            Step step = STEPS.get(i);
+            // The actors take turns of two steps.
+            switch (actors.get(i / 2 % actors.size())) {
                 case APP -> List.of(step.clicks().split(",", -1)).forEach(driver::click);
                 case COMMAND -> run(step.command());
             }

@@ -94,8 +94,8 @@ class LocalOwnersIT {
             return Stream.of(Way.values())
                     .flatMap(way -> actors.stream().map(actor -> new Object[] {way, List.of(actor)}));
         }
-        return Stream.of(Way.values())
-                .map(way -> new Object[] {way, way.ordinal() % 2 == 0 ? actors : actors.reversed()});
+        return Stream.of(Way.values()).map(way ->
+                new Object[] {way, way.ordinal() % 2 == 0 ? actors : actors.reversed()});
     }
 
     @BeforeEach

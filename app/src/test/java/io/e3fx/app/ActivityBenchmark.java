@@ -14,7 +14,6 @@ import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.TxnRequest;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +24,7 @@ import java.util.stream.IntStream;
 import javafx.scene.control.TableView;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -45,6 +45,9 @@ class ActivityBenchmark {
     private static final int BATCH_KEYS = 100;
     private static final int BATCHES_PER_SECOND = 50;
     private static final ByteString VALUE = ByteString.copyFromUtf8("x".repeat(100));
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
 
     @TempDir
     Path home;
@@ -83,7 +86,6 @@ class ActivityBenchmark {
             driver.click("#activity-start");
             TableView<TopWrites.Row> table = robot.lookup("#activity-table").query();
             List<Long> heaps = new ArrayList<>();
-            List<Stalls> stalls = new ArrayList<>();
             for (int step = 0; step * STEP_SECONDS < SECONDS; step++) {
                 // Each step uses different hot keys, which must displace the previous ones.
                 List<String> hot = IntStream.iterate(step, i -> i + 4999)
@@ -92,12 +94,12 @@ class ActivityBenchmark {
                         .toList();
                 StallMeter meter = StallMeter.start();
                 double perSecond = write(client, hot, STEP_SECONDS);
-                stalls.add(meter.stop());
+                Stalls stalls = meter.stop();
+                goals.addStalls(Goal.ACTIVITY_STALL, stalls);
                 List<TopWrites.Row> rows = FxExtension.onFx(() -> List.copyOf(table.getItems()));
                 heaps.add(StallMeter.usedBytes() >> 20);
                 System.out.printf(
-                        "%.0f events/s, heap after GC %d MiB, %s%n",
-                        perSecond, heaps.getLast(), stalls.getLast().text());
+                        "%.0f events/s, heap after GC %d MiB, %s%n", perSecond, heaps.getLast(), stalls.text());
                 assertThat(rows.subList(0, 10))
                         .extracting(row -> row.name().text())
                         .isEqualTo(hot.subList(0, 10));
@@ -105,8 +107,6 @@ class ActivityBenchmark {
             }
             assertThat(driver.showsPartly("Activity stopped")).isFalse();
             assertThat(heaps.getLast()).as("heap, MiB").isLessThan(heaps.getFirst() + 10);
-            stalls.forEach(
-                    step -> assertThat(step.longest()).as(step.cause()).isLessThanOrEqualTo(Duration.ofMillis(100)));
         }
     }
 

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,6 +27,9 @@ class ClosedTabsBenchmark extends KitWindow {
     private static final int ROUNDS = 20;
 
     private final List<WeakReference<Workspace>> closed = new ArrayList<>();
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
 
     @Override
     ClusterControl localCluster(Path folder, ClusterTexts texts) {
@@ -54,7 +58,7 @@ class ClosedTabsBenchmark extends KitWindow {
         long growthBytes = heapBytes() - beforeBytes;
         System.out.printf("%d tabs added %.1f MB%n", ROUNDS, growthBytes / 1e6);
         assertThat(closed).allMatch(page -> page.refersTo(null));
-        Goal.CLOSED_TABS.check(growthBytes / 1e6);
+        goals.addCount(Goal.CLOSED_TABS, growthBytes / 1e6);
     }
 
     private void openAndClose(Runnable open) {

@@ -1,6 +1,7 @@
 package io.e3fx.app;
 
 import static io.e3fx.testkit.ExternalProgram.ETCD;
+import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.tree.KeyAccess;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,13 +31,19 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code e3fx.bench.keys} lists the sizes.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
-@Needs(ETCD)
+@Needs({ETCD, ETCDCTL})
 class DeleteBenchmark {
+    private static final int REFERENCE_KEYS = 100_000;
+    private static final int VALUE_BYTES = Integer.getInteger("e3fx.bench.valueBytes", 256);
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
+
     @ParameterizedTest
     @MethodSource("io.e3fx.app.BulkBenchmark#sizes")
     void delete(int keys, @TempDir Path folder) throws Throwable {
         try (FarEtcd etcd = new FarEtcd(folder, "--unsafe-no-fsync=false", "--quota-backend-bytes=8000000000")) {
-            etcd.fill(keys, BulkBenchmark::key, Integer.getInteger("e3fx.bench.valueBytes", 256));
+            etcd.fill(keys, BulkBenchmark::key, VALUE_BYTES);
             BulkBenchmark.Timing timing = BulkBenchmark.time(etcd, _ -> {}, () -> deleteAll(etcd.keys()));
             assertThat(etcd.countBelow("/a")).isZero();
             System.out.printf(
@@ -44,8 +52,17 @@ class DeleteBenchmark {
                     keys,
                     timing.seconds(),
                     timing.putMillis());
-            Goal.PUTS_DURING_DELETE.check((double) timing.putMillis());
+            goals.addRatio(Goal.PUTS_DURING_DELETE, (double) timing.putMillis(), singleDeleteMillis(etcd));
         }
+    }
+
+    private static double singleDeleteMillis(FarEtcd etcd) throws Exception {
+        etcd.fill(REFERENCE_KEYS, number -> "/reference/" + number, VALUE_BYTES);
+        long startNanos = System.nanoTime();
+        Etcdctl.run(List.of("--endpoints=" + etcd.member().url(), "del", "--prefix", "/reference/"));
+        double millis = (System.nanoTime() - startNanos) / 1e6;
+        assertThat(etcd.countBelow("/reference")).isZero();
+        return millis;
     }
 
     private static void deleteAll(KeyAccess keys) throws Exception {

@@ -29,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.beans.property.SimpleObjectProperty;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,9 @@ class DirectorySortBenchmark {
 
     /** Stands in for the FX thread, so that only reading and sorting are measured. */
     private final BlockingQueue<Runnable> mailbox = new LinkedBlockingQueue<>();
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
 
     @Test
     void sortsByAField(@TempDir Path folder) throws Exception {
@@ -63,7 +67,7 @@ class DirectorySortBenchmark {
                 appMillis[round] = sortMillis(tree, background);
             }
             System.out.printf("app %s ms, etcdctl %s ms%n", Arrays.toString(appMillis), Arrays.toString(etcdctlMillis));
-            Goal.SORTING.check(Goal.median(appMillis), Goal.median(etcdctlMillis));
+            goals.addRatio(Goal.SORTING, GoalChecks.median(appMillis), GoalChecks.median(etcdctlMillis));
         } finally {
             executor.shutdownNow();
             etcd.close();

@@ -6,6 +6,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.testkit.Needs;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,13 +14,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javafx.application.Platform;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.input.KeyCode;
+import javafx.scene.robot.Robot;
 import javafx.util.Subscription;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -30,20 +36,28 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
+import org.testfx.util.WaitForAsyncUtils;
 
-/** Measures what editing and browsing cost in the whole app, as a ratio and a count that do not depend on the CPU. */
+/** Measures what editing and browsing cost in the whole app. */
 @ExtendWith(FxExtension.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Needs(ETCD)
 class EverydayBenchmark {
 
-    private static final Duration IDLE_TIME = Duration.ofMinutes(1);
-    private static final int WARM_UP_KEYS = 3;
-    private static final int MEASURED_KEYS = 10;
+    private static final Duration IDLE_DEADLINE = Duration.ofMinutes(1);
+    private static final Duration KEY_REPEAT = Duration.ofMillis(33);
+    private static final int WARM_UP_KEYS = 25;
+    private static final int MEASURED_KEYS = 25;
+    private static final int HELD_KEYS = 50;
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
 
     @TempDir
     Path folder;
+
+    private int selectedKey;
 
     /** Runs first, because earlier work in this JVM would raise the size after connecting. */
     @Test
@@ -54,17 +68,16 @@ class EverydayBenchmark {
                 TimedApp app = new TimedApp(robot, folder)) {
             etcd.put("/routes", largeJson());
             app.open(etcd.member().url());
-            long connectedMebibytes = residentMebibytes();
+            double connectedMebibytes = residentMebibytes();
             Subscription collector = app.collectWhenIdle();
             try {
                 saveThreeTimes(app.driver);
-                long activeMebibytes = residentMebibytes();
-                Thread.sleep(IDLE_TIME);
-                long idleMebibytes = residentMebibytes();
+                double activeMebibytes = residentMebibytes();
+                double idleMebibytes = awaitIdleMebibytes(connectedMebibytes);
                 System.out.printf(
-                        "resident MiB: connected %d, after the saves %d, idle %d%n",
+                        "resident MiB: connected %.0f, after the saves %.0f, idle %.0f%n",
                         connectedMebibytes, activeMebibytes, idleMebibytes);
-                Goal.IDLE_MEMORY.check(100.0 * idleMebibytes / connectedMebibytes);
+                goals.addRatio(Goal.IDLE_MEMORY, idleMebibytes, connectedMebibytes);
             } finally {
                 robot.interact(collector::unsubscribe);
             }
@@ -72,25 +85,29 @@ class EverydayBenchmark {
     }
 
     @Test
-    void countsNodesAddedByNextKey(FxRobot robot) throws Exception {
+    void measuresNextKey(FxRobot robot) throws Exception {
         try (FarEtcd etcd = new FarEtcd(folder.resolve("etcd"));
                 TimedApp app = new TimedApp(robot, folder)) {
-            for (int number = 0; number <= WARM_UP_KEYS + MEASURED_KEYS; number++) {
-                etcd.put("/routes/%02d".formatted(number), smallJson(number));
+            for (int number = 0; number <= WARM_UP_KEYS + 2 * MEASURED_KEYS + HELD_KEYS; number++) {
+                etcd.put("/routes/%03d".formatted(number), smallJson(number));
             }
             app.open(etcd.member().url());
             ProcessDriver driver = app.driver;
-            driver.reveal("/routes/00");
+            driver.reveal("/routes/000");
             driver.await("the first key", () -> driver.value().equals(smallJson(0)));
             driver.choose(AppCommand.FOCUS_TREE);
-            moveDown(driver, 0, WARM_UP_KEYS);
+            moveDown(driver, WARM_UP_KEYS);
 
+            goals.addMillis(Goal.NEXT_KEY_FRAME, longestFrameMillis(driver));
+            goals.addMillis(Goal.HOLDING_DOWN, heldKeyMillis(driver));
+
+            // Counting comes last, because its listeners take time on the FX thread.
             AddedNodes added = new AddedNodes();
             var _ = FxExtension.onFx(
                     () -> added.observe(driver.workspace().getScene().getRoot()));
-            moveDown(driver, WARM_UP_KEYS, MEASURED_KEYS);
+            moveDown(driver, MEASURED_KEYS);
 
-            Goal.NEXT_KEY_NODES.check(FxExtension.onFx(() -> (double) added.count / MEASURED_KEYS));
+            goals.addCount(Goal.NEXT_KEY_NODES, FxExtension.onFx(() -> (double) added.count / MEASURED_KEYS));
         }
     }
 
@@ -108,12 +125,62 @@ class EverydayBenchmark {
         }
     }
 
-    private static void moveDown(ProcessDriver driver, int from, int keys) {
-        for (int step = 1; step <= keys; step++) {
-            String value = smallJson(from + step);
-            driver.press(KeyCode.DOWN);
-            driver.await("the next key", () -> driver.value().equals(value));
+    /** Returns the resident size as soon as it meets the goal, or at the deadline. */
+    private static double awaitIdleMebibytes(double connectedMebibytes) throws IOException {
+        try {
+            WaitForAsyncUtils.waitFor(
+                    IDLE_DEADLINE.toSeconds(),
+                    TimeUnit.SECONDS,
+                    () -> Goal.IDLE_MEMORY.isMetBy(residentMebibytes() / connectedMebibytes));
+        } catch (TimeoutException _) {
+            // The goal's check reports the miss with its figure.
         }
+        return residentMebibytes();
+    }
+
+    /** Returns the median of each key's longest frame. */
+    private double longestFrameMillis(ProcessDriver driver) {
+        LongestFrame frame = new LongestFrame();
+        driver.robot().interact(() -> driver.workspace().getScene().addPostLayoutPulseListener(frame::endFrame));
+        long[] nanos = new long[MEASURED_KEYS];
+        for (int key = 0; key < nanos.length; key++) {
+            driver.robot().interact(frame::reset);
+            moveDown(driver, 1);
+            nanos[key] = FxExtension.onFx(() -> frame.longestNanos);
+        }
+        return GoalChecks.median(nanos) / 1e6;
+    }
+
+    private double heldKeyMillis(ProcessDriver driver) {
+        long beforeNanos = FxExtension.onFx(EverydayBenchmark::threadCpuNanos);
+        for (int key = 0; key < HELD_KEYS; key++) {
+            pressDown();
+            LockSupport.parkNanos(KEY_REPEAT.toNanos());
+        }
+        awaitSelectedKey(driver);
+        return (FxExtension.onFx(EverydayBenchmark::threadCpuNanos) - beforeNanos) / 1e6 / HELD_KEYS;
+    }
+
+    private void moveDown(ProcessDriver driver, int keys) {
+        for (int key = 0; key < keys; key++) {
+            pressDown();
+            awaitSelectedKey(driver);
+        }
+    }
+
+    /** Unlike the driver, neither waits nor forces a frame. */
+    private void pressDown() {
+        selectedKey++;
+        Platform.runLater(() -> new Robot().keyType(KeyCode.DOWN));
+    }
+
+    private void awaitSelectedKey(ProcessDriver driver) {
+        String value = smallJson(selectedKey);
+        driver.await("the selected key", () -> driver.value().equals(value));
+    }
+
+    private static long threadCpuNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
     private static String largeJson() {
@@ -129,12 +196,29 @@ class EverydayBenchmark {
                 .collect(Collectors.joining(",\n", "{\n", "\n}"));
     }
 
-    private static long residentMebibytes() throws IOException {
+    private static double residentMebibytes() throws IOException {
         String resident = Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .filter(line -> line.startsWith("VmRSS:"))
                 .findFirst()
                 .orElseThrow();
-        return Long.parseLong(resident.replaceAll("\\D", "")) / 1024;
+        return Long.parseLong(resident.replaceAll("\\D", "")) / 1024.0;
+    }
+
+    /** Tracks the most CPU time that the FX thread has used between two frames. Confined to that thread. */
+    private static final class LongestFrame {
+        private long startNanos;
+        private long longestNanos;
+
+        void reset() {
+            startNanos = threadCpuNanos();
+            longestNanos = 0;
+        }
+
+        void endFrame() {
+            long endNanos = threadCpuNanos();
+            longestNanos = Math.max(longestNanos, endNanos - startNanos);
+            startNanos = endNanos;
+        }
     }
 
     /** Counts the nodes that enter the scene, each of which JavaFX must style. Confined to the FX thread. */

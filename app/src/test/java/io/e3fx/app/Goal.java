@@ -1,102 +1,54 @@
 package io.e3fx.app;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.Locale;
-
 /**
- * The goals of docs/performance.md, each identified by the first cell of its row. A miss fails the benchmark, unless that
- * row says "not met". Times are in milliseconds, and other figures in the unit of the row.
+ * The limits that the benchmarks enforce through {@link GoalChecks}. Each is a count, or a ratio to a reference in the same
+ * run, so that it does not depend on the machine's speed. A step is the time that {@link MinimalProgram} takes to show the
+ * next key.
  */
 public enum Goal {
-    VALUE_OPENING_STALL("stall while a value of 1 MiB opens", 100),
-    VALUE_STALL("stall while you scroll, type or search in that value", 100),
-    JSON_OPENING("open 1 MiB of one-line JSON, formatted", 300),
-    JSON_COMPARISON("compare two versions of that JSON", 300),
-    ARRAY_COMPARISON("compare two arrays of 10,000 changed elements", 300),
-    TREE_LOADING_STALL("stall while the tree alone loads up to a million keys", 300),
-    TREE_STALL("stall of that tree while you scroll, or at 1,000 events/s", 100),
-    FIRST_TAB_STALL("stall while the first cluster tab opens", 300),
-    WINDOW_LOADING_STALL("stall while the whole app loads 100,000 keys", 300),
-    WINDOW_SCROLLING_STALL("stall while you scroll through those keys", 100),
-    WINDOW_EVENTS_STALL("stall of the whole app at 1,000 events/s", 100),
-    LISTING("first rows, or first match of a path in Find, among a million keys", 200, 2),
-    SORTING("read 10,000 rows and sort them by a JSON field", 300, 2),
-    CLOSED_TABS("heap that 20 closed tabs leave behind", 30),
-    NEXT_KEY_NODES("nodes added to the scene when you select the next key", 60),
-    IDLE_MEMORY("memory after three saves of 1 MiB, relative to that after connecting", 160),
-    IDLE_REQUESTS("requests of a minimized tab with three members", 60),
-    IDLE_CPU("CPU use of a minimized app", 1),
-    PUTS_DURING_DELETE("p99 of another client's puts while a million keys are deleted in batches", 1_000),
-    RECOVERY("recover a database of 1 GB", 0, 3),
-    KUBERNETES_EXPORT("export one of 1,000 Kubernetes namespaces from a backup of 985 MB", 0, 2);
+    VALUE_OPENING_STALL(70, "stall while a value of 1 MiB opens, in steps"),
+    VALUE_STALL(100, "stall while scrolling, typing or searching in that value, in steps"),
+    JSON_OPENING(100, "opening 1 MiB of one-line JSON formatted, in steps"),
+    JSON_COMPARISON(360, "comparing two versions of that JSON, in steps"),
+    ARRAY_COMPARISON(100, "CPU time of comparing two arrays of 10,000 changed elements, in steps"),
+    TREE_LOADING_STALL(260, "stall while only the tree loads up to a million keys, in steps"),
+    TREE_STALL(100, "stall of that tree while scrolling, selecting or at 1,000 events/s, in steps"),
+    FIRST_TAB_STALL(620, "stall while the first cluster tab opens, in steps"),
+    WINDOW_LOADING_STALL(220, "stall while the app loads 100,000 keys, in steps"),
+    WINDOW_SCROLLING_STALL(110, "stall while scrolling through those keys, in steps"),
+    WINDOW_EVENTS_STALL(90, "stall of the app at 1,000 events/s, in steps"),
+    ACTIVITY_STALL(35, "stall of the Activity page at 5,000 events/s, in steps"),
+    NEXT_KEY_FRAME(10, "CPU time of the longest frame after Down, in steps"),
+    HOLDING_DOWN(4, "CPU time per key while Down is held, in steps"),
+    NEXT_KEY_NODES(60, "nodes that the next key adds to the scene"),
+    FIRST_ROWS(3.3, "first rows of a million keys, relative to etcdctl"),
+    FIRST_MATCH(6.7, "first match of a path among a million keys, relative to etcdctl"),
+    SORTING(3.9, "reading 10,000 rows and sorting them by a JSON field, relative to etcdctl"),
+    CLOSED_TABS(30, "megabytes of heap that 20 closed tabs leave behind"),
+    IDLE_MEMORY(1.6, "idle memory after three saves of 1 MiB, relative to that after connecting"),
+    IDLE_REQUESTS(60, "requests per minute of a minimized tab with three members"),
+    IDLE_CPU(0.7, "CPU time of a minimized app, relative to an idle etcd member"),
+    PUTS_DURING_DELETE(1, "p99 of puts during a delete in batches, relative to etcd deleting 100,000 keys at once"),
+    RECOVERY(5.4, "recovering a database of 1 GB, relative to etcd's restore and start"),
+    KUBERNETES_EXPORT(2, "exporting one of 1,000 Kubernetes namespaces from a backup, relative to e3fx du");
 
-    private static final Path DOCUMENT = Path.of("..", "docs", "performance.md");
+    private final double limit;
+    private final String description;
 
-    private final String row;
-    private final int allowance;
-    private final int referenceFactor;
-
-    Goal(String row, int limit) {
-        this(row, limit, 0);
+    Goal(double limit, String description) {
+        this.limit = limit;
+        this.description = description;
     }
 
-    Goal(String row, int allowance, int referenceFactor) {
-        this.row = row;
-        this.allowance = allowance;
-        this.referenceFactor = referenceFactor;
+    double limit() {
+        return limit;
     }
 
-    /** Checks the longest stall. */
-    public void check(Stalls stalls) {
-        check(stalls.longest().toNanos() / 1e6);
+    String description() {
+        return description;
     }
 
-    public void check(double measured) {
-        check(measured, 0);
-    }
-
-    /** Checks a goal whose limit depends on {@code reference}, the time of the program that its row compares with. */
-    public void check(double measured, double reference) {
-        double limit = referenceFactor * reference + allowance;
-        System.out.printf(
-                Locale.ROOT,
-                "goal %s: %s: %.1f, limit %.1f%n",
-                measured <= limit ? "met" : "NOT MET",
-                row,
-                measured,
-                limit);
-        if (!isListedAsNotMet()) {
-            assertThat(measured).as(row).isLessThanOrEqualTo(limit);
-        }
-    }
-
-    /** Like {@link #check(Stalls)}, but three times the limit fails even if the goal is listed as not met. */
-    public void checkWithRegressionBound(Stalls stalls) {
-        check(stalls);
-        assertThat(stalls.longest().toMillis())
-                .as("regression bound of the %s", row)
-                .isLessThan(3L * allowance);
-    }
-
-    public static double median(long[] rounds) {
-        return Arrays.stream(rounds).asDoubleStream().sorted().toArray()[rounds.length / 2];
-    }
-
-    private boolean isListedAsNotMet() {
-        try {
-            return Files.readAllLines(DOCUMENT).stream()
-                    .filter(line -> line.startsWith("| " + row + " |"))
-                    .findFirst()
-                    .orElseThrow(() -> new AssertionError(DOCUMENT + " has no row for: " + row))
-                    .contains("| not met");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    boolean isMetBy(double figure) {
+        return figure <= limit;
     }
 }

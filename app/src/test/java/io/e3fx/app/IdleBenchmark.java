@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,11 +36,14 @@ import org.testfx.framework.junit5.Start;
 class IdleBenchmark {
 
     private static final Duration WARM_UP = Duration.ofSeconds(30);
-    private static final int MINUTES = 2;
+    private static final int SECONDS = Integer.getInteger("e3fx.bench.seconds", 120);
     private static final Pattern REQUESTS = Pattern.compile(
             "^(?:grpc_server_msg_received|promhttp_metric_handler_requests)_total\\{.*} (\\d+)$", Pattern.MULTILINE);
 
-    private record Load(double requestsPerMinute, double cpuPercent) {}
+    private record Load(double requestsPerMinute, double cpuPercent, double memberCpuPercent) {}
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
 
     @TempDir
     Path home;
@@ -71,11 +75,11 @@ class IdleBenchmark {
             System.out.println("minimized: " + minimized);
 
             assertThat(minimized.requestsPerMinute()).isGreaterThanOrEqualTo(1.0);
-            Goal.IDLE_REQUESTS.check(minimized.requestsPerMinute());
+            goals.addCount(Goal.IDLE_REQUESTS, minimized.requestsPerMinute());
             if (FxExtension.IS_HEADLESS) {
                 System.out.println("The CPU goal needs a display: the app slows the pulse timer only on GTK.");
             } else {
-                Goal.IDLE_CPU.check(minimized.cpuPercent());
+                goals.addRatio(Goal.IDLE_CPU, minimized.cpuPercent(), minimized.memberCpuPercent());
             }
         } finally {
             processes.forEach(process -> process.destroyForcibly().onExit().join());
@@ -111,18 +115,27 @@ class IdleBenchmark {
     }
 
     private Load measure() throws IOException, InterruptedException {
-        Duration duration = Duration.ofMinutes(MINUTES);
+        Duration duration = Duration.ofSeconds(SECONDS);
         Thread.sleep(WARM_UP);
         // The members count these scrapes too.
         long requestsBefore = requests() + members.size();
-        Duration cpuBefore = cpuTime();
+        double appBefore = cpuSeconds(ProcessHandle.current());
+        double memberBefore = meanMemberCpuSeconds();
         Thread.sleep(duration);
-        double cpuPercent = 100.0 * cpuTime().minus(cpuBefore).toNanos() / duration.toNanos();
-        return new Load((double) (requests() - requestsBefore) / MINUTES, cpuPercent);
+        double cpuPercent = 100 * (cpuSeconds(ProcessHandle.current()) - appBefore) / SECONDS;
+        double memberCpuPercent = 100 * (meanMemberCpuSeconds() - memberBefore) / SECONDS;
+        return new Load(60.0 * (requests() - requestsBefore) / SECONDS, cpuPercent, memberCpuPercent);
     }
 
-    private static Duration cpuTime() {
-        return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
+    private double meanMemberCpuSeconds() {
+        return processes.stream()
+                .mapToDouble(member -> cpuSeconds(member.toHandle()))
+                .average()
+                .orElseThrow();
+    }
+
+    private static double cpuSeconds(ProcessHandle process) {
+        return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
     }
 
     private long requests() throws IOException {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,9 @@ class KubernetesExportBenchmark {
     private static final int OBJECTS_PER_NAMESPACE = 120;
     private static final String DATA = "x".repeat(7_000);
     private static final int ROUNDS = 3;
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
 
     @TempDir
     Path folder;
@@ -47,7 +51,7 @@ class KubernetesExportBenchmark {
             exportMillis[round] = Math.round(export * 1000);
             duMillis[round] = Math.round(du * 1000);
         }
-        Goal.KUBERNETES_EXPORT.check(Goal.median(exportMillis), Goal.median(duMillis));
+        goals.addRatio(Goal.KUBERNETES_EXPORT, GoalChecks.median(exportMillis), GoalChecks.median(duMillis));
     }
 
     private Path createBackup() throws Exception {

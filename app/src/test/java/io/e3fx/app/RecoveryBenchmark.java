@@ -28,6 +28,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,9 @@ class RecoveryBenchmark {
     private static final int WRITERS = 32;
     private static final int MAX_TXN_PUTS = 128;
     private static final String QUOTA = "--quota-backend-bytes=" + (8L << 30);
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
 
     @TempDir
     Path folder;
@@ -80,7 +84,7 @@ class RecoveryBenchmark {
         double etcd = restoreAndStart(folder.resolve("replayed.db"), Long.parseLong(Files.readString(count)));
         System.out.printf("e3fx / etcd: %.2f (current), %.2f (earlier)%n", current / etcd, replayed / etcd);
         for (double seconds : List.of(current, replayed, salvaged)) {
-            Goal.RECOVERY.check(seconds * 1000, etcd * 1000);
+            goals.addRatio(Goal.RECOVERY, seconds, etcd);
         }
     }
 

@@ -49,6 +49,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -59,7 +60,7 @@ import org.testfx.util.WaitForAsyncUtils;
 
 /**
  * Benchmarks the whole app on a real member: 100,000 keys (one directory in v2, ten in v3), then 1,000 changes per
- * second. Prints the figures for docs/performance.md. The member and the app share the same CPUs.
+ * second. The member and the app share the same CPUs.
  */
 @ExtendWith(FxExtension.class)
 class WindowBenchmark {
@@ -74,6 +75,9 @@ class WindowBenchmark {
 
     @TempDir
     static Path home;
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
 
     private Wiring wiring;
     private ProcessDriver driver;
@@ -101,8 +105,8 @@ class WindowBenchmark {
     }
 
     /**
-     * Compares the app's listing time with the time that etcdctl needs to read the first page of keys. The app should
-     * take at most twice as long, plus 200 ms. Both times are medians of five runs.
+     * Compares the app's listing time with the time that etcdctl needs to read the first page of keys. Both times
+     * are medians of five runs.
      */
     @Test
     @Needs({ETCD, ETCDCTL})
@@ -133,13 +137,13 @@ class WindowBenchmark {
         TextField find = driver.robot().lookup("#search-words").query();
         assertAll(
                 () -> compare(
-                        "first rows",
+                        Goal.FIRST_ROWS,
                         "/big/",
                         forget,
                         () -> tree.open(big),
                         () -> rows.cells().size() > 10),
                 () -> compare(
-                        "first match",
+                        Goal.FIRST_MATCH,
                         "/big/key5",
                         find::clear,
                         () -> find.setText("/big/key5"),
@@ -147,7 +151,7 @@ class WindowBenchmark {
                                 && !hits.getItems().isEmpty()));
     }
 
-    private void compare(String what, String prefix, Runnable reset, Runnable action, BooleanSupplier isShown)
+    private void compare(Goal goal, String prefix, Runnable reset, Runnable action, BooleanSupplier isShown)
             throws Exception {
         long[] etcdctlMillis = new long[5];
         long[] appMillis = new long[5];
@@ -185,8 +189,8 @@ class WindowBenchmark {
         }
         driver.robot().interact(reset);
         System.out.printf(
-                "%s: app %s ms, etcdctl %s ms%n", what, Arrays.toString(appMillis), Arrays.toString(etcdctlMillis));
-        Goal.LISTING.check(Goal.median(appMillis), Goal.median(etcdctlMillis));
+                "%s: app %s ms, etcdctl %s ms%n", goal, Arrays.toString(appMillis), Arrays.toString(etcdctlMillis));
+        goals.addRatio(goal, GoalChecks.median(appMillis), GoalChecks.median(etcdctlMillis));
     }
 
     @Test
@@ -292,12 +296,12 @@ class WindowBenchmark {
                 .text();
     }
 
-    private static void report(Goal goal, String what, Stalls stalls) {
+    private void report(Goal goal, String what, Stalls stalls) {
         System.out.printf("%s: %s%n", what, stalls.text());
         if (stalls.longest().toMillis() > 100) {
             System.out.println(stalls.cause());
         }
-        goal.check(stalls);
+        goals.addStalls(goal, stalls);
     }
 
     /** Makes {@code count} writes, cycling through the keys, at no more than {@code perSecond} per second. */

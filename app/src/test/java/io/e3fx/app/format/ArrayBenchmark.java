@@ -3,11 +3,13 @@ package io.e3fx.app.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.Goal;
+import io.e3fx.app.GoalChecks;
 import io.e3fx.client.Bytes;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,6 +19,9 @@ class ArrayBenchmark {
     private static final int ELEMENTS = 10_000;
     private static final int WARM_UP_ROUNDS = 6;
     private static final int ROUNDS = 9;
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
 
     @ParameterizedTest
     @ValueSource(
@@ -40,9 +45,9 @@ class ArrayBenchmark {
                             ValueChange.Fields.class,
                             fields -> assertThat(fields.count()).isEqualTo(ELEMENTS));
         }
-        double median = Goal.median(Arrays.copyOfRange(millis, WARM_UP_ROUNDS, millis.length));
+        double median = GoalChecks.median(Arrays.copyOfRange(millis, WARM_UP_ROUNDS, millis.length));
         System.out.printf("%s: first %d ms, median %.0f ms%n", form, millis[0], median);
-        Goal.ARRAY_COMPARISON.check(median);
+        goals.addMillis(Goal.ARRAY_COMPARISON, median);
     }
 
     private static Bytes array(String form, int value) {

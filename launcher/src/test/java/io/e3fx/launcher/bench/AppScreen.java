@@ -13,15 +13,15 @@ import java.awt.event.InputEvent;
 import java.time.Duration;
 
 /**
- * Detects the app's state from its pixels, so that any release can be timed without instrumentation. Requires an empty
+ * Detects the app's state from its pixels, so that it can be timed without instrumentation. Requires an empty
  * screen that the window fills: {@code xvfb-run -a -s "-screen 0 1280x800x24"}.
  */
 final class AppScreen {
 
     private static final Dimension SIZE = new Dimension(1280, 800);
-    private static final Point START_BUTTON = new Point(210, 412);
-    private static final Point NEW_KEY_BUTTON = new Point(168, 511);
-    private static final Point LIVE_LIGHT = new Point(22, 784);
+    private static final Point START_BUTTON = new Point(245, 296);
+    private static final Point NEW_KEY_BUTTON = new Point(168, 488);
+    private static final Point LIVE_LIGHT = new Point(22, 781);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

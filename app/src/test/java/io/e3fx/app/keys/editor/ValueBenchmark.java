@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.Frames;
 import io.e3fx.app.Goal;
+import io.e3fx.app.GoalChecks;
 import io.e3fx.app.StallMeter;
 import io.e3fx.app.Stalls;
 import io.e3fx.app.format.DiffTexts;
@@ -28,7 +29,6 @@ import io.e3fx.testkit.TestKit;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
@@ -62,6 +62,9 @@ class ValueBenchmark {
 
     private static final int SIZE = 1 << 20;
     private static final int LONG_STALL_MILLIS = 100;
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
 
     @AutoClose
     private final TestKit kit = new TestKit();
@@ -147,8 +150,8 @@ class ValueBenchmark {
         System.out.printf(
                 "1 MiB of one-line JSON, in ms: opened formatted %s, compared %s%n",
                 Arrays.toString(opening), Arrays.toString(comparing));
-        Goal.JSON_OPENING.check(Goal.median(opening));
-        Goal.JSON_COMPARISON.check(Goal.median(comparing));
+        goals.addMillis(Goal.JSON_OPENING, GoalChecks.median(opening));
+        goals.addMillis(Goal.JSON_COMPARISON, GoalChecks.median(comparing));
     }
 
     @Test
@@ -203,8 +206,8 @@ class ValueBenchmark {
             robot.push(KeyCode.ENTER);
         }
         Stalls finding = note("  finding in it", meter.stop());
-        Goal.VALUE_OPENING_STALL.checkWithRegressionBound(opening);
-        List.of(moving, typing, finding).forEach(Goal.VALUE_STALL::checkWithRegressionBound);
+        goals.addStalls(Goal.VALUE_OPENING_STALL, opening);
+        goals.addStalls(Goal.VALUE_STALL, moving, typing, finding);
     }
 
     private void open(FxRobot robot, String key) throws Exception {

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.Goal;
+import io.e3fx.app.GoalChecks;
 import io.e3fx.app.StallMeter;
 import io.e3fx.app.Stalls;
 import io.e3fx.app.keys.browser.ColumnWidths;
@@ -37,6 +38,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -53,6 +55,9 @@ class KeyTreeBenchmark {
     private static final int EVENTS_PER_SECOND = 1_000;
     private static final Duration STORM = Duration.ofSeconds(10);
     private static final int LONG_STALL_MILLIS = 100;
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
 
     private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private final FxMailbox mailbox = FxMailbox.onPulse();
@@ -138,8 +143,8 @@ class KeyTreeBenchmark {
         storm(directory(directories / 2), count);
         Stalls storm = meter.stop();
         print(EVENTS_PER_SECOND + " events each second in one of them", storm);
-        Goal.TREE_LOADING_STALL.checkWithRegressionBound(loading);
-        assertGoal(moving, folding, storm);
+        goals.addStalls(Goal.TREE_LOADING_STALL, loading);
+        goals.addStalls(Goal.TREE_STALL, moving, folding, storm);
     }
 
     private void measure(FxRobot robot, int count) throws Exception {
@@ -174,8 +179,8 @@ class KeyTreeBenchmark {
         storm("/big", count);
         Stalls tableStorm = meter.stop();
         print("the events again, with the table in sight", tableStorm);
-        Goal.TREE_LOADING_STALL.checkWithRegressionBound(loading);
-        assertGoal(moving, storm, selecting, tableStalls, tableStorm);
+        goals.addStalls(Goal.TREE_LOADING_STALL, loading);
+        goals.addStalls(Goal.TREE_STALL, moving, storm, selecting, tableStalls, tableStorm);
     }
 
     private Stalls moving(FxRobot robot, String from) {
@@ -206,10 +211,6 @@ class KeyTreeBenchmark {
         Stalls selecting = meter.stop();
         print("choosing all in it", selecting);
         return selecting;
-    }
-
-    private static void assertGoal(Stalls... measured) {
-        List.of(measured).forEach(Goal.TREE_STALL::checkWithRegressionBound);
     }
 
     /** Sends a steady stream of watch events. Nine in ten update a key; the rest create or delete one. */

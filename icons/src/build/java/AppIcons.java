@@ -12,7 +12,6 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,11 +44,7 @@ final class AppIcons {
         for (int size : SIZES) {
             byte[] png = render(drawing, size);
             pictures.put(size, png);
-            Path file = (size <= LARGEST_IN_JAR ? resources : packaging).resolve("e3fx-" + size + ".png");
-            // A newer file would make Maven rebuild the jar and recompile the app.
-            if (Files.notExists(file) || !Arrays.equals(Files.readAllBytes(file), png)) {
-                Files.write(file, png);
-            }
+            Files.write((size <= LARGEST_IN_JAR ? resources : packaging).resolve("e3fx-" + size + ".png"), png);
         }
         Files.write(packaging.resolve("e3fx.png"), pictures.get(LARGEST_IN_JAR));
         Files.write(packaging.resolve("e3fx.ico"), ico(pictures));

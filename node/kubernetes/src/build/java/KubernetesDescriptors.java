@@ -4,7 +4,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,11 +40,7 @@ final class KubernetesDescriptors {
         FileDescriptorSet.Builder set = FileDescriptorSet.newBuilder();
         files.forEach(file -> set.addFile(file.toProto().toBuilder().clearOptions()));
         Files.createDirectories(output.getParent());
-        byte[] bytes = set.build().toByteArray();
-        // A newer file would make Maven rebuild the jar and recompile every module that depends on it.
-        if (Files.notExists(output) || !Arrays.equals(Files.readAllBytes(output), bytes)) {
-            Files.write(output, bytes);
-        }
+        Files.write(output, set.build().toByteArray());
     }
 
     private static void add(FileDescriptor file, Set<FileDescriptor> files) {

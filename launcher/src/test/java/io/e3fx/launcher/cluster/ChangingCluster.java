@@ -48,11 +48,11 @@ public final class ChangingCluster implements AutoCloseable {
             this.peerPort = peerPort;
         }
 
-        String name() {
+        public String name() {
             return name;
         }
 
-        String id() {
+        public String id() {
             return id;
         }
 
@@ -73,7 +73,7 @@ public final class ChangingCluster implements AutoCloseable {
             return Endpoint.parse(clientUrl());
         }
 
-        boolean isAlive() {
+        public boolean isAlive() {
             return process.filter(Process::isAlive).isPresent();
         }
 
@@ -139,7 +139,8 @@ public final class ChangingCluster implements AutoCloseable {
         });
     }
 
-    private static boolean findId(ClusterNode through, ClusterNode added) throws Exception {
+    /** Looks up a member's ID by its peer URL, and returns whether the member is listed. */
+    public static boolean findId(ClusterNode through, ClusterNode added) throws Exception {
         try (V2Client client = new V2Client(List.of(through.endpoint()))) {
             Optional<String> id = client.members().value().stream()
                     .filter(member -> member.peerUrls().contains(URI.create(added.peerUrl())))

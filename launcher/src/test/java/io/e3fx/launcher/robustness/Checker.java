@@ -229,6 +229,9 @@ final class Checker {
                 report(WRONG_EVENTS, name + ": " + notification + ", expected " + expected);
                 return;
             }
+            if (notification instanceof Progress(var revision) && revision < next - 1) {
+                report(WRONG_EVENTS, name + ": " + notification + " would rewind it from revision " + next);
+            }
             if (notification instanceof Cancelled(var revision)
                     && (revision <= next || !history.compactions().contains(revision))) {
                 report(FALSE_COMPACTION, name + ": " + notification + " while waiting for revision " + next);

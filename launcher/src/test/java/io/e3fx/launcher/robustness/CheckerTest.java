@@ -194,7 +194,7 @@ class CheckerTest {
     @Test
     void acceptsWatchesThatResumeAndFilter() {
         watch(1, events(A2), new Progress(2), events(A3, B3, X4));
-        watch(5, new Progress(3), events(Y5));
+        watch(5, new Progress(4), events(Y5));
         watches.add(new Watch("m", "b", 1, List.of(events(B3), new Progress(6))));
         assertViolations();
     }
@@ -207,6 +207,7 @@ class CheckerTest {
                 List.of(events(A2, B3, A3)),
                 List.of(events(A2, A3), events(B3)),
                 List.of(events(new Entry("a", "changed", 2, 2, 1, NO_LEASE))),
+                List.of(events(A2), new Progress(1)),
                 List.of(events(A2), new Progress(3)));
     }
 

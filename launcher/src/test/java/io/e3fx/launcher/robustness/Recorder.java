@@ -17,6 +17,7 @@ import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.StatusRequest;
 import io.grpc.CallOptions;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
@@ -34,7 +35,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * Sends requests to members and records the results. A member is identified by its slot, an index from 0 to 2. Never
+ * Sends requests to members and records the results. A member is identified by its slot, an index from 0. Never
  * retries a request. Thread-safe.
  */
 final class Recorder implements AutoCloseable {
@@ -136,6 +137,17 @@ final class Recorder implements AutoCloseable {
         Optional<Hash> hash = response.map(r -> new Hash(member(slot), revision, r.getCompactRevision(), r.getHash()));
         hash.ifPresent(hashes::add);
         return hash;
+    }
+
+    /** Returns whether the member responds with a status that names no leader. */
+    boolean namesNoLeader(int slot) {
+        return attempt(
+                        slot,
+                        channel -> MaintenanceGrpc.newBlockingStub(channel)
+                                .withDeadline(deadline())
+                                .status(StatusRequest.getDefaultInstance()))
+                .filter(status -> status.getLeader() == 0)
+                .isPresent();
     }
 
     /** Returns whether the grant was acknowledged. */

@@ -1,23 +1,26 @@
 package io.e3fx.launcher.robustness;
 
-import static io.e3fx.launcher.cluster.process.FaultyCluster.SIZE;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.await;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.process.FaultyCluster;
+import io.e3fx.launcher.cluster.process.FaultyCluster.Fault;
 import io.e3fx.launcher.robustness.History.Operation;
 import io.e3fx.launcher.robustness.History.Response;
+import io.e3fx.launcher.robustness.Schedule.Event;
+import io.e3fx.launcher.robustness.Schedule.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,50 +29,76 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Injects faults into three members under load, and checks the recorded requests and responses. The seed determines the
- * faults and the clients' choices, but not the timing. A failed run leaves its history and the members' logs and data
- * on disk.
+ * Injects overlapping faults into members under load, checks their availability after each step, and finally checks
+ * the recorded requests and responses. The seed determines the {@link Schedule} and the clients' choices, but not the
+ * timing. A failed run leaves its history and the members' logs and data on disk.
  */
 @Tag("long")
 @Timeout(value = 1, unit = TimeUnit.DAYS) // No real limit: the duration is configurable and each wait times out.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
 class RobustnessIT {
-    private final long seed = Long.getLong("e3fx.robustness.seed", new SplittableRandom().nextLong(1_000_000));
-    private final long seconds = Long.getLong("e3fx.robustness.seconds", 60);
-    private final SplittableRandom random = new SplittableRandom(seed);
-    private final List<Fault> injected = new ArrayList<>();
+    private static final List<Long> DEFAULT_SEEDS = List.of(8L, 11L, 46L);
+    private static final int DEFAULT_ROUNDS = 2;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
-    private enum Fault {
-        KILL,
-        KILL_TWO,
-        KILL_ALL,
-        STOP,
-        PAUSE,
-        PARTITION,
-        /** A partition that lasts until the isolated member needs a snapshot to catch up. */
-        LONG_PARTITION,
-        WIPE,
-        REPLACE,
-        /** Compacts while a member is down, so that the revisions that its watchers still need are gone. */
-        COMPACT
+    static List<Long> seeds() {
+        Long first = Long.getLong("e3fx.robustness.seed");
+        if (first == null) {
+            return DEFAULT_SEEDS;
+        }
+        return LongStream.range(first, first + Long.getLong("e3fx.robustness.seeds", 1))
+                .boxed()
+                .toList();
     }
 
     @Test
-    void consistencyGuaranteesHoldUnderInjectedFaults() throws Exception {
-        String run = "-De3fx.robustness.seed=" + seed + " -De3fx.robustness.seconds=" + seconds + " in " + folder;
+    void defaultSeedsCoverEveryFaultAndEvent() {
+        List<Schedule> schedules = DEFAULT_SEEDS.stream()
+                .map(seed -> Schedule.generate(new SplittableRandom(seed), DEFAULT_ROUNDS))
+                .toList();
+        List<Step> steps = schedules.stream()
+                .flatMap(schedule -> schedule.steps().stream())
+                .toList();
+
+        assertThat(schedules).extracting(Schedule::size).contains(3, 5);
+        assertThat(schedules).extracting(Schedule::lateCount).contains(0, 1);
+        assertThat(steps).contains(Event.values());
+        for (Fault fault : Fault.values()) {
+            assertThat(steps).contains(new Schedule.Inject(fault, 0), new Schedule.Inject(fault, 1));
+        }
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void guaranteesHoldUnderOverlappingFaults(long seed) throws Exception {
+        int rounds = Integer.getInteger("e3fx.robustness.rounds", DEFAULT_ROUNDS);
+        String run = "-De3fx.robustness.seed=" + seed + " -De3fx.robustness.rounds=" + rounds + " in " + folder;
         System.out.println(run);
+        SplittableRandom random = new SplittableRandom(seed);
+        Schedule schedule = Schedule.generate(random, rounds);
         History history;
-        try (FaultyCluster cluster = new FaultyCluster(folder);
+        try (FaultyCluster cluster = new FaultyCluster(folder, schedule.size());
                 Recorder recorder = new Recorder(cluster::clientUrl)) {
-            cluster.start();
-            try (Workload workload = new Workload(recorder, random.split())) {
+            cluster.start(schedule.lateCount());
+            try (Workload workload = new Workload(recorder, schedule.size(), random.split())) {
                 try {
-                    injectFaults(cluster, workload, recorder);
+                    for (Step step : schedule.steps()) {
+                        if (cluster.hasMajority()) {
+                            workload.awaitPuts(random.nextInt(5, 20));
+                        }
+                        System.out.printf("%7.3f s: %s on %s%n", recorder.nanos() / 1e9, step, cluster);
+                        execute(step, cluster, workload);
+                        checkAvailability(cluster, workload, recorder);
+                        if (cluster.connected().size() == schedule.size()) {
+                            workload.sampleMembers();
+                        }
+                    }
                     history = workload.finish();
                 } finally {
                     save(workload.history(List.of()));
@@ -80,63 +109,47 @@ class RobustnessIT {
         System.out.println("seed " + seed + ": " + figures);
 
         assertThat(Checker.check(history).stream().limit(10)).as(run).isEmpty();
-        assertThat(injected).contains(Fault.values());
         assertThat(figures)
                 .as(run)
                 .containsKeys("Put", "Delete", "Range", "Txn", "UNKNOWN")
                 .containsKeys("lease RENEWED", "lease GONE", "events", "watches compacted", "hashes");
     }
 
-    /** Injects rounds of all faults in random order until the time is over. The first round is always completed. */
-    private void injectFaults(FaultyCluster cluster, Workload workload, Recorder recorder) throws Exception {
-        long endNanos = recorder.nanos() + TimeUnit.SECONDS.toNanos(seconds);
-        List<Fault> round = new ArrayList<>();
-        while (injected.size() < Fault.values().length || recorder.nanos() < endNanos) {
-            if (round.isEmpty()) {
-                Collections.addAll(round, Fault.values());
-                Collections.shuffle(round, random);
+    private static void execute(Step step, FaultyCluster cluster, Workload workload) throws Exception {
+        switch (step) {
+            case Schedule.Inject(var fault, var distance) -> cluster.inject(fault, cluster.fromLeader(distance));
+            case Schedule.Heal(var count) -> cluster.heal(count);
+            case Schedule.Compact _ -> workload.compact(cluster.connected().getFirst());
+            case Event event -> {
+                switch (event) {
+                    case OUTGROW_LOG -> workload.outgrowLog(cluster.connected());
+                    case KILL_ALL -> cluster.killAll();
+                    case WIPE -> cluster.wipe();
+                    case REPLACE_LEADER -> cluster.replace(cluster.fromLeader(0));
+                    case REPLACE_FOLLOWER -> cluster.replace(cluster.fromLeader(1));
+                }
             }
-            workload.awaitPuts(random.nextInt(5, 30));
-            Fault fault = round.removeLast();
-            int distance = random.nextBoolean() ? 0 : random.nextInt(1, SIZE);
-            int slot = (cluster.leader() + distance) % SIZE;
-            System.out.printf(
-                    "%7.3f s: %s %s (%s)%n",
-                    recorder.nanos() / 1e9, fault, cluster.clientUrl(slot), distance == 0 ? "leader" : "follower");
-            inject(fault, slot, cluster, workload);
-            injected.add(fault);
-            cluster.awaitHealthy();
-            workload.sampleMembers();
         }
     }
 
-    private void inject(Fault fault, int slot, FaultyCluster cluster, Workload workload) throws Exception {
-        int puts = random.nextInt(5, 60);
-        boolean compacts = fault == Fault.COMPACT || random.nextInt(4) == 0;
-        FaultyCluster.ConcurrentAction majorityWorks = () -> {
-            workload.awaitPuts(puts);
-            if (fault == Fault.LONG_PARTITION) {
-                workload.outgrowLog(slot);
+    /** Waits until each member of a connected majority serves, and no member of a minority names a leader. */
+    private static void checkAvailability(FaultyCluster cluster, Workload workload, Recorder recorder)
+            throws Exception {
+        if (cluster.hasMajority()) {
+            cluster.awaitSettled();
+            for (int slot : cluster.connected()) {
+                workload.awaitServes(slot);
             }
-            if (compacts) {
-                workload.compact((slot + 1) % SIZE);
-            }
-        };
-        switch (fault) {
-            case KILL, COMPACT -> cluster.kill(slot, 1, majorityWorks);
-            case KILL_TWO -> cluster.kill(slot, 2, () -> {});
-            case KILL_ALL -> cluster.kill(slot, SIZE, () -> {});
-            case STOP -> cluster.stop(slot, majorityWorks);
-            case PAUSE -> cluster.pause(slot, majorityWorks);
-            case PARTITION, LONG_PARTITION -> cluster.partition(slot, majorityWorks);
-            case WIPE -> cluster.wipe(slot, majorityWorks);
-            case REPLACE -> cluster.replace(slot, majorityWorks);
         }
+        List<Integer> minority = cluster.inMinority();
+        await(
+                "the minority names no leader in " + cluster,
+                TIMEOUT,
+                () -> minority.stream().allMatch(recorder::namesNoLeader));
     }
 
-    private Map<String, Long> figures(History history) {
+    private static Map<String, Long> figures(History history) {
         Stream<String> names = Stream.of(
-                        injected.stream().map(fault -> "fault " + fault),
                         history.operations().stream().map(RobustnessIT::name),
                         history.leaseCalls().stream().map(call -> "lease " + call.kind()),
                         history.hashes().stream().map(_ -> "hashes"),

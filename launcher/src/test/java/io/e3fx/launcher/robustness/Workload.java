@@ -2,7 +2,6 @@ package io.e3fx.launcher.robustness;
 
 import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static io.e3fx.launcher.cluster.files.ClusterFixture.await;
-import static io.e3fx.launcher.cluster.process.FaultyCluster.SIZE;
 import static io.e3fx.launcher.robustness.Request.LATEST;
 import static io.e3fx.launcher.robustness.Request.NO_LEASE;
 
@@ -45,6 +44,7 @@ final class Workload implements AutoCloseable {
     private static final int ENTRIES_UNTIL_PURGE = 1_200;
 
     private final Recorder recorder;
+    private final int size;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Future<?>> clients = new ArrayList<>();
     private final List<Watcher> watchers = new ArrayList<>();
@@ -60,12 +60,13 @@ final class Workload implements AutoCloseable {
      */
     private final Watcher logWatcher;
 
-    Workload(Recorder recorder, SplittableRandom random) {
+    Workload(Recorder recorder, int size, SplittableRandom random) {
         this.recorder = recorder;
+        this.size = size;
         logWatcher = movingWatcher(ALL, random);
         movingWatcher(KEYS + 0, random);
         movingWatcher(LEASED, random);
-        for (int i = 0; i < SIZE; i++) {
+        for (int i = 0; i < size; i++) {
             int slot = i;
             repeat(random, 200, own -> write(slot, own));
             repeat(random, 200, own -> write(slot, own));
@@ -77,22 +78,28 @@ final class Workload implements AutoCloseable {
         }
     }
 
+    /** Waits until the member has acknowledged a new write and a linearizable read. */
+    void awaitServes(int slot) throws Exception {
+        String member = recorder.member(slot);
+        await(member + " writes", TIMEOUT, () -> recorder.send(slot, put(KEYS + slot, NO_LEASE)) instanceof Response);
+        await(member + " reads", TIMEOUT, () -> recorder.revision(slot).isPresent());
+    }
+
     void awaitPuts(int count) throws Exception {
         long target = acknowledgedPuts.get() + count;
         await(count + " more puts succeed", TIMEOUT, () -> acknowledgedPuts.get() >= target);
     }
 
     /**
-     * Appends Raft log entries until the connected members have purged every entry that exists now. The partitioned
-     * member can then catch up only from a snapshot.
+     * Appends Raft log entries until the connected members have purged every entry that exists now. The other
+     * members can then catch up only from a snapshot.
      */
-    void outgrowLog(int partitionedSlot) throws Exception {
+    void outgrowLog(List<Integer> connected) throws Exception {
         // Use only one client per member, so that each request adds a log entry. A member would batch concurrent
         // requests into one entry.
         AtomicLong entries = new AtomicLong();
-        List<Callable<Long>> padders = IntStream.range(0, SIZE)
-                .filter(slot -> slot != partitionedSlot)
-                .<Callable<Long>>mapToObj(slot -> () -> {
+        List<Callable<Long>> padders = connected.stream()
+                .<Callable<Long>>map(slot -> () -> {
                     while (entries.incrementAndGet() <= ENTRIES_UNTIL_PURGE) {
                         await("a transaction succeeds", TIMEOUT, () -> recorder.padLog(slot));
                     }
@@ -118,15 +125,15 @@ final class Workload implements AutoCloseable {
     void sampleMembers() throws Exception {
         await("all members return a hash of the same revisions", TIMEOUT, () -> {
             List<Optional<Long>> revisions =
-                    IntStream.range(0, SIZE).mapToObj(recorder::revision).toList();
+                    IntStream.range(0, size).mapToObj(recorder::revision).toList();
             if (revisions.contains(Optional.<Long>empty())) {
                 return false;
             }
-            List<Hash> hashes = IntStream.range(0, SIZE)
+            List<Hash> hashes = IntStream.range(0, size)
                     .mapToObj(slot -> recorder.hash(slot, revisions.getFirst().orElseThrow()))
                     .flatMap(Optional::stream)
                     .toList();
-            return hashes.size() == SIZE
+            return hashes.size() == size
                     && hashes.stream().map(Hash::compactRevision).distinct().count() == 1;
         });
     }
@@ -139,13 +146,13 @@ final class Workload implements AutoCloseable {
         }
         long deadline = recorder.nanos() + TIMEOUT.toNanos();
         while (!leases.isEmpty() && recorder.nanos() < deadline) {
-            leases.removeIf(lease -> IntStream.range(0, SIZE).allMatch(slot -> recorder.isGone(slot, lease)));
+            leases.removeIf(lease -> IntStream.range(0, size).allMatch(slot -> recorder.isGone(slot, lease)));
             pause(100);
         }
         sampleMembers();
         // Start a new watcher on each member. It receives all events that the member has stored since the last
         // compaction, so that these are checked too.
-        IntStream.range(0, SIZE).forEach(slot -> watchers.add(new Watcher(recorder, ALL, () -> slot)));
+        IntStream.range(0, size).forEach(slot -> watchers.add(new Watcher(recorder, ALL, () -> slot)));
         long revision = recorder.highestRevision();
         for (Watcher watcher : watchers) {
             catchUp(watcher, revision);
@@ -174,7 +181,7 @@ final class Workload implements AutoCloseable {
 
     private Watcher movingWatcher(String prefix, SplittableRandom random) {
         SplittableRandom slots = random.split();
-        Watcher watcher = new Watcher(recorder, prefix, () -> slots.nextInt(SIZE));
+        Watcher watcher = new Watcher(recorder, prefix, () -> slots.nextInt(size));
         watchers.add(watcher);
         repeat(random, 400, own -> {
             if (own.nextInt(10) == 0) {
@@ -232,12 +239,12 @@ final class Workload implements AutoCloseable {
      */
     private void holdLease(SplittableRandom random) {
         long lease = lastId.incrementAndGet();
-        if (!recorder.grant(random.nextInt(SIZE), lease, TTL_SECONDS)) {
+        if (!recorder.grant(random.nextInt(size), lease, TTL_SECONDS)) {
             return;
         }
         leases.add(lease);
         for (int step = random.nextInt(4, 12); step > 0 && !stopped; step--) {
-            int slot = random.nextInt(SIZE);
+            int slot = random.nextInt(size);
             if (step % 2 == 0) {
                 recorder.send(slot, put(LEASED + lease + "/" + step, lease));
             } else {
@@ -246,7 +253,7 @@ final class Workload implements AutoCloseable {
             pause(random.nextInt(8) == 0 ? random.nextInt(1800, 2800) : random.nextInt(400));
         }
         if (random.nextInt(3) == 0) {
-            recorder.revoke(random.nextInt(SIZE), lease);
+            recorder.revoke(random.nextInt(size), lease);
         }
     }
 
@@ -256,14 +263,14 @@ final class Workload implements AutoCloseable {
 
     /**
      * Runs the step repeatedly on a new thread. Random pauses between the runs keep it from starving the members of CPU
-     * time on a small machine.
+     * time on a small machine. The pauses are given for three members, and grow so that more members share the same load.
      */
     private void repeat(SplittableRandom random, int maxPauseMillis, Consumer<SplittableRandom> step) {
         SplittableRandom own = random.split();
         clients.add(threads.submit(() -> {
             while (!stopped) {
                 step.accept(own);
-                pause(own.nextInt(maxPauseMillis));
+                pause(own.nextInt(maxPauseMillis * size / 3));
             }
         }));
     }

@@ -22,7 +22,7 @@ final class Watcher {
     private final long id;
     private final KeyRange keys;
     private final WatchCreateRequest request;
-    private final long minProgressRevision;
+    private long minProgressRevision;
 
     /** The oldest unread revision that may have changed the watched keys, or {@code NOTHING} if there is none. */
     private final AtomicLong firstUnreadRevision = new AtomicLong(NOTHING);
@@ -76,7 +76,7 @@ final class Watcher {
 
     /**
      * Returns the lowest revision that a progress notification may report. A client resumes after that revision, so a
-     * lower one could move its watch to before its start.
+     * lower one could move its watch to before its start, or repeat events.
      */
     long minProgressRevision() {
         return minProgressRevision;
@@ -159,6 +159,7 @@ final class Watcher {
             }
             Update.Events read = read(keyspace, from);
             if (!read.events().isEmpty()) {
+                minProgressRevision = read.revision();
                 isSilent = false;
                 owesProgress = false;
                 return read;

@@ -127,6 +127,8 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
             case PROGRESS_REQUEST -> {
                 progressRequestedAt = OptionalLong.of(feed.revision());
                 watchersUntilCheck = 0;
+                // Watchers read the store, which may be ahead of the feed. The response then waits for the feed.
+                feed.register(call);
             }
             case REQUESTUNION_NOT_SET -> {}
         }
@@ -277,16 +279,21 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         long required = watchers.values().stream()
                 .mapToLong(Watcher::minProgressRevision)
                 .reduce(progressRequestedAt.orElseThrow(), Math::max);
-        if (required > feed.revision()) {
-            progressRequestedAt = OptionalLong.empty();
+        if (required > keyspace().revision()) {
+            endProgressRequest();
             return Optional.empty();
         }
         long seen = minSyncedRevision();
         if (seen < required || watchers.values().stream().anyMatch(this::stall)) {
             return Optional.empty();
         }
-        progressRequestedAt = OptionalLong.empty();
+        endProgressRequest();
         return Optional.of(response(NO_ID, seen).build());
+    }
+
+    private void endProgressRequest() {
+        progressRequestedAt = OptionalLong.empty();
+        feed.unregister(call);
     }
 
     /** Sets the watcher aside if an injected fault stalls it, and returns whether it did. */
@@ -365,6 +372,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     @Override
     public void close() {
+        endProgressRequest();
         List.copyOf(watchers.values()).forEach(this::remove);
         injectedDisconnect.ifPresent(hold -> hold.cancel(false));
         timer.ifPresent(started -> started.cancel(false));

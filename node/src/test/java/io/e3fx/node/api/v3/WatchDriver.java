@@ -39,7 +39,11 @@ final class WatchDriver implements Call {
 
     /** Uses the given context, whose member may not be ready yet. */
     WatchDriver(WatchedStore store, ServiceContext context, Duration progressInterval) {
-        stream = new WatcherStream(this, context, store.methods.feed, progressInterval);
+        this(store.methods.feed, context, progressInterval);
+    }
+
+    WatchDriver(StoreFeed feed, ServiceContext context, Duration progressInterval) {
+        stream = new WatcherStream(this, context, feed, progressInterval);
     }
 
     @Override

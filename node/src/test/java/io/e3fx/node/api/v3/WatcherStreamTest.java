@@ -22,6 +22,7 @@ import io.e3fx.node.api.http.auth.Bcrypt;
 import io.e3fx.node.api.http.rpc.ResponseStream.Next;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.State;
+import io.e3fx.node.machine.StateListener.Changes;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.Caller;
 import io.e3fx.node.v3.KeyRange;
@@ -273,6 +274,38 @@ class WatcherStreamTest {
 
         assertThat(driver.drain()).isEmpty();
         assertThat(WatchDriver.summary(driver.exchange(progress()))).isEqualTo("-1@3");
+    }
+
+    @Test
+    void progressWaitsForFeedThatLagsBehindSentEvents() {
+        StoreFeed feed = new StoreFeed(Duration.ofSeconds(5));
+        WatchDriver ahead = new WatchDriver(feed, store.methods.context, Duration.ofDays(1));
+        store.put("a", "1");
+        feed.replaced(store.methods.consensus.applied());
+        store.put("a", "2");
+        ahead.create(key("a").setStartRevision(2));
+        assertThat(ahead.drain()).extracting(WatchDriver::summary).containsExactly("0@3 a=1 a=2");
+
+        ahead.send(progress());
+        assertThat(ahead.drain()).isEmpty();
+
+        ahead.wakeUps.drainPermits();
+        feed.changed(store.methods.consensus.applied(), new Changes(List.of(), List.of(), List.of()));
+        assertThat(ahead.wakeUps.availablePermits()).isPositive();
+        assertThat(ahead.drain()).extracting(WatchDriver::summary).containsExactly("-1@3");
+    }
+
+    @Test
+    void progressDoesNotPrecedeEventsOfAnotherWatcher() {
+        assertCreated(key("a"), "0@1 created");
+        assertCreated(key("b"), "1@1 created");
+        store.apply(putting("a", "1"), putting("a", "2"));
+        assertThat(WatchDriver.summary(driver.exchange(progress()))).isEqualTo("0@2 a=1");
+        store.apply(putting("a", "3"), putting("b", "1"));
+
+        assertThat(driver.drain())
+                .extracting(WatchDriver::summary)
+                .containsExactly("0@3 a=2", "1@5 b=1", "0@4 a=3", "-1@5");
     }
 
     @Test

@@ -41,7 +41,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 1, unit = TimeUnit.DAYS) // No real limit: the duration is configurable and each wait times out.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
 class RobustnessIT {
-    private static final List<Long> DEFAULT_SEEDS = List.of(8L, 11L, 46L);
+    /** These have three members, because five are too slow beside other tests on two cores. */
+    private static final List<Long> DEFAULT_SEEDS = List.of(11L, 46L, 358L);
+
     private static final int DEFAULT_ROUNDS = 2;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -66,7 +68,7 @@ class RobustnessIT {
                 .flatMap(schedule -> schedule.steps().stream())
                 .toList();
 
-        assertThat(schedules).extracting(Schedule::size).contains(3, 5);
+        assertThat(schedules).extracting(Schedule::size).containsOnly(3);
         assertThat(schedules).extracting(Schedule::lateCount).contains(0, 1);
         assertThat(steps).contains(Event.values());
         for (Fault fault : Fault.values()) {

@@ -66,6 +66,33 @@ class RaftMissedChangeTest {
         }
     }
 
+    @Test
+    void lateInitialMemberFollowsLeaderThatWasAddedMeanwhile() throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            MemberId late = cluster.ids().getLast();
+            cluster.start(cluster.ids().get(0));
+            cluster.start(cluster.ids().get(1));
+            MemberId added = cluster.add(cluster.leader());
+            cluster.join(added, cluster.leader());
+            RaftCluster.await(
+                    "the member is a voter", () -> cluster.voters(added).contains(added));
+            RaftCluster.await("the added member leads", () -> {
+                cluster.member(cluster.leader())
+                        .administration()
+                        .makeLeader(added)
+                        .handle((_, _) -> true)
+                        .join();
+                return cluster.leader().equals(added);
+            });
+            cluster.set(added, "/a", "1");
+
+            cluster.start(late);
+
+            cluster.awaitSameState();
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
     /** The advice for a lost quorum selects the member by this index. */
     @Test
     void flushedIndexSurvivesRestartWithoutLeader() throws Exception {

@@ -39,6 +39,9 @@ public final class KnownMembers {
     private volatile ClusterInfo clusterInfo;
     private volatile boolean isSaved = true;
 
+    /** The newest cluster info that a peer has reported. It supplies only addresses, and is not stored. */
+    private volatile ClusterInfo reported;
+
     /**
      * Loads the file if it exists.
      *
@@ -51,6 +54,7 @@ public final class KnownMembers {
         this.file = file;
         this.onChange = onChange;
         this.clusterInfo = read(initialMembers, file);
+        this.reported = clusterInfo;
         onChange.accept(clusterInfo.membership());
     }
 
@@ -68,6 +72,18 @@ public final class KnownMembers {
 
     public Membership membership() {
         return clusterInfo.membership();
+    }
+
+    /** Returns the members to send handshakes to: those that a peer has reported, until this member has caught up. */
+    Membership peers() {
+        return reported.raftIndex() > clusterInfo.raftIndex() ? reported.membership() : membership();
+    }
+
+    synchronized void onReported(ClusterInfo info) {
+        if (info.raftIndex() > Math.max(reported.raftIndex(), clusterInfo.raftIndex())) {
+            onChange.accept(info.membership());
+            reported = info;
+        }
     }
 
     public ClusterInfo clusterInfo() {

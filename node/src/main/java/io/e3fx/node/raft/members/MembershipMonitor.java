@@ -72,6 +72,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     private volatile Set<MemberId> formerMembers = Set.of();
 
     private CompletableFuture<?> formatUpgrade = CompletableFuture.completedFuture(null);
+    private volatile boolean hasUnknownCaller;
     private volatile boolean isStarted;
     private volatile boolean isStopping;
     private volatile boolean isAdmitted;
@@ -256,7 +257,11 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         formerMembers = Set.copyOf(removed);
         parts.links().disconnect(formerMembers);
         isAdmitted = known.isAdmitted(self);
-        handshakes.tick(membership);
+        if (hasUnknownCaller) {
+            hasUnknownCaller = false;
+            askForNewMembers();
+        }
+        handshakes.tick(known.peers());
         if (mayVote() && known.needsDataId(self.member())) {
             recordOwnDataId();
         }
@@ -265,6 +270,13 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             raiseFormat();
         }
         checkVerdicts();
+    }
+
+    /** An initial member that starts late needs a handshake with the leader, which may have been added meanwhile. */
+    private void askForNewMembers() {
+        for (View peer : handshakes.views()) {
+            var _ = parts.links().clusterInfo(peer.member()).thenAcceptAsync(parts.known()::onReported, thread);
+        }
     }
 
     /**
@@ -454,6 +466,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         // The cluster has not registered this member's data directory, so this member may have lost an earlier
         // directory along with its votes. Reject Raft messages until a handshake has completed.
         var _ = handshakes.receivedFrom(sender);
+        if (parts.known().peers().member(sender).isEmpty()) {
+            hasUnknownCaller = true;
+        }
         return Optional.of("the peer handshake is not complete yet");
     }
 

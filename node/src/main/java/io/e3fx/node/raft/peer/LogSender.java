@@ -64,6 +64,9 @@ final class LogSender extends LogAppenderBase {
      */
     private boolean isLogMatched;
 
+    /** The logged reason why snapshots fail, or empty. Only the appender thread uses it. */
+    private String snapshotFailure = "";
+
     private boolean isInstalling;
     private final CommitNotifications commits = new CommitNotifications();
 
@@ -382,8 +385,14 @@ final class LogSender extends LogAppenderBase {
             }
             getFollower().setSnapshotIndex(snapshot.getTermIndex().getIndex());
             getFollower().setAttemptedToInstallSnapshot();
+            snapshotFailure = "";
         } catch (ExecutionException | InvalidProtocolBufferException | RuntimeException e) {
-            log.warn("cannot send a snapshot to={}: {}", parts.member(), e.toString());
+            if (!e.toString().equals(snapshotFailure)) {
+                snapshotFailure = e.toString();
+                log.warn("cannot send a snapshot to={}: {}", parts.member(), snapshotFailure);
+            }
+            // Every new entry wakes this thread, so parking would not delay the next attempt.
+            Thread.sleep(parts.pace().heartbeat());
         } finally {
             setInstalling(false);
         }

@@ -52,7 +52,7 @@ public final class PeerCalls {
     static final int LEASE_TIME_LEFT = 11;
 
     /**
-     * Asks for the cluster info on behalf of a process that is not a member yet. Request: empty. Response:
+     * Asks for the cluster info on behalf of a process that has no log yet. Request: empty. Response:
      * {@link io.e3fx.node.machine.ClusterInfo}.
      */
     public static final int CLUSTER_INFO = 12;

@@ -2,6 +2,8 @@ package io.e3fx.node.raft.peer;
 
 import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.machine.ClusterInfo;
+import io.e3fx.node.machine.ClusterInfoCodec;
 import io.e3fx.node.machine.HashRequest;
 import io.e3fx.node.machine.LeaseTimes;
 import io.e3fx.node.machine.NotCommittedException;
@@ -118,6 +120,10 @@ public final class PeerLinks implements AutoCloseable {
                 .thenApply(bytes -> bytes.length == 0
                         ? OptionalInt.empty()
                         : OptionalInt.of(ByteBuffer.wrap(bytes).getInt()));
+    }
+
+    public CompletableFuture<ClusterInfo> clusterInfo(MemberId of) {
+        return call(of, PeerCalls.CLUSTER_INFO, new byte[0], attemptTimeout).thenApply(ClusterInfoCodec::decode);
     }
 
     public CompletableFuture<Term> term(MemberId of, Handshake handshake, Duration timeout) {

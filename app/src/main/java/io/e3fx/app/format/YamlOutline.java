@@ -80,6 +80,13 @@ public final class YamlOutline {
         return at(place).map(Value::data);
     }
 
+    /** Whether the text has this place or its parent. */
+    public boolean canHold(Place place) {
+        List<String> parentKeys =
+                place.keys().subList(0, Math.max(0, place.keys().size() - 1));
+        return values.containsKey(place) || values.containsKey(new Place(place.document(), parentKeys));
+    }
+
     public int duplicateKeys() {
         return duplicateKeys;
     }

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A three-way merge, by field for JSON and otherwise by line. A change made on one side, or identically on both, is
@@ -84,11 +86,19 @@ public record Merge(List<Part> parts, boolean isByField) {
     static Merge byLine(String base, String mine, String theirs) {
         YamlDisputes yaml = new YamlDisputes(YamlOutline.of(base), YamlOutline.of(mine), YamlOutline.of(theirs));
         Merge merge = new Merger(ValueLines.of(base), ValueLines.of(mine), ValueLines.of(theirs), yaml).merge();
-        MergeText result = MergeText.of(merge);
-        if (result.ranges().isEmpty() && yaml.isWrong(result.text())) {
+        if (yaml.isWrong(merge.text(Part.Conflict::mine), merge.text(Part.Conflict::theirs))) {
             return new Merge(List.of(new Part.Conflict(base, mine, theirs, Optional.of(""), Optional.empty())), false);
         }
         return merge;
+    }
+
+    private String text(Function<Part.Conflict, String> side) {
+        return parts.stream()
+                .map(part -> switch (part) {
+                    case Part.Settled settled -> settled.text();
+                    case Part.Conflict conflict -> side.apply(conflict);
+                })
+                .collect(Collectors.joining());
     }
 
     /** Merges the hunks of both sides in one pass. Not thread-safe. */

@@ -6,9 +6,11 @@ import io.e3fx.app.format.YamlOutline.Place;
 import io.e3fx.app.format.YamlOutline.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the changes to YAML that contradict each other although they are on different lines. Immutable. */
@@ -40,16 +42,30 @@ record YamlDisputes(YamlOutline base, YamlOutline mine, YamlOutline theirs) {
         return disputes;
     }
 
-    /** Whether a merged text has a key twice, or an edit in the wrong place, as when the diff confuses equal lines. */
-    boolean isWrong(String merged) {
-        YamlOutline result = YamlOutline.of(merged);
-        for (Place place : base.places()) {
-            Optional<String> my = mine.dataAt(place);
-            Optional<String> their = theirs.dataAt(place);
-            if (my.isEmpty() || their.isEmpty() || isChangedDifferently(place)) {
+    /**
+     * Whether a merge has a key twice, or an edit in the wrong place, as when the diff confuses equal lines.
+     *
+     * @param withMine the result if my side wins every conflict
+     * @param withTheirs the result if their side wins every conflict
+     */
+    boolean isWrong(String withMine, String withTheirs) {
+        YamlOutline myResult = YamlOutline.of(withMine);
+        YamlOutline theirResult = withTheirs.equals(withMine) ? myResult : YamlOutline.of(withTheirs);
+        return isWrong(myResult, mine, theirs) || isWrong(theirResult, theirs, mine);
+    }
+
+    private boolean isWrong(YamlOutline result, YamlOutline winner, YamlOutline loser) {
+        Set<Place> places = new HashSet<>(result.places());
+        places.addAll(winner.places());
+        for (Place place : places) {
+            // If one side has renamed the mapping, the other side's edit rightly moves with it.
+            if (!mine.canHold(place) || !theirs.canHold(place) || isChangedDifferently(place)) {
                 continue;
             }
-            if (!result.dataAt(place).equals(my.equals(base.dataAt(place)) ? their : my)) {
+            Optional<String> actual = result.dataAt(place);
+            Optional<String> wanted = winner.dataAt(place);
+            boolean isLosersEdit = wanted.equals(base.dataAt(place)) && actual.equals(loser.dataAt(place));
+            if (!actual.equals(wanted) && !isLosersEdit) {
                 return true;
             }
         }

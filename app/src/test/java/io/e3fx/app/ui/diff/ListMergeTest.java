@@ -105,12 +105,54 @@ class ListMergeTest {
         assertThat(merged(base, mine, theirs, Resolution.BOTH)).isEqualTo(lines(expected));
     }
 
+    /** The other side appends a mapping with the same lines. Version 3 conflicts with its version 2. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1 | pay:; t: 5; r: 0; u: 1;
+        3 | pay:; t: 5; r: 0; u: 1;
+        1 | pay:; t: 5; r: 3; u: 1; added: 1;
+        3 | pay:; t: 5; r: 3; u: 1; added: 1;
+        1 | pay:; t: 5; r: 3;
+        3 | pay:; t: 5; r: 3;
+        """)
+    void editDoesNotMoveToSimilarMapping(int version, String pay) {
+        String fields = ":; t: 5; r: 3; u: 1;";
+        String base = "v: 1;orders" + fields + "pay" + fields;
+        String edited = "v: " + version + ";orders" + fields + pay;
+        String appended = base.replace("v: 1", "v: 2") + "search" + fields;
+
+        assertThat(List.of(
+                        merged(base, edited, appended, Resolution.MINE),
+                        merged(base, appended, edited, Resolution.THEIRS)))
+                .map(result -> result.substring(result.indexOf("pay")))
+                .isSubsetOf(lines(pay), lines(pay + "search" + fields));
+    }
+
     @Test
-    void editDoesNotMoveToSimilarMapping() {
-        String base = "v: 1;orders:; t: 5; r: 3;pay:; t: 5; r: 3;";
-        String theirs = base.replace("v: 1", "v: 2") + "search:; t: 5; r: 3;";
-        assertThat(merged(base, base.replaceAll("3;$", "0;"), theirs, Resolution.MINE))
-                .contains(lines("pay:; t: 5; r: 0;"));
+    void addedKeyStaysInItsMappingWhileOthersAreAddedOrRemoved() {
+        String fields = ":; t: 5; r: 3;";
+        String base = "v: 1;a" + fields + "b" + fields + "c" + fields;
+        for (String edited : List.of("a", "b", "c")) {
+            for (String names :
+                    List.of("ab", "ac", "bc", "a", "b", "c", "nabc", "anbc", "abnc", "abcn", "cab", "bca")) {
+                String mapping = edited + fields + " added: 1;";
+                String theirs = "v: 2;" + names.replaceAll(".", "$0" + fields);
+
+                assertThat(merged(base, base.replace(edited + fields, mapping), theirs, Resolution.MINE))
+                        .as("%s among %s", edited, names)
+                        .contains(lines(mapping));
+            }
+        }
+    }
+
+    @Test
+    void conflictLeavesEditsOfOtherMappingsMerged() {
+        String base = "v: 1;a:; x: 1; y: 1;b:; z: 1;c:; w: 1;";
+        String mine = "v: 2;a:; x: 1;b:; z: 1;c:; w: 2;";
+        String theirs = "v: 3;a:; x: 1; y: 1;b:; z: 1; n: 1;c:; w: 1;";
+
+        assertThat(merged(base, mine, theirs, Resolution.MINE))
+                .isEqualTo(lines("v: 2;a:; x: 1;b:; z: 1; n: 1;c:; w: 2;"));
     }
 
     @ParameterizedTest

@@ -71,6 +71,7 @@ class LocalFaultsTest extends KitWindow {
         driver.expect(
                 "no failure",
                 () -> driver.count(".unhealthy") + driver.count(".outage") + driver.count(".member-chip.down") == 0);
+        driver.expect("nothing left to stop", () -> !driver.isUsable("#stop-all"));
         driver.expect("no Remove in place of Stop", () -> !driver.shows("Remove\u2026"));
         driver.open("keys");
         driver.expect("stopped", () -> driver.showsPartly("local cluster is stopped") && !driver.shows("No leader"));

@@ -215,6 +215,7 @@ public final class MembersView extends VBox {
             table.requestFocus();
         }
         add.setDisable(!model.canAdd());
+        stopAll.setDisable(model.actions().isStopped());
         addDenial.setText(model.rejection(MembershipChange.ADD, "")
                 .filter(_ -> !model.actions().isBusy())
                 .map(rejection -> MemberMenu.reason(rejection, ui.texts()))

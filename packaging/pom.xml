@@ -286,6 +286,7 @@
                     <argument>${project.basedir}/../app/target/lib</argument>
                     <argument>${project.basedir}/../app/target/javafx</argument>
                     <argument>${project.basedir}/../node/target/lib</argument>
+                    <argument>${project.build.directory}/portable-javafx</argument>
                   </arguments>
                 </configuration>
               </execution>

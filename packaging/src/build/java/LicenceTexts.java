@@ -37,7 +37,7 @@ final class LicenceTexts {
 
     private static final String RULE = "=".repeat(100);
 
-    private record Supplement(PathMatcher jars, String text, String heading) {}
+    private record Supplement(PathMatcher jars, String text, String heading, boolean isOwnLicence) {}
 
     private final List<Supplement> supplements = new ArrayList<>();
     private final Map<String, List<String>> headingsByText = new LinkedHashMap<>();
@@ -48,8 +48,9 @@ final class LicenceTexts {
                 String[] fields = line.split(" +", 3);
                 supplements.add(new Supplement(
                         index.getFileSystem().getPathMatcher("glob:" + fields[0]),
-                        Files.readString(index.resolveSibling(fields[1] + ".txt")),
-                        fields[2]));
+                        Files.readString(index.resolveSibling(fields[1].replace("+", "") + ".txt")),
+                        fields[2],
+                        !fields[1].startsWith("+")));
             }
         }
     }
@@ -72,6 +73,10 @@ final class LicenceTexts {
     private static Set<Path> jars(List<String> folders) throws IOException {
         Set<Path> jars = new TreeSet<>(Comparator.comparing(Path::getFileName));
         for (String folder : folders) {
+            // A build without the portable archive lacks the folder of its jars.
+            if (Files.notExists(Path.of(folder))) {
+                continue;
+            }
             try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of(folder), "*.jar")) {
                 files.forEach(jars::add);
             }
@@ -85,7 +90,7 @@ final class LicenceTexts {
         for (Supplement supplement : supplements) {
             if (supplement.jars().matches(jar.getFileName())) {
                 add(jar, supplement.heading(), supplement.text());
-                isLicensed = true;
+                isLicensed |= supplement.isOwnLicence();
             }
         }
         try (ZipFile zip = new ZipFile(jar.toFile())) {

@@ -23,6 +23,9 @@ final class EnvFile {
     /** Matches what looks like a comment, but follows a space that a shell does not recognize, or an invisible character. */
     private static final Pattern APPARENT_COMMENT = Pattern.compile("[\\p{IsWhite_Space}\\p{Cf}]#");
 
+    /** The closing quote has ended the value, so any kind of space may precede a comment. */
+    private static final Pattern AFTER_QUOTE = Pattern.compile("[\\p{IsWhite_Space}\\p{Cf}]*(#|$)");
+
     private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\\\\\"$`])");
 
     private static final Pattern NOT_VARIABLE = Pattern.compile("\\W|^(?=\\d|$)");
@@ -79,8 +82,7 @@ final class EnvFile {
             return;
         }
         int close = findClosingQuote(in, text, start.end(), line);
-        String rest = text.substring(close + 1).strip();
-        if (!rest.isEmpty() && !rest.startsWith("#")) {
+        if (!AFTER_QUOTE.matcher(text.substring(close + 1).strip()).lookingAt()) {
             throw new InvalidFileException(Fault.UNCLOSED, line);
         }
         String value = text.substring(start.end() + 1, close);

@@ -274,12 +274,14 @@ class KeyFilesTest {
             FileContents variables = read("x.env", """
                     PORT=80_# web
                     EMPTY=_# none
-                    QUOTED='a_#b'
+                    QUOTED='a_#b'_# c
                     COMMENTED=a # b_# c
                     URL=a_b#c
                     """.replace("_", space));
 
-            assertThat(variables.entries()).contains(new FileEntry("PORT", "80" + space + "# web"));
+            assertThat(variables.entries())
+                    .contains(
+                            new FileEntry("PORT", "80" + space + "# web"), new FileEntry("QUOTED", "a" + space + "#b"));
             assertThat(variables.losses().names()).isEqualTo(Map.of(Loss.APPARENT_COMMENT, List.of("PORT", "EMPTY")));
         }
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,6 +23,7 @@ import javafx.application.Platform;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
 import javafx.scene.robot.Robot;
 import javafx.util.Subscription;
@@ -99,7 +101,7 @@ class EverydayBenchmark {
             moveDown(driver, WARM_UP_KEYS);
 
             goals.addMillis(Goal.NEXT_KEY_FRAME, longestFrameMillis(driver));
-            goals.addMillis(Goal.HOLDING_DOWN, heldKeyMillis(driver));
+            goals.addMillis(Goal.HOLDING_DOWN, heldFrameMillis(driver));
 
             // Counting comes last, because its listeners take time on the FX thread.
             AddedNodes added = new AddedNodes();
@@ -151,14 +153,20 @@ class EverydayBenchmark {
         return GoalChecks.median(nanos) / 1e6;
     }
 
-    private double heldKeyMillis(ProcessDriver driver) {
+    /** Returns the mean time per frame. The time per key cannot exceed the key repeat, because a slow app drops frames. */
+    private double heldFrameMillis(ProcessDriver driver) {
+        AtomicInteger frames = new AtomicInteger();
+        Scene scene = driver.workspace().getScene();
+        driver.robot().interact(() -> scene.addPostLayoutPulseListener(frames::incrementAndGet));
+        frames.set(0);
         long beforeNanos = FxExtension.onFx(EverydayBenchmark::threadCpuNanos);
         for (int key = 0; key < HELD_KEYS; key++) {
             pressDown();
             LockSupport.parkNanos(KEY_REPEAT.toNanos());
         }
+        double millis = FxExtension.onFx(() -> (threadCpuNanos() - beforeNanos) / 1e6 / frames.get());
         awaitSelectedKey(driver);
-        return (FxExtension.onFx(EverydayBenchmark::threadCpuNanos) - beforeNanos) / 1e6 / HELD_KEYS;
+        return millis;
     }
 
     private void moveDown(ProcessDriver driver, int keys) {

@@ -4,9 +4,11 @@ import io.e3fx.app.format.Insertions;
 import io.e3fx.app.format.JsonMerge;
 import io.e3fx.app.format.ValueLines;
 import io.e3fx.app.format.YamlOutline;
+import io.e3fx.app.ui.diff.AmbiguousLines.Span;
 import io.e3fx.app.ui.diff.YamlDisputes.Dispute;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +121,21 @@ public record Merge(List<Part> parts, boolean isByField) {
             this.theirs = theirs;
             this.myHunks = ValueLines.hunks(base, mine);
             this.theirHunks = ValueLines.hunks(base, theirs);
-            this.disputes = new ArrayDeque<>(yaml.find(myHunks, theirHunks));
+            this.disputes = new ArrayDeque<>(withAmbiguousLines(yaml.find(myHunks, theirHunks)));
+        }
+
+        /** Where the YAML parser has found a dispute, its bounds are exact and take precedence. */
+        private List<Dispute> withAmbiguousLines(List<Dispute> named) {
+            List<Span> spans = new ArrayList<>(new AmbiguousLines(base, mine).editedBy(theirHunks, myHunks));
+            spans.addAll(new AmbiguousLines(base, theirs).editedBy(myHunks, theirHunks));
+            List<Dispute> all = new ArrayList<>(named);
+            for (Span span : spans) {
+                if (named.stream().noneMatch(other -> other.from() < span.to() && span.from() < other.to())) {
+                    all.add(new Dispute(span.from(), span.to(), "", false));
+                }
+            }
+            all.sort(Comparator.comparingInt(Dispute::from));
+            return all;
         }
 
         Merge merge() {

@@ -149,7 +149,8 @@ class EverydayTasksTest extends EditorWindow {
 
         driver.choose(AppCommand.REPLACE);
         typeInto("#find-query", "db1");
-        typeInto("#find-replacement", "db2");
+        driver.press(KeyCode.TAB);
+        driver.type("db2");
         driver.click("#find-replace-all");
         driver.click("#save");
 

@@ -14,6 +14,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -21,6 +22,8 @@ import javafx.scene.layout.VBox;
 
 /** The find and replace bar. Hidden until it is opened. */
 final class FindBar extends VBox implements AutoCloseable {
+
+    private static final KeyCodeCombination TAB = new KeyCodeCombination(KeyCode.TAB);
 
     private final FindViewModel model;
     private final Controls ui;
@@ -110,6 +113,10 @@ final class FindBar extends VBox implements AutoCloseable {
             press.consume();
         } else if (press.getCode() == KeyCode.ENTER && press.isShiftDown()) {
             model.previous();
+            press.consume();
+        } else if (TAB.match(press) && query.equals(press.getTarget()) && replaceRow.isVisible()) {
+            // Shift+Tab still reaches the buttons between the two fields.
+            replacement.requestFocus();
             press.consume();
         }
     }

@@ -159,9 +159,8 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Delays this member's campaign until its log and its vote for itself are durable. The log must be durable because
-     * Ratis's flush index is too high while a truncation is pending. A member elected in that state would count its
-     * unsynced entries toward the quorum.
+     * Delays this member's campaign until its log is durable, because Ratis's flush index is too high while a
+     * truncation is pending. A member elected in that state would count its unsynced entries toward the quorum.
      *
      * <p>The wait is aborted if the member stops being a candidate. The thread that ends the candidacy waits for this
      * call while holding a lock, so this call must return promptly.
@@ -173,7 +172,13 @@ public final class SerialFollower extends ForwardingServer {
         await(newest.handle((_, _) -> true), division.getInfo()::isCandidate, "the log is not synced to disk");
         if (!request.getPreVote()) {
             campaignTerm.accumulateAndGet(request.getCandidateTerm(), Math::max);
-            TermFile.of(division).sync();
+        }
+    }
+
+    /** Makes this member's vote for itself durable, which it must be before the member wins; see {@link TermFile}. */
+    public void syncOwnVote(RequestVoteRequestProto request) throws IOException {
+        if (!request.getPreVote()) {
+            TermFile.of(division(request.getServerRequest())).sync();
         }
     }
 

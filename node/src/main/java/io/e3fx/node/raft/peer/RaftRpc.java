@@ -28,6 +28,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +55,8 @@ final class RaftRpc implements RaftServerRpc {
     RaftRpc(PeerTransport.Parts parts, SerialFollower follower, FirstElection first) {
         this.parts = parts;
         this.follower = follower;
-        this.votes = new VoteRequests(this::sendVote, parts.candidacy(), first, follower::prepareElection);
+        this.votes = new VoteRequests(
+                this::sendVote, parts.candidacy(), first, follower::prepareElection, follower::syncOwnVote);
         this.server = parts.server().apply(follower);
     }
 
@@ -101,9 +103,14 @@ final class RaftRpc implements RaftServerRpc {
         return votes.requestVote(request);
     }
 
-    private RequestVoteReplyProto sendVote(RequestVoteRequestProto request) throws IOException {
-        RequestVoteReplyProto reply =
-                RequestVoteReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.VOTE, request));
+    private CheckedSupplier<RequestVoteReplyProto, IOException> sendVote(RequestVoteRequestProto request)
+            throws IOException {
+        CompletableFuture<byte[]> response = call(request.getServerRequest(), PeerCalls.VOTE, request);
+        return () -> onVote(request, RequestVoteReplyProto.parseFrom(await(response)));
+    }
+
+    private RequestVoteReplyProto onVote(RequestVoteRequestProto request, RequestVoteReplyProto reply)
+            throws IOException {
         String voter = request.getServerRequest().getReplyId().toStringUtf8();
         if (follower.discardsVote(request, reply) && reportedEmptyVoters.add(voter)) {
             log.warn("the vote of member {} does not count, because its log is empty: {}", voter, NO_LEADER_ADVICE);
@@ -117,13 +124,17 @@ final class RaftRpc implements RaftServerRpc {
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
         return StartLeaderElectionReplyProto.parseFrom(
-                call(request.getServerRequest(), PeerCalls.START_ELECTION, request));
+                await(call(request.getServerRequest(), PeerCalls.START_ELECTION, request)));
     }
 
-    private byte[] call(RaftRpcRequestProto header, int kind, MessageLite request) throws IOException {
+    private CompletableFuture<byte[]> call(RaftRpcRequestProto header, int kind, MessageLite request)
+            throws IOException {
         MemberId member = MemberId.parse(header.getReplyId().toStringUtf8())
                 .orElseThrow(() -> new IOException("the recipient is not a member"));
-        CompletableFuture<byte[]> response = parts.links().call(member, kind, request.toByteArray(), CALL_TIMEOUT);
+        return parts.links().call(member, kind, request.toByteArray(), CALL_TIMEOUT);
+    }
+
+    private static byte[] await(CompletableFuture<byte[]> response) throws IOException {
         try {
             return response.get();
         } catch (ExecutionException e) {

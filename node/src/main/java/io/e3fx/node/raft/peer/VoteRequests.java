@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.util.function.CheckedSupplier;
 
 /**
  * Sends vote requests once this member is allowed to campaign. A call may block until Ratis interrupts the calling
@@ -17,24 +18,20 @@ public final class VoteRequests {
     private final Sender sender;
     private final Candidacy candidacy;
     private final FirstElection first;
-    private final Preparation preparation;
+    private final Sync logSync;
+    private final Sync voteSync;
 
     /** Sends a vote request to its recipient. */
     @FunctionalInterface
     interface Sender {
-        /** Blocks until the response arrives. */
-        RequestVoteReplyProto send(RequestVoteRequestProto request) throws IOException;
+        /** Does not block. The returned supplier waits for the response. */
+        CheckedSupplier<RequestVoteReplyProto, IOException> send(RequestVoteRequestProto request) throws IOException;
     }
 
-    /** The work that must be done before this member asks for a vote. */
+    /** Blocks until a part of this member's state is durable. */
     @FunctionalInterface
-    interface Preparation {
-        /**
-         * Runs before each vote request.
-         *
-         * @throws IOException on failure, in which case the request is not sent
-         */
-        void prepare(RequestVoteRequestProto request) throws IOException;
+    interface Sync {
+        void await(RequestVoteRequestProto request) throws IOException;
     }
 
     /** Whether this member may ask for votes. Thread-safe. */
@@ -60,24 +57,34 @@ public final class VoteRequests {
         ALLOWED
     }
 
-    VoteRequests(Sender sender, Candidacy candidacy, FirstElection first, Preparation preparation) {
+    /**
+     * Creates an instance.
+     *
+     * @param logSync must succeed before a request is sent
+     * @param voteSync must succeed before a response counts
+     */
+    VoteRequests(Sender sender, Candidacy candidacy, FirstElection first, Sync logSync, Sync voteSync) {
         this.sender = sender;
         this.candidacy = candidacy;
         this.first = first;
-        this.preparation = preparation;
+        this.logSync = logSync;
+        this.voteSync = voteSync;
     }
 
     /** Requests one member's vote. */
     RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         first.onCampaign();
         awaitEligibility();
-        preparation.prepare(request);
+        logSync.await(request);
         // During bootstrap, retry a failed request, because the peer may soon be allowed to vote. Giving up would delay
         // the election by an election timeout.
         long end = System.nanoTime() + first.electionTimeout().toNanos();
         while (true) {
             try {
-                return sender.send(request);
+                // The voter syncs meanwhile. On a slow disk, one sync after the other would outlast every election.
+                CheckedSupplier<RequestVoteReplyProto, IOException> response = sender.send(request);
+                voteSync.await(request);
+                return response.get();
             } catch (InterruptedIOException e) {
                 throw e;
             } catch (IOException e) {

@@ -166,7 +166,7 @@ class SerialFollowerTest {
      * unsynced copies toward the quorum.
      */
     @Test
-    void syncsLogAndOwnVoteBeforeCampaigning() throws Exception {
+    void candidateSyncsLogAndOwnVote() throws Exception {
         flushed.set(6);
         appends.add(CompletableFuture.completedFuture(REPLY));
         SerialFollower candidate = new SerialFollower(ratis());
@@ -182,8 +182,8 @@ class SerialFollowerTest {
         assertThat(append).isCompleted();
 
         termsFolder = Path.of("does not exist");
-        assertThatThrownBy(() -> candidate.prepareElection(voteRequest)).isInstanceOf(NoSuchFileException.class);
-        candidate.prepareElection(voteRequest.toBuilder().setPreVote(true).build());
+        assertThatThrownBy(() -> candidate.syncOwnVote(voteRequest)).isInstanceOf(NoSuchFileException.class);
+        candidate.syncOwnVote(voteRequest.toBuilder().setPreVote(true).build());
     }
 
     /**

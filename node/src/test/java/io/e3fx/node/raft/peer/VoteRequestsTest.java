@@ -15,10 +15,14 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.junit.jupiter.api.Test;
 
 class VoteRequestsTest {
-    private static final VoteRequests.Preparation NOTHING = _ -> {};
+    private static final VoteRequests.Sync NOTHING = _ -> {};
+    private static final VoteRequests.Sync FAILING = _ -> {
+        throw new IOException("no disk");
+    };
 
     private final List<String> sent = new ArrayList<>();
     private int failures;
@@ -32,7 +36,7 @@ class VoteRequestsTest {
     void ineligibleMemberRequestsNoVotes() throws IOException {
         Queue<Eligibility> eligibilities = new ArrayDeque<>(List.of(Eligibility.DENIED, Eligibility.ALLOWED));
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
-        VoteRequests votes = new VoteRequests(this::send, eligibilities::element, first(), NOTHING);
+        VoteRequests votes = new VoteRequests(this::send, eligibilities::element, first(), NOTHING, NOTHING);
 
         assertThatThrownBy(() -> votes.requestVote(request))
                 .isInstanceOf(IOException.class)
@@ -49,7 +53,7 @@ class VoteRequestsTest {
         Queue<Eligibility> eligibilities = new ArrayDeque<>(List.of(
                 Eligibility.DEFERRED, Eligibility.DEFERRED, Eligibility.BOOTSTRAPPING, Eligibility.BOOTSTRAPPING));
         failures = 1;
-        VoteRequests votes = new VoteRequests(this::send, eligibilities::remove, first(), NOTHING);
+        VoteRequests votes = new VoteRequests(this::send, eligibilities::remove, first(), NOTHING, NOTHING);
         votes.requestVote(RequestVoteRequestProto.getDefaultInstance());
         assertThat(eligibilities).isEmpty();
         assertThat(sent).containsExactly("requestVote", "requestVote");
@@ -57,7 +61,7 @@ class VoteRequestsTest {
 
     @Test
     void stopsWaitingForEligibilityWhenInterrupted() {
-        VoteRequests votes = new VoteRequests(this::send, () -> Eligibility.DEFERRED, first(), NOTHING);
+        VoteRequests votes = new VoteRequests(this::send, () -> Eligibility.DEFERRED, first(), NOTHING, NOTHING);
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
         Thread.currentThread().interrupt();
         assertThatThrownBy(() -> votes.requestVote(request)).isInstanceOf(InterruptedIOException.class);
@@ -66,10 +70,30 @@ class VoteRequestsTest {
     }
 
     @Test
-    void requestsNoVotesUnlessOwnVoteIsSynced() {
-        VoteRequests votes = new VoteRequests(this::send, () -> Eligibility.ALLOWED, first(), _ -> {
-            throw new IOException("no disk");
-        });
+    void syncsOwnVoteWhileRequestIsInFlight() throws IOException {
+        List<String> steps = new ArrayList<>();
+        VoteRequests.Sender sender = _ -> {
+            steps.add("request");
+            return () -> {
+                steps.add("response");
+                return RequestVoteReplyProto.getDefaultInstance();
+            };
+        };
+        new VoteRequests(sender, () -> Eligibility.ALLOWED, first(), _ -> steps.add("log"), _ -> steps.add("vote"))
+                .requestVote(RequestVoteRequestProto.getDefaultInstance());
+        assertThat(steps).containsExactly("log", "request", "vote", "response");
+    }
+
+    @Test
+    void countsNoVoteUnlessOwnVoteIsSynced() {
+        VoteRequests votes = new VoteRequests(this::send, () -> Eligibility.ALLOWED, first(), NOTHING, FAILING);
+        RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
+        assertThatThrownBy(() -> votes.requestVote(request)).hasMessage("no disk");
+    }
+
+    @Test
+    void requestsNoVotesUnlessLogIsSynced() {
+        VoteRequests votes = new VoteRequests(this::send, () -> Eligibility.ALLOWED, first(), FAILING, NOTHING);
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
         assertThatThrownBy(() -> votes.requestVote(request)).hasMessage("no disk");
         assertThat(sent).isEmpty();
@@ -79,12 +103,12 @@ class VoteRequestsTest {
     void bootstrappingMemberRetriesVoteRequestUntilElectionTimeout() throws IOException {
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
         failures = 60;
-        new VoteRequests(this::send, () -> Eligibility.BOOTSTRAPPING, first(), NOTHING).requestVote(request);
+        new VoteRequests(this::send, () -> Eligibility.BOOTSTRAPPING, first(), NOTHING, NOTHING).requestVote(request);
         assertThat(sent).hasSize(61);
 
         failures = 60;
         VoteRequests impatient = new VoteRequests(
-                this::send, () -> Eligibility.BOOTSTRAPPING, first(TimeDuration.ONE_MILLISECOND), NOTHING);
+                this::send, () -> Eligibility.BOOTSTRAPPING, first(TimeDuration.ONE_MILLISECOND), NOTHING, NOTHING);
         assertThatThrownBy(() -> impatient.requestVote(request)).hasMessage("not reached");
     }
 
@@ -98,8 +122,12 @@ class VoteRequestsTest {
         return new FirstElection(properties);
     }
 
-    private RequestVoteReplyProto send(RequestVoteRequestProto request) throws IOException {
+    private CheckedSupplier<RequestVoteReplyProto, IOException> send(RequestVoteRequestProto request) {
         sent.add("requestVote");
+        return this::receive;
+    }
+
+    private RequestVoteReplyProto receive() throws IOException {
         if (failures-- > 0) {
             throw new IOException("not reached");
         }

@@ -1,8 +1,11 @@
 package io.e3fx.app;
 
 import com.sun.javafx.tk.Toolkit;
+import io.e3fx.app.page.PageHost;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.launcher.cluster.logs.NodeLog;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.testkit.ExternalProgram;
 import java.io.IOException;
 import java.net.URI;
@@ -26,9 +29,11 @@ final class ProcessDriver extends Driver {
 
     private final ToastLog toasts = FxExtension.onFx(ToastLog::new);
     private final HttpClient http = HttpClient.newHttpClient();
+    private final PageHost host;
 
     ProcessDriver(FxRobot robot, Wiring wiring) {
         super(robot, wiring);
+        host = wiring.window();
     }
 
     @Override
@@ -61,7 +66,7 @@ final class ProcessDriver extends Driver {
         try {
             WaitForAsyncUtils.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS, () -> FxExtension.onFx(condition));
         } catch (TimeoutException e) {
-            throw new AssertionError("not in time: " + what + "; the window shows " + texts(), e);
+            throw timeout(what, e);
         }
         FxExtension.flush();
     }
@@ -71,8 +76,17 @@ final class ProcessDriver extends Driver {
         try {
             WaitForAsyncUtils.waitFor(DEADLINE.toMillis(), TimeUnit.MILLISECONDS, condition);
         } catch (TimeoutException e) {
-            throw new AssertionError("not in time: " + what + "; the window shows " + texts(), e);
+            throw timeout(what, e);
         }
+    }
+
+    /** Includes the end of the local members' logs, which are deleted with the test's directory. */
+    private AssertionError timeout(String what, TimeoutException cause) {
+        StringBuilder message = new StringBuilder("not in time: " + what + "; the window shows " + texts());
+        for (MemberLayout member : host.localMembers()) {
+            message.append("; %s logged %s".formatted(member.name(), new NodeLog(member.logFile()).lastLines()));
+        }
+        return new AssertionError(message.toString(), cause);
     }
 
     /**

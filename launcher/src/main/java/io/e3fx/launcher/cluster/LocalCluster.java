@@ -510,9 +510,6 @@ public final class LocalCluster implements AutoCloseable {
      */
     void putEntry(ClusterRecord.Entry entry) throws ClusterException {
         synchronized (members) {
-            if (closed.get()) {
-                throw new ClusterException("the cluster was closed: open it again");
-            }
             saveRecord(record.with(entry));
             members.put(entry.name(), process(layout.member(entry.name())));
         }
@@ -535,6 +532,9 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private void saveRecord(ClusterRecord next) throws ClusterException {
+        if (closed.get()) {
+            throw new ClusterException("the cluster was closed: open it again");
+        }
         ClusterLayout changed = ClusterLayout.of(layout.folder(), next);
         try {
             opening.files().save(next);

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
@@ -76,6 +77,17 @@ class MemberStartIT {
 
         assertThat(events).hasAtLeastOneElementOfType(ClusterEvent.ChangeUnfinished.class);
         assertThat(cluster.status("etcd2")).isEqualTo(new ProcessState.Stopped());
+    }
+
+    /** A change that is still in progress must not overwrite the file of the cluster's next owner. */
+    @Test
+    void closedClusterRecordsNoChange() throws Exception {
+        cluster.putEntry(joining);
+        cluster.close();
+
+        assertThatThrownBy(() -> cluster.updateEntry(joining.withoutChange())).hasMessageContaining("was closed");
+        assertThatThrownBy(() -> cluster.removeEntry("etcd2")).hasMessageContaining("was closed");
+        assertThat(cluster.record().unfinished()).contains(joining);
     }
 
     private void assertStartCompletesChange() throws Exception {

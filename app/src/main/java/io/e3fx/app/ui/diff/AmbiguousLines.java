@@ -1,11 +1,9 @@
 package io.e3fx.app.ui.diff;
 
 import io.e3fx.app.format.ValueLines.Hunk;
-import java.util.ArrayDeque;
+import io.e3fx.app.ui.diff.Sections.Span;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Finds the unchanged lines that a diff may have paired with equal lines elsewhere. A merge would move the other side's
@@ -13,25 +11,16 @@ import java.util.Set;
  */
 final class AmbiguousLines {
 
-    /** The base lines {@code [from, to)}: ambiguous lines, and the hunks that make them so. */
-    record Span(int from, int to) {}
-
-    private record Heading(int indent, long section) {}
-
     private final List<String> base;
     private final List<String> side;
-    private final List<Long> baseSections;
-    private final List<Long> sideSections;
-    private final Set<Long> inBase;
-    private final Set<Long> inSide;
+    private final Sections baseSections;
+    private final Sections sideSections;
 
     AmbiguousLines(List<String> base, List<String> side) {
         this.base = base;
         this.side = side;
-        baseSections = sections(base);
-        sideSections = sections(side);
-        inBase = Set.copyOf(baseSections);
-        inSide = Set.copyOf(sideSections);
+        baseSections = new Sections(base);
+        sideSections = new Sections(side);
     }
 
     /** Returns the spans around this side's hunks in which the other side has edited an ambiguous line. */
@@ -48,7 +37,34 @@ final class AmbiguousLines {
                 edited.add(span);
             }
         }
+        for (Span list : rearrangedLists(hunks)) {
+            if (otherHunks.stream().anyMatch(other -> other.from() <= list.to() && other.to() > list.from())) {
+                edited.add(list);
+            }
+        }
         return edited;
+    }
+
+    /**
+     * Returns the lists in which this side may have inserted, removed or moved an element. A list consists of sections
+     * with equal headings, so its lines do not show which element they belong to.
+     */
+    private List<Span> rearrangedLists(List<Hunk> hunks) {
+        List<Span> rearranged = new ArrayList<>();
+        for (Span list : baseSections.lists(sideSections)) {
+            boolean isRearranged = hunks.stream()
+                    .filter(hunk -> hunk.from() < list.to() && hunk.to() > list.from())
+                    .anyMatch(this::rearranges);
+            if (isRearranged) {
+                rearranged.add(list);
+            }
+        }
+        return rearranged;
+    }
+
+    private boolean rearranges(Hunk hunk) {
+        return baseSections.hasBoundaryOrMove(hunk.from(), hunk.to(), sideSections)
+                || sideSections.hasBoundaryOrMove(hunk.newFrom(), hunk.newTo(), baseSections);
     }
 
     /** Ignores a change that touches the hunk itself, because the merge compares those two anyway. */
@@ -89,29 +105,9 @@ final class AmbiguousLines {
     }
 
     private boolean changesSection(int baseLine, int sideLine) {
-        long before = baseSections.get(baseLine);
-        long after = sideSections.get(sideLine);
-        boolean isRenamed = !inSide.contains(before) && !inBase.contains(after);
+        long before = baseSections.sectionOf(baseLine);
+        long after = sideSections.sectionOf(sideLine);
+        boolean isRenamed = !sideSections.has(before) && !baseSections.has(after);
         return before != after && !isRenamed;
-    }
-
-    /** Returns for each line a hash of its headings: the {@code [section]} and the less indented lines above it. */
-    private static List<Long> sections(List<String> lines) {
-        List<Long> sections = new ArrayList<>();
-        Deque<Heading> headings = new ArrayDeque<>(List.of(new Heading(Integer.MIN_VALUE, 0)));
-        long section = 0;
-        for (String line : lines) {
-            String text = line.strip();
-            if (!text.isEmpty() && !text.startsWith("#")) {
-                int indent = line.startsWith("[") ? -1 : line.indexOf(text);
-                while (headings.element().indent() >= indent) {
-                    headings.pop();
-                }
-                section = headings.element().section();
-                headings.push(new Heading(indent, 1_000_003 * section + text.hashCode()));
-            }
-            sections.add(section);
-        }
-        return sections;
     }
 }

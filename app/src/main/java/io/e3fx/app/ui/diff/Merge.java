@@ -4,7 +4,7 @@ import io.e3fx.app.format.Insertions;
 import io.e3fx.app.format.JsonMerge;
 import io.e3fx.app.format.ValueLines;
 import io.e3fx.app.format.YamlOutline;
-import io.e3fx.app.ui.diff.AmbiguousLines.Span;
+import io.e3fx.app.ui.diff.Sections.Span;
 import io.e3fx.app.ui.diff.YamlDisputes.Dispute;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -14,7 +14,13 @@ class SectionMergeTest {
         TOML("[%s]\n", "%s = %d\n", ""),
         INI("[%s]\r\n", "%s=%d\r\n", "\r\n"),
         INVALID_YAML("%s:\n  服务:\n", "    %s: %d\n", ""),
-        BRACES("upstream %s {\n", "\t%s %d;\n", "}\n");
+        BRACES("upstream %s {\n", "\t%s %d;\n", "}\n"),
+        TOML_ARRAY("[[server]]\nname = '%s'\n", "%s = %d\n", "\n"),
+        TOML_SUBTABLE("[[server]]\nname = '%s'\n[server.limits]\n", "%s = %d\n", ""),
+        NAME_LAST("server {\n", "\t%s %d;\n", "\tname %s;\n}\n"),
+        XML("<server>\n  <name>%s</name>\n", "  <%s value='%d'/>\n", "</server>\n"),
+        DOCUMENTS("---\nmetadata:\n  name: %s\nspec:\n", "  %s: %d\n", ""),
+        FLAT_DOCUMENTS("---\nname: %s\n", "%s: %d\n", "");
 
         private final String heading;
         private final String field;
@@ -31,7 +37,7 @@ class SectionMergeTest {
                     + field.formatted("timeout", Character.isUpperCase(name) ? 9 : 5)
                     + field.formatted("weight", 1)
                     + lastFields
-                    + end;
+                    + end.formatted(Character.toLowerCase(name));
         }
 
         String retries(int count) {
@@ -56,8 +62,8 @@ class SectionMergeTest {
     void editStaysInItsSectionOrConflicts(Form form) {
         String base = form.text(1, "abc");
         for (String names : List.of(
-                "ab", "ac", "bc", "a", "c", "nabc", "anbc", "abnc", "abcn", "abCn", "abcN", "Anbc", "cab", "bca",
-                "acb")) {
+                "ab", "ac", "bc", "a", "c", "nabc", "anbc", "abnc", "abcn", "abCn", "abcN", "Anbc", "cab", "bca", "acb",
+                "bac", "cba", "bcn", "nab", "Nabc", "nAbc", "aBnc", "anBc", "Ac", "aC", "Bc")) {
             for (char edited : "abc".toCharArray()) {
                 for (String fields : List.of(form.retries(0), form.retries(3) + form.retries(4), "")) {
                     String mine = form.text(1, "abc", edited, fields);
@@ -74,7 +80,7 @@ class SectionMergeTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"TOML", "INI", "INVALID_YAML", "BRACES"})
     void conflictCoversOnlyTheAmbiguousLines(Form form) {
         MergeText merged = merge(form.text(1, "abc"), form.text(1, "Abc", 'c', form.retries(0)), form.text(2, "abcn"));
 
@@ -85,6 +91,22 @@ class SectionMergeTest {
 
     @ParameterizedTest
     @EnumSource
+    void editsOfDifferentSectionsMerge(Form form) {
+        MergeText merged = merge(form.text(1, "abc"), form.text(1, "Abc"), form.text(2, "abC"));
+
+        assertThat(merged.text()).isEqualTo(form.text(2, "AbC"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void editMergesWithAppendedSection(Form form) {
+        MergeText merged = merge(form.text(1, "abc"), form.text(1, "Abc"), form.text(1, "abcn"));
+
+        assertThat(merged.text()).isEqualTo(form.text(1, "Abcn"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NAME_LAST")
     void editFollowsRenamedSection(Form form) {
         MergeText merged = merge(form.text(1, "abc"), form.text(1, "abc", 'b', form.retries(0)), form.text(2, "anc"));
 

@@ -1,6 +1,7 @@
 package io.e3fx.app.ui.diff;
 
 import io.e3fx.app.format.ValueLines.Hunk;
+import io.e3fx.app.ui.diff.Sections.SectionList;
 import io.e3fx.app.ui.diff.Sections.Span;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,31 +38,33 @@ final class AmbiguousLines {
                 edited.add(span);
             }
         }
-        for (Span list : rearrangedLists(hunks)) {
-            if (otherHunks.stream().anyMatch(other -> other.from() <= list.to() && other.to() > list.from())) {
-                edited.add(list);
+        for (SectionList list : baseSections.lists(sideSections)) {
+            List<Hunk> inList =
+                    hunks.stream().filter(hunk -> changes(hunk, list.lines())).toList();
+            if (inList.stream().anyMatch(this::rearranges) && changeSameElement(list, inList, otherHunks)) {
+                edited.add(list.lines());
             }
         }
         return edited;
     }
 
-    /**
-     * Returns the lists in which this side may have inserted, removed or moved an element. A list consists of sections
-     * with equal headings, so its lines do not show which element they belong to.
-     */
-    private List<Span> rearrangedLists(List<Hunk> hunks) {
-        List<Span> rearranged = new ArrayList<>();
-        for (Span list : baseSections.lists(sideSections)) {
-            boolean isRearranged = hunks.stream()
-                    .filter(hunk -> hunk.from() < list.to() && hunk.to() > list.from())
-                    .anyMatch(this::rearranges);
-            if (isRearranged) {
-                rearranged.add(list);
+    /** An element that this side has left whole is not ambiguous, whatever has happened around it. */
+    private boolean changeSameElement(SectionList list, List<Hunk> hunks, List<Hunk> otherHunks) {
+        for (Span element : baseSections.elements(list)) {
+            boolean isEditedOrExtended =
+                    otherHunks.stream().anyMatch(other -> other.from() <= element.to() && other.to() > element.from());
+            if (isEditedOrExtended && hunks.stream().anyMatch(hunk -> changes(hunk, element))) {
+                return true;
             }
         }
-        return rearranged;
+        return false;
     }
 
+    private static boolean changes(Hunk hunk, Span lines) {
+        return hunk.from() < lines.to() && hunk.to() > lines.from();
+    }
+
+    /** Whether the hunk may insert, remove or move an element of a list. */
     private boolean rearranges(Hunk hunk) {
         return baseSections.hasBoundaryOrMove(hunk.from(), hunk.to(), sideSections)
                 || sideSections.hasBoundaryOrMove(hunk.newFrom(), hunk.newTo(), baseSections);

@@ -21,6 +21,9 @@ final class Sections {
         }
     }
 
+    /** Sections with equal headings. Their lines do not show which of them they belong to. */
+    record SectionList(long heading, Span lines) {}
+
     private record Heading(int line, int indent, long path) {}
 
     /** The section of top-level lines, which each YAML document repeats. Comments and blank lines have the path 0. */
@@ -45,7 +48,8 @@ final class Sections {
                 paths[i] = ROOT;
                 occurrences.merge(ROOT, 1, Integer::sum);
             } else if (!text.isEmpty() && !text.startsWith("#")) {
-                int indent = line.startsWith("[") ? -1 : line.indexOf(text);
+                // A [section] ranks between its own indentation and the next smaller one.
+                int indent = 2 * line.indexOf(text) - (text.startsWith("[") ? 1 : 0);
                 while (headings.element().indent() >= indent) {
                     headings.pop();
                 }
@@ -69,19 +73,37 @@ final class Sections {
         return extents.containsKey(section);
     }
 
-    /** Returns the extents of the headings that are repeated in either text. Those that overlap or touch are joined. */
-    List<Span> lists(Sections other) {
-        List<Span> repeated = extents.entrySet().stream()
+    /** Returns the lists of the headings that are repeated in either text. Those that overlap or touch are joined. */
+    List<SectionList> lists(Sections other) {
+        List<SectionList> repeated = extents.entrySet().stream()
                 .filter(extent -> isRepeatedHeading(extent.getKey(), other))
-                .map(Map.Entry::getValue)
-                .sorted(Comparator.comparingInt(Span::from))
+                .map(extent -> new SectionList(extent.getKey(), extent.getValue()))
+                .sorted(Comparator.comparingInt(
+                        list -> list.heading() == ROOT ? -1 : list.lines().from()))
                 .toList();
-        List<Span> lists = new ArrayList<>();
-        for (Span next : repeated) {
-            boolean touches = !lists.isEmpty() && next.from() <= lists.getLast().to();
-            lists.add(touches ? lists.removeLast().union(next) : next);
+        List<SectionList> lists = new ArrayList<>();
+        for (SectionList next : repeated) {
+            if (lists.isEmpty() || next.lines().from() > lists.getLast().lines().to()) {
+                lists.add(next);
+            } else {
+                SectionList last = lists.removeLast();
+                lists.add(new SectionList(last.heading(), last.lines().union(next.lines())));
+            }
         }
         return lists;
+    }
+
+    /** Splits the list before each occurrence of its heading, so that a TOML table includes its subtables. */
+    List<Span> elements(SectionList list) {
+        List<Span> elements = new ArrayList<>();
+        int from = list.lines().from();
+        for (int i = from + 1; i <= list.lines().to(); i++) {
+            if (i == list.lines().to() || paths[i] == list.heading()) {
+                elements.add(new Span(from, i));
+                from = i;
+            }
+        }
+        return elements;
     }
 
     /**

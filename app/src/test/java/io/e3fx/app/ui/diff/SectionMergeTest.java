@@ -17,6 +17,7 @@ class SectionMergeTest {
         BRACES("upstream %s {\n", "\t%s %d;\n", "}\n"),
         TOML_ARRAY("[[server]]\nname = '%s'\n", "%s = %d\n", "\n"),
         TOML_SUBTABLE("[[server]]\nname = '%s'\n[server.limits]\n", "%s = %d\n", ""),
+        TOML_INDENTED("  [[server]]\n  name = '%s'\n", "  %s = %d\n", "\n"),
         NAME_LAST("server {\n", "\t%s %d;\n", "\tname %s;\n}\n"),
         XML("<server>\n  <name>%s</name>\n", "  <%s value='%d'/>\n", "</server>\n"),
         DOCUMENTS("---\nmetadata:\n  name: %s\nspec:\n", "  %s: %d\n", ""),
@@ -99,10 +100,12 @@ class SectionMergeTest {
 
     @ParameterizedTest
     @EnumSource
-    void editMergesWithAppendedSection(Form form) {
-        MergeText merged = merge(form.text(1, "abc"), form.text(1, "Abc"), form.text(1, "abcn"));
+    void editMergesWithRearrangementOfOtherSections(Form form) {
+        for (String others : List.of("bcn", "bnc", "Bcn", "b", "cb")) {
+            MergeText merged = merge(form.text(1, "abc"), form.text(1, "Abc"), form.text(1, "a" + others));
 
-        assertThat(merged.text()).isEqualTo(form.text(1, "Abcn"));
+            assertThat(merged.text()).isEqualTo(form.text(1, "A" + others));
+        }
     }
 
     @ParameterizedTest

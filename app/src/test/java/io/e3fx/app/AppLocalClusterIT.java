@@ -238,7 +238,7 @@ class AppLocalClusterIT {
         assertThat(KeyCounts.NONE.otherKeyspaceInUse(v3, Optional.of(known()))).contains("v2");
         driver.put(key, "fresh-plums");
         assertThat(OmittedKeys.warning(environment, endpoints)).isPresent();
-        driver.switchTo(ApiVersion.V2);
+        driver.requireLive(ApiVersion.V2);
         driver.switchTo(ApiVersion.V3);
 
         driver.open("overview");

@@ -107,7 +107,7 @@ class DocumentedCommandsIT {
     private static void follow(ManualPage page, ProcessDriver driver, Terminal terminal) {
         assertThat(page.block()).isEqualTo("```sh\n./e3fx\n```\n");
         page.click("Start");
-        page.see("default (local)", "Live", "3 of 3 up", "Leader");
+        page.see("default (local)", "Your cluster is running", "Live", "3 of 3 up", "Leader");
 
         page.choose("File > New key…");
         page.enter("Path", "/app/greeting");

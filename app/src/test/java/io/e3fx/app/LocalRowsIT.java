@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.control.Label;
+import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -97,6 +98,7 @@ class LocalRowsIT {
         driver.await("its data is deleted", START, () -> !Files.exists(data));
 
         startDefaultCluster();
+        pasteFirstCommands();
         runTerminalExamples();
         stopStartAndDelete("demo");
     }
@@ -164,6 +166,31 @@ class LocalRowsIT {
         driver.await("the connection is live", START, () -> driver.shows("Live"));
     }
 
+    /** A first key appears without a click, whether it comes from the app's example or from a v2 curl command. */
+    private void pasteFirstCommands() throws Exception {
+        driver.click("#first-example .command .button");
+        String example = FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString());
+        assertThat(paste(example)).contains("OK");
+        driver.await("the example's key", () -> driver.isInTree("hello"));
+
+        assertThat(paste(example.replace("put hello world", "del hello"))).contains("1");
+        driver.click("#first-endpoints");
+        String url = FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString())
+                .split(",", 2)[0];
+        assertThat(paste("curl -L " + url + "/v2/keys/foo -XPUT -d value=\"Hello foo\""))
+                .contains("Hello foo");
+        driver.await("the v2 key", () -> driver.isInTree("/foo"));
+    }
+
+    private static String paste(String line) throws Exception {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", line);
+        shell.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));
+        Process run = shell.redirectErrorStream(true).start();
+        String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(run.waitFor()).as("%s: %s", line, output).isZero();
+        return output;
+    }
+
     /** Runs the welcome page's example commands verbatim. */
     private void runTerminalExamples() throws Exception {
         driver.click(".clusters .tab");
@@ -177,11 +204,7 @@ class LocalRowsIT {
         assertThat(lines).hasSize(6);
         driver.click(".request-dialog .button-bar .button");
         for (String line : lines) {
-            ProcessBuilder shell = new ProcessBuilder("sh", "-c", line);
-            shell.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));
-            Process run = shell.redirectErrorStream(true).start();
-            String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(run.waitFor()).as("%s: %s", line, output).isZero();
+            String output = paste(line);
             if (line.contains("/v3/kv/put")) {
                 assertThat(output).contains("revision");
             } else {

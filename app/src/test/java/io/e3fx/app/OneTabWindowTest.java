@@ -34,6 +34,7 @@ class OneTabWindowTest extends KitWindow {
         driver.requireLive(ApiVersion.V3);
         driver.expect("both are empty", () -> showsCounts(0, 0) && driver.shows("No keys yet"));
 
+        driver.click("#api-v3");
         cluster.putV2("/foo", "of v2");
         driver.advance(KEY_COUNT_POLL);
         driver.expect("the v2 key", () -> showsCounts(0, 1) && driver.shows("1 key in v2"));
@@ -252,7 +253,7 @@ class OneTabWindowTest extends KitWindow {
 
     private boolean showsCounts(int v3, int v2) {
         return driver.showsPartly("v3 (" + v3 + " key")
-                && driver.showsPartly("v2 (" + v2 + (v2 == 0 ? " listed" : " key"));
+                && (v2 == 0 ? driver.shows("v2") : driver.showsPartly("v2 (" + v2 + " key"));
     }
 
     private List<String> tabs() {

@@ -32,6 +32,11 @@ public record KeyCounts(Map<ApiVersion, Optional<KeyCount>> served) {
         return served.getOrDefault(api, Optional.empty());
     }
 
+    /** The number of keys of this API, if it is known and does not show an empty keyspace. */
+    public Optional<KeyCount> nonEmpty(ApiVersion api) {
+        return of(api).filter(count -> count.keys() > 0 || count.precision() == KeyCount.Precision.AT_LEAST);
+    }
+
     /** The name of the keyspace that the connection does not use, if the cluster serves it. */
     public Optional<String> otherKeyspace(ConnectionSettings access) {
         return Optional.of(access.api().other()).filter(this::serves).map(ApiVersion::toString);

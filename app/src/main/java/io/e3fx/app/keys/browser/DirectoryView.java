@@ -280,9 +280,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         Nodes.toggleStyleClass(
                 sorting, "field-problem", !isSorted && rows.status() != DirectoryTableViewModel.Status.READING);
         Nodes.show(children, !now.isEmpty());
-        // The tree already says that the cluster has no keys. Only v2 may have hidden ones.
-        boolean repeatsTree = directory.isRoot() && status.isEmpty() && !actions.hasDirectories();
-        Nodes.show(empty, now.isEmpty() && !repeatsTree);
+        Nodes.show(empty, now.isEmpty());
         if (now.isEmpty()) {
             status.ifPresentOrElse(
                     this::explain,

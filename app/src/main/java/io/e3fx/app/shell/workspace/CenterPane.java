@@ -12,6 +12,7 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Slot;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
@@ -20,6 +21,8 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -28,10 +31,11 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
 
 /**
  * The centre of a cluster's page. It shows the tabs of the open keys and, below them, the selected key's value or the
- * selected directory's table.
+ * selected directory's table, or an {@link EmptyKeyspace}.
  */
 final class CenterPane extends BorderPane implements AutoCloseable {
 
@@ -44,6 +48,13 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     private final EmptyState addedLater = new EmptyState();
     private final Banner denial = new Banner();
     private final Subscriptions subscriptions = new Subscriptions();
+    private final StackPane emptyPane = new StackPane();
+    private final Supplier<EmptyKeyspace> newEmpty;
+
+    /** Created on first use, because most clusters have keys. */
+    private Optional<EmptyKeyspace> empty = Optional.empty();
+
+    private Consumer<Boolean> onEmptyChanged = _ -> {};
 
     /**
      * Creates the pane.
@@ -56,7 +67,9 @@ final class CenterPane extends BorderPane implements AutoCloseable {
             Node tabs,
             KeyCommands commands,
             ObjectProperty<ColumnWidths> columns,
+            Supplier<EmptyKeyspace> newEmpty,
             PageContext context) {
+        this.newEmpty = newEmpty;
         this.cluster = cluster;
         texts = context.texts();
         denial.setId("write-denied");
@@ -73,8 +86,9 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         setCenter(content);
         subscriptions.add(cluster.editor().stateProperty().subscribe(this::show));
         subscriptions.watch(cluster.keys().linesProperty(), _ -> {
-            if (cluster.editor().stateProperty().get() instanceof EditState.Gone gone) {
-                show(gone);
+            EditState state = cluster.editor().stateProperty().get();
+            if (state instanceof EditState.Gone || hasNothingToShow(state) != showsEmptyKeyspace()) {
+                show(state);
             }
         });
     }
@@ -87,6 +101,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     void register(CommandTable table, Banners banners) {
         editor.value().setOnTyping(() -> table.run(AppCommand.EDIT));
         ChangesTool.bindShortcuts(directory, table);
+        ChangesTool.bindShortcuts(emptyPane, table);
         BooleanExpression editorHasBanner = editor.hasBanner()
                 .and(editor.visibleProperty())
                 .and(editor.sceneProperty().isNotNull());
@@ -141,10 +156,29 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         return directory;
     }
 
+    /** The pane that contains the {@link EmptyKeyspace}. */
+    Node emptyPane() {
+        return emptyPane;
+    }
+
+    boolean showsEmptyKeyspace() {
+        return content.shows(emptyPane);
+    }
+
+    /** Sets the listener for when the empty keyspace appears or disappears. It receives whether this pane had the focus. */
+    void setOnEmptyChanged(Consumer<Boolean> listener) {
+        onEmptyChanged = listener;
+    }
+
+    /** Focuses the empty keyspace's New key button. Returns false if that is hidden or disabled. */
+    boolean focusNewKey() {
+        return showsEmptyKeyspace() && empty.orElseThrow().focus();
+    }
+
     void focusValue() {
         if (content.shows(directory)) {
             directory.table().requestFocus();
-        } else {
+        } else if (!focusNewKey()) {
             editor.focus();
         }
     }
@@ -156,7 +190,57 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         directory.close();
     }
 
+    /** Whether there are no keys, and no draft, hidden key or deleted key is open. */
+    private boolean hasNothingToShow(EditState state) {
+        TreePath top = cluster.keys().top();
+        boolean isAtTop = state.path().orElse(top).equals(top) && state.typed().isEmpty();
+        if (!isAtTop
+                || cluster.source().isPast()
+                || cluster.keys().loader().status(top).isPresent()) {
+            return false;
+        }
+        return cluster.keys()
+                .treeProperty()
+                .get()
+                .directory(top)
+                .filter(listed -> listed.children().isEmpty())
+                .isPresent();
+    }
+
     private void show(EditState state) {
+        boolean wasEmpty = showsEmptyKeyspace();
+        boolean hadFocus = ownsFocus();
+        if (hasNothingToShow(state)) {
+            showEmptyKeyspace();
+            hasDetails.set(state.shown().filter(KeyNode::expires).isPresent());
+        } else {
+            showSelection(state);
+        }
+        if (wasEmpty != showsEmptyKeyspace()) {
+            onEmptyChanged.accept(hadFocus);
+        }
+    }
+
+    /** Unlike {@code isFocusWithin}, this also holds while a terminal or a dialog is the active window. */
+    private boolean ownsFocus() {
+        Node node = getScene() == null ? null : getScene().getFocusOwner();
+        while (node != null && !node.equals(content)) {
+            node = node.getParent();
+        }
+        return node != null;
+    }
+
+    private void showEmptyKeyspace() {
+        content.show(emptyPane);
+        if (empty.isEmpty()) {
+            empty = Optional.of(newEmpty.get());
+            emptyPane.getChildren().add(Nodes.scrolling(empty.get()));
+            // The scroll pane's skin adds the button to the scene, where it can take the focus.
+            emptyPane.applyCss();
+        }
+    }
+
+    private void showSelection(EditState state) {
         Optional<TreePath> path = state.path();
         boolean isGone = state instanceof EditState.Gone || state instanceof EditState.Unreadable;
         boolean isDirectory = !isGone && path.map(cluster::isDirectory).orElse(false);

@@ -27,7 +27,7 @@ final class KeyspaceSwitch extends HBox {
     private final Texts texts;
     private final Map<ApiVersion, ToggleButton> buttons = new EnumMap<>(ApiVersion.class);
 
-    KeyspaceSwitch(ApiVersion shown, Runnable showOther, Texts texts) {
+    KeyspaceSwitch(ApiVersion shown, Runnable keepShown, Runnable showOther, Texts texts) {
         this.shown = shown;
         this.texts = texts;
         getStyleClass().add("keyspaces");
@@ -40,7 +40,9 @@ final class KeyspaceSwitch extends HBox {
             button.setSelected(api == shown);
             button.setOnAction(_ -> {
                 button.setSelected(api == shown);
-                if (api != shown) {
+                if (api == shown) {
+                    keepShown.run();
+                } else {
                     showOther.run();
                 }
             });
@@ -54,11 +56,11 @@ final class KeyspaceSwitch extends HBox {
         buttons.forEach((api, button) -> {
             Optional<KeyCount> count = counts.of(api);
             if (api == ApiVersion.V2
-                    && count.filter(known -> known.keys() == 0 && known.precision() != KeyCount.Precision.AT_LEAST)
-                            .isPresent()) {
+                    && count.isPresent()
+                    && counts.nonEmpty(api).isEmpty()) {
                 // A v2 listing omits hidden keys, so the keyspace need not be empty.
-                button.setText(texts.get("keyspace.noneListed", api));
-                button.setAccessibleText(texts.get("keyspace.noneListed.detail", api));
+                button.setText(api.toString());
+                button.setAccessibleText(texts.get("keyspace.noneListed", api));
                 return;
             }
             button.setText(count.map(known ->

@@ -1,11 +1,9 @@
 package io.e3fx.app.shell.workspace;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.browser.KeyTreeView;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchTool;
-import io.e3fx.app.keys.tree.KeyTree;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.Selection;
 import io.e3fx.app.keys.undo.ChangesTool;
@@ -13,21 +11,15 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
-import io.e3fx.app.page.TerminalDialog;
-import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.connection.Trait;
-import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.text.InputMethods;
-import io.e3fx.client.ApiVersion;
-import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -39,41 +31,33 @@ import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/**
- * Shows the key tree, together with the Find field, buttons and a context menu. Shows a placeholder while there are no
- * keys.
- */
+/** Shows the key tree, together with the Find field, buttons and a context menu. */
 final class TreePane extends BorderPane implements AutoCloseable {
 
     private static final int NARROW_EMS = 23;
 
     private final KeyTreeViewModel model;
-    private final ApiVersion api;
     private final Texts texts;
     private final CommandTable commands;
     private final KeyTreeView tree;
     private final SearchTool search;
     private final TreeMenu menu;
-    private final EmptyState empty = new EmptyState();
-
-    private final Button firstKey;
+    private final CenterPane center;
     private final Label selectionCount = Nodes.paragraph("", "tree-selected");
-    private final Button showOther;
     private final Subscriptions subscriptions = new Subscriptions();
 
     TreePane(
             ShownCluster cluster,
-            ObservableValue<KeyCounts> counts,
+            CenterPane center,
             CommandTable commands,
             SearchTool search,
             OperationCommands drops,
             TreeClipboard clipboard,
             PageContext context) {
         this.model = cluster.keys();
-        this.api = cluster.session().access().api();
+        this.center = center;
         this.texts = context.texts();
         this.commands = commands;
         this.search = search;
@@ -84,9 +68,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.setOpener(_ -> commands.run(AppCommand.OPEN_IN_TAB));
         boolean hasDirectories = cluster.session().has(Trait.DIRECTORIES);
         menu = new TreeMenu(tree, cluster, commands, drops, clipboard, texts);
-        menu.pasteIn(empty);
+        menu.pasteIn(center.emptyPane());
+        menu.attachTo(center.directory());
+        center.setOnEmptyChanged(this::followEmptyKeyspace);
         menu.attachTo(search.list());
-        Runnable switchKeyspace = () -> commands.run(AppCommand.OTHER_API);
         Button newKey = button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY);
         Button newDirectory = button(Icon.ADD_DIRECTORY, "tree.newDirectory", AppCommand.NEW_DIRECTORY);
         Nodes.show(newDirectory, hasDirectories);
@@ -119,10 +104,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 button(Icon.REFRESH, "tree.refresh", AppCommand.REFRESH));
         VBox head = Nodes.column("tree-head", title, search.field());
         setTop(head);
-        Nodes.show(empty, false);
-        StackPane keys = new StackPane();
-        Nodes.addLazily(keys, tree, Nodes.shownWhen(Nodes.scrolling(empty), empty.visibleProperty()));
-        search.results().visibleProperty().subscribe(isFinding -> setCenter(isFinding ? search.results() : keys));
+        search.results().visibleProperty().subscribe(isFinding -> setCenter(isFinding ? search.results() : tree));
         selectionCount.setMaxWidth(Double.MAX_VALUE);
         setBottom(selectionCount);
         subscriptions.onChange(
@@ -130,57 +112,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 model.selectionProperty(),
                 model.treeProperty(),
                 search.results().visibleProperty());
-        firstKey = commands.bind(
-                AppCommand.NEW_KEY,
-                Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.run(AppCommand.NEW_KEY)));
-        showOther = Nodes.button(Icon.KEY, texts.get("keyspace.show", api.other()), switchKeyspace, Styles.ACCENT);
-        showOther.setId("show-other-api");
-        Button samples = commands.bind(
-                AppCommand.LOAD_SAMPLES,
-                Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES)));
-        Button terminal = Nodes.button(
-                Icon.TERMINAL,
-                texts.get("terminal.open"),
-                () -> TerminalDialog.show(getScene().getWindow(), cluster, texts));
-        // The examples write a key, and a terminal has none of the connection's safeguards.
-        Nodes.show(terminal, cluster.session().access().cautions().isEmpty());
-        empty.display(
-                Icon.KEY,
-                "",
-                "",
-                showOther,
-                firstKey,
-                Nodes.shownWhen(samples, commands.offeredProperty(AppCommand.LOAD_SAMPLES)),
-                terminal);
-        if (cluster.session().isSnapshot()) {
-            empty.display(Icon.KEY, "", "");
-        }
-        subscriptions.add(counts.subscribe(this::explainEmpty));
-        empty.getStyleClass().add("empty-narrow");
-        subscriptions.add(model.treeProperty().subscribe(this::showEmpty));
         tree.control().addEventHandler(KeyEvent.KEY_TYPED, this::typed);
         InputMethods.enable(tree.control(), () -> tree.localToScreen(0, 0), this::composed);
-        ChangesTool.bindShortcuts(keys, commands);
+        ChangesTool.bindShortcuts(tree, commands);
         ChangesTool.bindShortcuts(search.results(), commands);
-    }
-
-    /**
-     * Updates the placeholder of an empty tree. If the other keyspace (v2 or v3) has keys, the placeholder points the
-     * user there.
-     */
-    private void explainEmpty(KeyCounts counts) {
-        Optional<KeyCount> other = counts.of(api.other())
-                .filter(count -> count.keys() > 0 || count.precision() == KeyCount.Precision.AT_LEAST);
-        Nodes.show(showOther, other.isPresent());
-        Nodes.toggleStyleClass(firstKey, Styles.ACCENT, other.isEmpty());
-        empty.setTexts(
-                other.map(count -> KeyspaceSwitch.message(count, api.other(), texts))
-                        .orElseGet(() -> texts.get("tree.none.title")),
-                texts.get(other.isPresent() ? "tree.none.other" : "tree.none.sentence", api));
-    }
-
-    void shareMenuWith(DirectoryView directory) {
-        menu.attachTo(directory);
     }
 
     /** Marks the keys that have unsaved edits. */
@@ -199,8 +134,11 @@ final class TreePane extends BorderPane implements AutoCloseable {
      * button instead of the tree.
      */
     void focusTree() {
-        Node keys = empty.isVisible() ? firstKey : tree.control();
-        (search.results().isVisible() ? search.list() : keys).requestFocus();
+        if (search.results().isVisible()) {
+            search.list().requestFocus();
+        } else if (!center.focusNewKey()) {
+            tree.control().requestFocus();
+        }
     }
 
     @Override
@@ -224,18 +162,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
         }
     }
 
-    private void showEmpty(KeyTree now) {
-        boolean hasNone = !commands.checkedProperty(AppCommand.BROWSE_REVISION).get()
-                && now.directory(model.top())
-                        .map(top -> top.children().isEmpty())
-                        .orElse(false);
-        if (hasNone == empty.isVisible()) {
-            return;
-        }
-        boolean hadFocus = tree.isFocusWithin() || empty.isFocusWithin();
-        Nodes.show(empty, hasNone);
-        Nodes.show(tree, !hasNone);
-        if (hadFocus) {
+    /** Moves the focus between the tree and the empty keyspace's button, as that appears or disappears. */
+    private void followEmptyKeyspace(boolean hadFocus) {
+        Node focused = getScene() == null ? null : getScene().getFocusOwner();
+        if (hadFocus || tree.control().equals(focused)) {
             focusTree();
         }
     }

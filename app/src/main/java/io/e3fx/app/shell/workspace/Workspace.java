@@ -136,10 +136,17 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 () -> commands.run(AppCommand.REFRESH),
                 context);
         recovery = new ConnectionRecovery(page, () -> follow(new Link.SignIn()), reopen);
-        treePane = new TreePane(cluster, counts, commands, search, operations, host.clipboard(), context);
         subscriptions.add(() -> host.clipboard().release(cluster));
         tabs = new TabCommands(page, cluster.tabs());
-        center = new CenterPane(cluster, tabs.view(), keyCommands, settingsStore.columnsProperty(), context);
+        center = new CenterPane(
+                cluster,
+                tabs.view(),
+                keyCommands,
+                settingsStore.columnsProperty(),
+                () -> new EmptyKeyspace(page, cluster, commands),
+                context);
+        treePane = new TreePane(cluster, center, commands, search, operations, host.clipboard(), context);
+        FirstV2Key.follow(page, center, commands, settingsStore);
         detailsView = new DetailsView(
                 cluster.editor(),
                 texts,
@@ -183,7 +190,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         setCenter(panes);
         keyCommands.register(commands, keysPage);
         center.register(commands, banners());
-        treePane.shareMenuWith(center.directory());
         editor().setListener(new SaveFeedback(page, center::focusValue));
         ValueCommands.register(commands, center.editor(), context.choices());
         operations.register(commands);
@@ -436,8 +442,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private HBox strip() {
-        KeyspaceSwitch keyspaces =
-                new KeyspaceSwitch(cluster.session().access().api(), () -> commands.run(AppCommand.OTHER_API), texts);
+        KeyspaceSwitch keyspaces = new KeyspaceSwitch(
+                cluster.session().access().api(),
+                () -> settingsStore.rememberKeyspace(cluster.session().access()),
+                () -> commands.run(AppCommand.OTHER_API),
+                texts);
         subscriptions.add(counts.subscribe(keyspaces::show));
         HBox.setHgrow(membersView, Priority.ALWAYS);
         HBox strip = new HBox(keyspaces, membersView, safeguard.chips());

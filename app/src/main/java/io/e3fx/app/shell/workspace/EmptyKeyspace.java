@@ -1,0 +1,168 @@
+package io.e3fx.app.shell.workspace;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.TerminalDialog;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Role;
+import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.icons.Icon;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/**
+ * The main pane of a keyspace without keys. It offers the ways to a first key, and points to the other keyspace if that
+ * has keys. A running local cluster also shows its endpoints and a shell command.
+ */
+final class EmptyKeyspace extends VBox {
+
+    /** The column hangs at a fixed height, so that a longer example does not move the buttons. */
+    private static final double TOP_SHARE = 0.2;
+
+    private final Page page;
+    private final ClusterViewModel cluster;
+    private final Texts texts;
+    private final ApiVersion api;
+    private final Optional<LocalViewModel> local;
+    private final Label title = Nodes.paragraph("", "first-title");
+    private final Label sentence = Nodes.paragraph("", "remark");
+    private final Label addresses = Nodes.paragraph("", "first-addresses");
+    private final HBox endpoints;
+    private final HBox head;
+    private final Button newKey;
+    private final Button showOther;
+    private final Button terminal;
+    private final Optional<FirstKeyExample> example;
+
+    EmptyKeyspace(Page page, ClusterViewModel cluster, CommandTable commands) {
+        this.page = page;
+        this.cluster = cluster;
+        texts = page.context().texts();
+        api = cluster.session().access().api();
+        local = cluster.memberActions() instanceof LocalViewModel model ? Optional.of(model) : Optional.empty();
+        getStyleClass().add("first-screen");
+
+        Button copy = Nodes.iconButton(Icon.COPY, texts.get("welcome.copy"), this::copyEndpoints, Styles.SMALL);
+        copy.setId("first-endpoints");
+        endpoints = Nodes.row("first-endpoints", addresses, Nodes.unshrinkable(copy));
+        head = Nodes.head(
+                local.isPresent() ? Icon.CLUSTER : Icon.KEY, Nodes.column("first-titles", title, sentence, endpoints));
+
+        showOther = Nodes.button(
+                Icon.KEY,
+                texts.get("keyspace.show", api.other()),
+                () -> commands.run(AppCommand.OTHER_API),
+                Styles.ACCENT);
+        showOther.setId("show-other-api");
+        newKey = button(Icon.ADD_KEY, AppCommand.NEW_KEY, commands);
+        newKey.setId("first-key");
+        Button samples = Nodes.shownWhen(
+                button(Icon.BOOK, AppCommand.LOAD_SAMPLES, commands),
+                commands.offeredProperty(AppCommand.LOAD_SAMPLES));
+        terminal = Nodes.button(
+                Icon.TERMINAL,
+                texts.get("terminal.open"),
+                () -> TerminalDialog.show(page.host().window(), cluster, texts));
+        FlowPane buttons = Nodes.flow(showOther, newKey, samples, terminal);
+        Nodes.show(buttons, !cluster.session().isSnapshot());
+
+        VBox column = Nodes.column("first-column", head, buttons);
+        example = local.filter(_ -> seesAllKeys()).map(_ -> new FirstKeyExample(page));
+        example.ifPresent(column.getChildren()::add);
+        Region above = new Region();
+        above.prefHeightProperty().bind(heightProperty().multiply(TOP_SHARE));
+        column.setMinHeight(USE_PREF_SIZE);
+        getChildren().addAll(above, column);
+
+        page.scope()
+                .onChange(
+                        this::update,
+                        sceneProperty(),
+                        page.counts(),
+                        cluster.statusProperty(),
+                        page.safeguard().markedProperty());
+        local.ifPresent(model -> page.scope().onChange(this::update, model.stateProperty()));
+    }
+
+    /** Focuses the New key button. Returns false if no key can be created. */
+    boolean focus() {
+        newKey.requestFocus();
+        return !newKey.isDisabled() && !cluster.session().isSnapshot();
+    }
+
+    /** Lists the endpoints. One that differs from the first only in its port is shortened to that port. */
+    private static String abbreviate(List<Endpoint> all) {
+        List<String> parts = new ArrayList<>();
+        for (Endpoint endpoint : all) {
+            boolean repeatsHost =
+                    !parts.isEmpty() && endpoint.host().equals(all.getFirst().host());
+            parts.add(repeatsHost ? ":" + endpoint.port() : endpoint.toString());
+        }
+        return String.join(", ", parts);
+    }
+
+    private void update() {
+        if (getScene() == null) {
+            return;
+        }
+        Optional<KeyCount> other = page.counts().getValue().nonEmpty(api.other());
+        boolean isReachable = cluster.statusProperty().get().state() != ConnectionStatus.State.STALE;
+        boolean isRunning =
+                isReachable && local.filter(model -> model.state().isRunning()).isPresent();
+        if (other.isPresent()) {
+            title.setText(KeyspaceSwitch.message(other.get(), api.other(), texts));
+            sentence.setText(texts.get("empty.other", api));
+        } else {
+            title.setText(texts.get(isRunning ? "empty.running" : "empty.title"));
+            sentence.setText(texts.get(api == ApiVersion.V2 ? "directory.empty.sentence" : "empty.sentence"));
+        }
+        Nodes.show(sentence, other.isPresent() || api == ApiVersion.V2 || (isReachable && !isRunning));
+        Nodes.toggleStyleClass(head, "running", isRunning && other.isEmpty());
+        addresses.setText(abbreviate(localEndpoints()));
+        Nodes.show(endpoints, isRunning);
+        Nodes.show(showOther, other.isPresent());
+        Nodes.toggleStyleClass(newKey, Styles.ACCENT, other.isEmpty());
+
+        // The examples write a key, and a terminal has none of the connection's safeguards.
+        boolean isGuarded = !cluster.session().access().cautions().isEmpty()
+                || page.safeguard().markedProperty().getValue();
+        Nodes.show(terminal, example.isEmpty() && !isGuarded);
+        example.ifPresent(view -> view.update(isRunning && !isGuarded));
+    }
+
+    /** Whether the example's key can be written by this user, and would appear in this tab. */
+    private boolean seesAllKeys() {
+        String user =
+                cluster.session().access().credentials().map(Credentials::user).orElse(Role.ROOT);
+        return user.equals(Role.ROOT) && cluster.keys().top().isRoot();
+    }
+
+    private List<Endpoint> localEndpoints() {
+        return local.map(model -> model.state().connectionEndpoints()).orElse(List.of());
+    }
+
+    private void copyEndpoints() {
+        String all = localEndpoints().stream().map(Endpoint::toString).collect(Collectors.joining(","));
+        page.host().copy(all, texts.get("empty.endpoints"));
+    }
+
+    private Button button(Icon icon, AppCommand command, CommandTable commands) {
+        return commands.bind(command, Nodes.button(icon, texts.get(command.textKey()), () -> commands.run(command)));
+    }
+}

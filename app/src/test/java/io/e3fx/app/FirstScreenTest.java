@@ -1,0 +1,109 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.local.ClusterControl;
+import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import java.nio.file.Path;
+import java.time.Duration;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The screen of an empty local cluster, and the arrival of its first key. */
+class FirstScreenTest extends KitWindow {
+
+    private static final String RUNNING = "Your cluster is running";
+    private static final Duration POLLS = Duration.ofSeconds(4);
+
+    private KitClusterControl control;
+
+    @Override
+    ClusterControl localCluster(Path folder, ClusterTexts texts) {
+        cluster = kit.cluster(3);
+        control = new KitClusterControl(folder, cluster, kit.clock());
+        return control;
+    }
+
+    @BeforeEach
+    void startCluster() {
+        driver.click("#start-local");
+        driver.requireLive(ApiVersion.V3);
+        driver.expect("the first screen", () -> driver.shows(RUNNING) && driver.shows("v2"));
+    }
+
+    @Test
+    void showsOneExampleUntilTheFirstKeyArrives() {
+        driver.expect("the main action", () -> driver.hasFocus("#first-key"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        assertThat(Endpoint.parseList(copy("#first-endpoints"))).isEqualTo(cluster.endpoints());
+        assertThat(copy(".command .button")).endsWith("put hello world");
+        driver.click("curl for v3");
+        assertThat(copy(".command .button")).contains("/v3/kv/put");
+
+        put("hello", "world");
+
+        driver.expect("the key", () -> driver.shows("world") && !driver.shows(RUNNING));
+        driver.expect("the tree has the focus", () -> driver.hasFocus("#key-tree"));
+    }
+
+    @Test
+    void exampleFollowsTheRunningMembers() {
+        control.execute(new ClusterCommand.Kill("m1"));
+        driver.advance(POLLS);
+        assertThat(copy(".command .button")).doesNotContain(cluster.member("m1").endpoint() + " ");
+
+        control.execute(new ClusterCommand.Down());
+        driver.advance(POLLS);
+        driver.expect("no example", () -> !driver.shows(RUNNING) && driver.count(".command") == 0);
+    }
+
+    @Test
+    void firstV2KeyAppears() {
+        writeV2Key();
+
+        driver.expect("the key", () -> driver.isLive(ApiVersion.V2) && driver.shows("Hello foo"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#first-key", ".menu-bar .menu", "#api-v3", "#page-cluster"})
+    void staysInV3AfterAClickOn(String target) {
+        driver.click(target);
+        writeV2Key();
+        driver.press(KeyCode.ESCAPE);
+        driver.click("#page-keys");
+
+        requireOfferOfV2();
+    }
+
+    @Test
+    void staysInV3WhenItsLastKeyIsDeleted() {
+        put("k", "v");
+        writeV2Key();
+        callKv("deleterange", "{\"key\":\"aw==\"}");
+
+        requireOfferOfV2();
+    }
+
+    private void requireOfferOfV2() {
+        driver.advance(POLLS);
+        driver.expect("the offer", () -> driver.isLive(ApiVersion.V3) && driver.shows("1 key in v2"));
+    }
+
+    private void writeV2Key() {
+        cluster.putV2("/foo", "Hello foo");
+        driver.advance(POLLS);
+    }
+
+    private String copy(String button) {
+        driver.click(button);
+        return FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString());
+    }
+}

@@ -78,6 +78,8 @@ public final class AotTrainingRun extends Application {
         MainWindow window = wiring.window();
         window.show();
         ((Button) stage.getScene().lookup("#start-local")).fire();
+        // The first health check follows the first paint, so the screen of the empty cluster is recorded too.
+        await(page -> page.cluster().session().evidence().committedAt().isPresent());
         browseKeys();
         await(_ -> stage.getScene().lookup(".keyspaces").isVisible());
         then(page -> page.run(AppCommand.OTHER_API));

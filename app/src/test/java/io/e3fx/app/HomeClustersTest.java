@@ -3,7 +3,9 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.local.LocalClusterControl;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ProcessTable;
@@ -151,7 +153,13 @@ class HomeClustersTest extends KitWindow {
 
         driver.robot().interact(start::fire);
 
-        driver.expect("the failure", () -> driver.shows("Retry"));
+        driver.expect("the failure", () -> driver.isUsable("#retry-start"));
+        driver.choose(AppCommand.RESET_LOCAL);
+        driver.expect(
+                "the tab's cluster, not the default",
+                () -> driver.shows(Texts.load().get("resetCluster.title", "z")));
+        driver.press(KeyCode.ESCAPE);
+        driver.press(KeyCode.SHORTCUT, KeyCode.W);
         driver.expect("Retry is in view", () -> {
             Node page = driver.robot().lookup(".welcome").query();
             return page.localToScene(page.getLayoutBounds()).contains(start.localToScene(start.getLayoutBounds()));

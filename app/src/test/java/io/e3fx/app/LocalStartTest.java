@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class LocalStartTest extends KitWindow {
 
-    private static final String WAITING = "Waiting for the members to start";
+    private static final String WAITING = "Starting default";
     private static final Optional<String> FAILURE = Optional.of("the disk is full");
 
     private KitClusterControl control;
@@ -89,13 +89,35 @@ class LocalStartTest extends KitWindow {
     }
 
     @Test
-    void failureClosesTheTabAndOffersARetry() {
+    void failureIsShownInTheTabAndOffersARetry() {
         finish(FAILURE);
 
-        assertThat(driver.count(".marked-tab")).isZero();
         assertThat(driver.showsToast("the disk is full")).isFalse();
         assertThat(driver.shows("the disk is full")).isTrue();
-        start("Retry");
+        start("#retry-start");
+        finish(Optional.empty());
+        assertThat(canCreateKeys()).isTrue();
+    }
+
+    @Test
+    void closingAFailureClosesTheNewTab() {
+        finish(FAILURE);
+        driver.click("#close-start");
+
+        assertThat(driver.count(".marked-tab")).isZero();
+        assertThat(driver.isUsable("#start-local")).isTrue();
+    }
+
+    @Test
+    void healthIsProbedAfterTheKeysAreShown() {
+        finish(Optional.empty());
+        assertThat(canCreateKeys()).isTrue();
+        assertThat(driver.workspace().cluster().session().evidence().committedAt())
+                .isEmpty();
+
+        driver.advance(Duration.ofMillis(400));
+        assertThat(driver.workspace().cluster().session().evidence().committedAt())
+                .isPresent();
     }
 
     @Test
@@ -128,6 +150,9 @@ class LocalStartTest extends KitWindow {
 
         assertThat(driver.count(".marked-tab")).isOne();
         assertThat(driver.shows("the disk is full")).isTrue();
+
+        driver.click("#close-start");
+        assertThat(List.of("#page-keys", "Start cluster")).allMatch(driver::isUsable);
     }
 
     @Test
@@ -138,13 +163,18 @@ class LocalStartTest extends KitWindow {
         start("#start-local");
         finish(Optional.empty());
 
-        assertThat(driver.workspace().cluster().session().access().api()).isEqualTo(ApiVersion.V2);
+        driver.requireLive(ApiVersion.V2);
     }
 
     private void start(String button) {
         startup = control.holdStart();
         driver.click(button);
         driver.expect("the starting tab", () -> driver.shows("Starting…") && driver.shows(WAITING));
+        assertThat(driver.count(".start-view .step"))
+                .isEqualTo(cluster.members().size());
+        assertThat(driver.isUsable("#page-keys")).isFalse();
+        assertThat(FxExtension.onFx(driver.workspace().commands().enabledProperty(AppCommand.REFRESH)::get))
+                .isFalse();
     }
 
     private void finish(Optional<String> failure) {

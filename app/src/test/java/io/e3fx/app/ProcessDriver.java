@@ -89,15 +89,9 @@ final class ProcessDriver extends Driver {
         return new AssertionError(message.toString(), cause);
     }
 
-    /**
-     * Waits until the local cluster has finished restarting. It is not enough to wait until the tab shows live keys,
-     * which can happen before the last member is ready.
-     */
+    /** Waits until the tab no longer shows the progress of a start. */
     void awaitRestart() {
-        await(
-                "the start has ended",
-                START,
-                () -> hasWorkspace() && !workspace().cluster().memberActions().isStarting());
+        await("the start has ended", START, () -> hasWorkspace() && !workspace().isCovered());
     }
 
     @Override

@@ -12,7 +12,6 @@ import io.e3fx.launcher.cluster.ClusterSummary;
 import io.e3fx.launcher.cluster.spec.ListenAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -59,7 +58,6 @@ public final class LocalRow extends VBox implements AutoCloseable {
     private final ClusterRow row;
     private final HBox invitation;
     private final Label exposure = Nodes.paragraph("", "home-exposure");
-    private final VBox steps = Nodes.column("steps");
     private final Banner banner = new Banner();
     private final Button start;
     private final Button cancel;
@@ -127,14 +125,9 @@ public final class LocalRow extends VBox implements AutoCloseable {
         Tooltip.install(invitation, data);
         state.setTooltip(data);
         exposure.setGraphic(Icon.WARNING.view());
-        getChildren().addAll(invitation, row, exposure, steps, banner);
+        getChildren().addAll(invitation, row, exposure, banner);
         subscriptions.onChange(
-                this::show,
-                isOnlyCluster,
-                model.stateProperty(),
-                model.pendingProperty(),
-                model.progressProperty(),
-                model.failureProperty());
+                this::show, isOnlyCluster, model.stateProperty(), model.pendingProperty(), model.failureProperty());
     }
 
     @Override
@@ -175,8 +168,7 @@ public final class LocalRow extends VBox implements AutoCloseable {
         Optional<Node> focused = Optional.ofNullable(getScene())
                 .map(Scene::getFocusOwner)
                 .filter(List.<Node>of(this, start, open, stop, cancel, closeButton)::contains);
-        boolean hasFailedToStart =
-                model.isStopped() && model.failureProperty().get().isPresent();
+        boolean hasFailedToStart = model.hasFailedToStart();
         if (model.pendingProperty().get() == LocalViewModel.Pending.NONE) {
             isNew = !model.state().exists();
         }
@@ -189,11 +181,6 @@ public final class LocalRow extends VBox implements AutoCloseable {
         showButtons(hasFailedToStart);
         showMenu();
         showAddress();
-        Nodes.show(steps, isNew && model.isStarting());
-        steps.getChildren()
-                .setAll(model.progressProperty().get().steps().stream()
-                        .map(this::step)
-                        .toList());
         showProblems(hasFailedToStart);
         focused.ifPresent(this::keepFocus);
     }
@@ -281,26 +268,5 @@ public final class LocalRow extends VBox implements AutoCloseable {
         } else {
             banner.display(Banner.Tone.WARNING, texts.get("local.attention"), problems, move);
         }
-    }
-
-    private HBox step(StartProgress.Step step) {
-        Icon icon = switch (step.state()) {
-            case WAITING -> Icon.MORE;
-            case IN_PROGRESS -> Icon.STARTING;
-            case DONE -> Icon.CHECK;
-            case FAILED -> Icon.ERROR;
-        };
-        String title = switch (step.subject()) {
-            case StartProgress.Subject.Preparation _ -> texts.get("local.step.prepare");
-            case StartProgress.Subject.Member member -> texts.get("local.step.member", member.name());
-            case StartProgress.Subject.Leader _ -> texts.get("local.step.leader");
-        };
-        Label details = Nodes.truncating(Nodes.label(step.details(), "step-details"));
-        Label name = Nodes.label(title, "step-title");
-        name.setMinWidth(USE_PREF_SIZE);
-        HBox line = Nodes.row("step", icon.view(), name, Nodes.spacer(), details);
-        line.getStyleClass()
-                .add("step-" + step.state().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        return line;
     }
 }

@@ -32,7 +32,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -59,7 +58,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     private final LocalFaults faults;
     private final ExperimentsViewModel experiments;
     private final ReadOnlyObjectWrapper<Pending> pending = new ReadOnlyObjectWrapper<>(Pending.NONE);
-    private final ReadOnlyObjectWrapper<StartProgress> progress = new ReadOnlyObjectWrapper<>(StartProgress.initial());
+    private final ReadOnlyObjectWrapper<StartProgress> progress =
+            new ReadOnlyObjectWrapper<>(StartProgress.of(List.of()));
     private final ReadOnlyObjectWrapper<Optional<String>> failure = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final BooleanProperty keepsRunningByDefault = new SimpleBooleanProperty();
     private final ObservableList<ClusterCommand> inFlight = FXCollections.observableArrayList();
@@ -184,7 +184,9 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         setRequest(wanted);
         Attempt started = new Attempt(show);
         attempt = Optional.of(started);
-        progress.set(StartProgress.initial());
+        progress.set(StartProgress.of(state().members().stream()
+                .map(ClusterStatus.ObservedMember::member)
+                .toList()));
         pending.set(Pending.START);
         failure.set(Optional.empty());
         Lifetime byDefault = lifetime(keepsRunningByDefault.get());
@@ -393,6 +395,10 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         return pending.get() == Pending.NONE && !state().isRunning();
     }
 
+    public boolean hasFailedToStart() {
+        return isStopped() && failure.get().isPresent();
+    }
+
     /** Passes on the settings for a copied command, after checking their password file if they have one. */
     public void verifyLogin(ConnectionSettings access, Consumer<ConnectionSettings> then) {
         if (LocalLogin.usesFile(access)) {
@@ -536,11 +542,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
 
         @Override
         public void prepared(List<MemberLayout> members) {
-            List<String> names = members.stream().map(MemberLayout::name).toList();
-            String ports = members.stream()
-                    .map(member -> Integer.toString(member.ports().clientPort()))
-                    .collect(Collectors.joining(" \u00b7 "));
-            background.mailbox().post(() -> progress.set(progress.get().prepared(names, ports)));
+            background.mailbox().post(() -> progress.set(StartProgress.of(members)));
         }
 
         @Override
@@ -570,7 +572,10 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
                 }
             }
             faults.invalidate();
-            refresh();
+            // A read probes the members, which need the CPU while they start. The start ends with a read.
+            if (!isStarting()) {
+                refresh();
+            }
         }
 
         private void showOnce() {
@@ -589,7 +594,6 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
                 return;
             }
             if (problem.isPresent()) {
-                progress.set(progress.get().failed());
                 failure.set(problem);
             } else {
                 setRequest(ClusterRequest.ANY);

@@ -1,57 +1,33 @@
 package io.e3fx.app.local;
 
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
-import java.util.ArrayList;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
-/** The progress of a local cluster's startup, as a list of steps. Immutable. */
-public record StartProgress(List<Step> steps) {
+/** The progress of a local cluster's start, with a step for each member. Immutable. */
+record StartProgress(List<Step> steps) {
 
-    public enum State {
-        WAITING,
+    enum State {
         IN_PROGRESS,
         DONE,
         FAILED
     }
 
-    public sealed interface Subject {
-        /** Assigning the folder and ports. */
-        record Preparation() implements Subject {}
+    record Step(String member, Endpoint endpoint, State state) {}
 
-        /** Starting a member and waiting until it is ready. */
-        record Member(String name) implements Subject {}
-
-        /** Electing a leader. */
-        record Leader() implements Subject {}
-    }
-
-    /**
-     * One step of the startup.
-     *
-     * @param details extra information, such as the port or the leader's name; may be empty
-     */
-    public record Step(Subject subject, State state, String details) {}
-
-    public StartProgress {
+    StartProgress {
         steps = List.copyOf(steps);
     }
 
-    public static StartProgress initial() {
-        return new StartProgress(List.of(new Step(new Subject.Preparation(), State.IN_PROGRESS, "")));
-    }
-
-    /** Completes the preparation step, and adds steps for the members and the election. */
-    public StartProgress prepared(List<String> members, String ports) {
-        List<Step> next = new ArrayList<>();
-        next.add(new Step(new Subject.Preparation(), State.DONE, ports));
-        members.forEach(name -> next.add(new Step(new Subject.Member(name), State.WAITING, "")));
-        next.add(new Step(new Subject.Leader(), State.WAITING, ""));
-        return new StartProgress(next);
+    static StartProgress of(List<MemberLayout> members) {
+        return new StartProgress(members.stream()
+                .map(member -> new Step(member.name(), member.endpoint(), State.IN_PROGRESS))
+                .toList());
     }
 
     /** Returns the progress after the event. */
-    public StartProgress after(ClusterEvent event) {
+    StartProgress after(ClusterEvent event) {
         return switch (event) {
             case ClusterEvent.PortsAssigned _,
                     ClusterEvent.PortShifted _,
@@ -67,49 +43,20 @@ public record StartProgress(List<Step> steps) {
                     ClusterEvent.Removed _,
                     ClusterEvent.Wiped _,
                     ClusterEvent.ChangeUnfinished _,
-                    ClusterEvent.WaitingForSpace _ -> this;
-            case ClusterEvent.ProcessStarted started -> processStarted(started.member());
-            case ClusterEvent.ProcessFound found -> processStarted(found.member());
-            case ClusterEvent.Listening(var member, var endpoint) ->
-                withState(new Subject.Member(member), State.IN_PROGRESS, endpoint.toString())
-                        .change(
-                                new Subject.Leader(),
-                                step -> step.state() == State.WAITING
-                                        ? new Step(step.subject(), State.IN_PROGRESS, "")
-                                        : step);
-            case ClusterEvent.Ready(var member, var endpoint) ->
-                withState(new Subject.Member(member), State.DONE, endpoint.toString());
-            case ClusterEvent.LeaderKnown(var member) -> withState(new Subject.Leader(), State.DONE, member);
-            case ClusterEvent.Stopped(var member) -> withState(new Subject.Member(member), State.WAITING, "");
-            case ClusterEvent.Died(var member, var _, var lastLogLines) ->
-                withState(new Subject.Member(member), State.FAILED, lastLine(lastLogLines));
+                    ClusterEvent.WaitingForSpace _,
+                    ClusterEvent.ProcessFound _,
+                    ClusterEvent.Listening _,
+                    ClusterEvent.LeaderKnown _ -> this;
+            case ClusterEvent.ProcessStarted started -> with(started.member(), State.IN_PROGRESS);
+            case ClusterEvent.Ready ready -> with(ready.member(), State.DONE);
+            case ClusterEvent.Stopped stopped -> with(stopped.member(), State.FAILED);
+            case ClusterEvent.Died died -> with(died.member(), State.FAILED);
         };
     }
 
-    private StartProgress processStarted(String member) {
-        return withState(new Subject.Member(member), State.IN_PROGRESS, "");
-    }
-
-    private StartProgress withState(Subject subject, State state, String details) {
-        return change(subject, step -> new Step(step.subject(), state, details));
-    }
-
-    /** Marks all running steps as failed. */
-    public StartProgress failed() {
+    private StartProgress with(String member, State state) {
         return new StartProgress(steps.stream()
-                .map(step -> step.state() == State.IN_PROGRESS
-                        ? new Step(step.subject(), State.FAILED, step.details())
-                        : step)
+                .map(step -> step.member().equals(member) ? new Step(member, step.endpoint(), state) : step)
                 .toList());
-    }
-
-    private StartProgress change(Subject subject, UnaryOperator<Step> change) {
-        return new StartProgress(steps.stream()
-                .map(step -> step.subject().equals(subject) ? change.apply(step) : step)
-                .toList());
-    }
-
-    private static String lastLine(List<String> lines) {
-        return lines.isEmpty() ? "" : lines.getLast();
     }
 }

@@ -114,11 +114,9 @@ public final class CommandTable {
         entry(command).add(entry(command).denials, reason);
     }
 
-    /** Applies {@link #denyWhen} to all commands registered so far, except one. */
-    public void denyOthersWhen(AppCommand exempt, ObservableValue<Optional<String>> reason) {
-        List.copyOf(entries.keySet()).stream()
-                .filter(command -> !command.equals(exempt))
-                .forEach(command -> denyWhen(command, reason));
+    /** Applies {@link #denyWhen} to all commands registered so far. */
+    public void denyAllWhen(ObservableValue<Optional<String>> reason) {
+        List.copyOf(entries.keySet()).forEach(command -> denyWhen(command, reason));
     }
 
     /** Disables the control whenever the command cannot run. */

@@ -85,6 +85,11 @@ public final class Keyspaces implements AutoCloseable {
         return api == shown || (api == ApiVersion.V3 && alwaysPollsV3);
     }
 
+    /** Pauses or resumes the health checks and metrics reads of the open sessions. */
+    public void setProbing(boolean isProbing) {
+        opened.values().forEach(keyspace -> keyspace.session.setProbing(isProbing));
+    }
+
     /** Repeats the health checks of each session at its next poll. */
     public void checkHealthAgain() {
         opened.values().forEach(keyspace -> keyspace.session.checkHealthAgain());

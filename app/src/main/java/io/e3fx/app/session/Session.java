@@ -96,6 +96,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final HealthProbe health;
     private final ProcessTunnel.Hold tunnel;
     private volatile ObservedCluster lastPoll = ObservedCluster.NOTHING;
+    private volatile boolean isProbing = true;
 
     /**
      * Creates a session, which does not connect until {@link #start()}. Listeners are called on the session's threads.
@@ -167,10 +168,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         }
         Consumer<ObservedCluster> probing = view -> {
             lastPoll = view;
-            health.useAddresses(access.current().endpoints());
-            probes.refresh(view);
-            health.setSparing(watch.pace().isHidden());
-            health.refresh(view, round -> executor.execute(() -> checkHealth(round)));
+            probe(view);
             cluster.diverged(health.evidence().survey().divergedRevisions().keySet());
         };
         this.poll = new MemberPollLoop(
@@ -188,6 +186,25 @@ public final class Session implements KeyspaceSession, RawRequests {
                 () -> Polling.supervise(
                         clock, poll, problem -> members.accept(new ObservedCluster(List.of(), Optional.of(problem)))));
         this.tunnel = access.hold();
+    }
+
+    /** Pauses or resumes the probes that follow each poll. Does not block. */
+    void setProbing(boolean shouldProbe) {
+        isProbing = shouldProbe;
+        ObservedCluster view = lastPoll;
+        if (view.upCount() > 0 && !executor.isShutdown()) {
+            probe(view);
+        }
+    }
+
+    private void probe(ObservedCluster view) {
+        if (!isProbing) {
+            return;
+        }
+        health.useAddresses(access.current().endpoints());
+        probes.refresh(view);
+        health.setSparing(watch.pace().isHidden());
+        health.refresh(view, round -> executor.execute(() -> checkHealth(round)));
     }
 
     /** Runs a round of the health probe. Only a poll reports its result or repeats it, so news must not wait for one. */

@@ -3,6 +3,7 @@ package io.e3fx.app.shell;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.local.StartView;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -16,8 +17,10 @@ import io.e3fx.launcher.recovery.Backup;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import javafx.beans.binding.Bindings;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
@@ -36,6 +39,7 @@ final class ClusterTabs implements AutoCloseable {
     private record Place(Object key, Optional<Connection> connection) {}
 
     private final TabPane pane = new TabPane();
+    private final ObjectProperty<Integer> liveCount = new SimpleObjectProperty<>(0);
     private final Tab welcome;
     private final RunningTasks runningTasks;
     private final Texts texts;
@@ -47,6 +51,7 @@ final class ClusterTabs implements AutoCloseable {
         welcome.setGraphic(new IconView(Icon.HOME));
         welcome.setClosable(false);
         pane.getTabs().add(welcome);
+        pane.getTabs().subscribe(this::countLive);
         pane.getStyleClass().add("clusters");
         pane.setTabClosingPolicy(TabPane.TabClosingPolicy.ALL_TABS);
     }
@@ -66,6 +71,20 @@ final class ClusterTabs implements AutoCloseable {
                 .flatMap(content -> content instanceof ClusterPages pages ? pages.shownProperty() : null)
                 .map(Optional::of)
                 .orElse(Optional.empty());
+    }
+
+    /** The selected tab's local cluster, even if the tab has no pages yet. */
+    ObservableValue<Optional<LocalViewModel>> localProperty() {
+        return selectedProperty().map(ClusterTabs::local).orElse(Optional.empty());
+    }
+
+    private static Optional<LocalViewModel> local(Tab tab) {
+        if (tab.getUserData() instanceof Place place && place.key() instanceof LocalViewModel cluster) {
+            return Optional.of(cluster);
+        }
+        return pages(tab)
+                .map(pages ->
+                        pages.shown().cluster().memberActions() instanceof LocalViewModel cluster ? cluster : null);
     }
 
     Optional<ClusterPages> selected() {
@@ -109,11 +128,12 @@ final class ClusterTabs implements AutoCloseable {
     }
 
     ObservableValue<Integer> liveCountProperty() {
-        return Bindings.createObjectBinding(
-                () -> (int) all().stream()
-                        .filter(pages -> !pages.shown().isSnapshot())
-                        .count(),
-                pane.getTabs());
+        return liveCount;
+    }
+
+    private void countLive() {
+        liveCount.set((int)
+                all().stream().filter(pages -> !pages.shown().isSnapshot()).count());
     }
 
     boolean isWelcome() {
@@ -172,13 +192,20 @@ final class ClusterTabs implements AutoCloseable {
         pane.getSelectionModel().select(tab);
     }
 
-    /** Shows a local cluster in a new tab, which no address or title can be mistaken for. */
-    void openLocal(String title, LocalViewModel cluster, ClusterPages pages) {
-        pane.getSelectionModel().select(add(title, new Place(cluster, Optional.empty()), pages));
+    /** Selects a local cluster's tab, or opens one, which no address or title can be mistaken for. */
+    void openLocal(String title, LocalViewModel cluster, Supplier<Node> content) {
+        pane.getSelectionModel()
+                .select(withKey(cluster)
+                        .orElseGet(() -> add(title, new Place(cluster, Optional.empty()), content.get())));
     }
 
-    private Tab add(String title, Place place, ClusterPages pages) {
-        Tab tab = new Tab(title, pages);
+    /** The cluster's tab, if it has only a {@link StartView} and no pages. */
+    Optional<Tab> startTabOf(LocalViewModel cluster) {
+        return withKey(cluster).filter(tab -> tab.getContent() instanceof StartView);
+    }
+
+    private Tab add(String title, Place place, Node content) {
+        Tab tab = new Tab(title, content);
         tab.setGraphic(place.connection()
                 .map(Connection::colour)
                 .filter(colour -> colour != Connection.Colour.NONE)
@@ -247,7 +274,9 @@ final class ClusterTabs implements AutoCloseable {
     }
 
     private void requestClose(Tab tab) {
-        pages(tab).ifPresent(pages -> runningTasks.beforeClosing(pages, () -> close(tab)));
+        if (tab.isClosable()) {
+            pages(tab).ifPresentOrElse(pages -> runningTasks.beforeClosing(pages, () -> close(tab)), () -> close(tab));
+        }
     }
 
     void close(ClusterPages pages) {
@@ -262,12 +291,14 @@ final class ClusterTabs implements AutoCloseable {
     private void showTotal(Tab tab) {
         Node icon = tab.getGraphic();
         tab.getStyleClass().add("marked-tab");
-        tab.contentProperty()
-                .subscribe(_ -> pages(tab)
-                        .ifPresent(pages -> tab.setGraphic(new TabMark(icon, tab.getText(), pages.total(), texts))));
+        tab.contentProperty().subscribe(_ -> {
+            Node total = pages(tab).map(ClusterPages::total).orElseGet(Group::new);
+            tab.setGraphic(new TabMark(icon, tab.getText(), total, texts));
+            countLive();
+        });
     }
 
-    private void close(Tab tab) {
+    void close(Tab tab) {
         pane.getTabs().remove(tab);
         closeContent(tab);
     }

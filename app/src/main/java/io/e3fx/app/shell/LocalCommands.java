@@ -1,6 +1,5 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.copyas.QuickStartCommands;
 import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.local.ClusterRequest;
@@ -16,7 +15,6 @@ import io.e3fx.app.local.PortField;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.TerminalDialog;
-import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Texts;
@@ -37,8 +35,11 @@ final class LocalCommands implements LocalRow.Actions {
 
     /** The window operations that these commands need. */
     interface Place {
-        /** Shows the cluster's startup progress on the welcome page, unless the cluster's tab is selected. */
-        void showStart(LocalViewModel cluster);
+        /** Selects a tab that shows the progress of the cluster's start, or opens one with this title. */
+        void showStart(String title, LocalViewModel cluster);
+
+        /** Builds the pages behind that progress, unless the user has closed the tab. */
+        void prepare(LocalViewModel cluster);
 
         /** Selects the cluster's tab, or opens one with this title. */
         void show(String title, LocalViewModel cluster);
@@ -66,19 +67,15 @@ final class LocalCommands implements LocalRow.Actions {
         this.texts = texts;
     }
 
-    /** The local cluster that the page shows, or else the default cluster. */
-    LocalViewModel selected(Optional<Workspace> page) {
-        return page.map(shown -> shown.cluster().memberActions()).orElseGet(MemberActions::none)
-                        instanceof LocalViewModel local
-                ? local
-                : clusters.defaultCluster();
+    /** The selected tab's local cluster, or else the default cluster. */
+    LocalViewModel selected(Optional<LocalViewModel> ofTab) {
+        return ofTab.orElseGet(clusters::defaultCluster);
     }
 
     /** False in the tab of a deleted cluster, where a start would create a different cluster under its name. */
-    ObservableValue<Boolean> canStart(Optional<Workspace> page) {
-        boolean isLocalTab =
-                page.filter(shown -> shown.cluster().memberActions().isLocal()).isPresent();
-        return selected(page).observe(cluster -> !isLocalTab || cluster.state().exists());
+    ObservableValue<Boolean> canStart(Optional<LocalViewModel> ofTab) {
+        return selected(ofTab)
+                .observe(cluster -> ofTab.isEmpty() || cluster.state().exists());
     }
 
     @Override
@@ -88,21 +85,35 @@ final class LocalCommands implements LocalRow.Actions {
                     .show();
             return;
         }
-        cluster.start(() -> show(cluster));
-        if (cluster.isStarting()) {
-            place.showStart(cluster);
-        }
+        cluster.start(() -> showOrPrepare(cluster));
+        showIfStarting(cluster);
     }
 
     private void start(LocalViewModel cluster, ClusterRequest request) {
-        cluster.start(request, () -> show(cluster));
-        place.showStart(cluster);
+        cluster.start(request, () -> place.prepare(cluster));
+        showIfStarting(cluster);
+    }
+
+    private void showIfStarting(LocalViewModel cluster) {
+        if (cluster.isStarting()) {
+            place.showStart(title(cluster), cluster);
+        }
+    }
+
+    private void showOrPrepare(LocalViewModel cluster) {
+        if (cluster.isStarting()) {
+            place.prepare(cluster);
+        } else {
+            show(cluster);
+        }
     }
 
     @Override
     public void show(LocalViewModel cluster) {
         LocalState state = cluster.state();
-        if (state.obstacle().isPresent()) {
+        if (cluster.isStarting()) {
+            place.showStart(title(cluster), cluster);
+        } else if (state.obstacle().isPresent()) {
             host.warn(state.obstacle().get());
         } else {
             place.show(title(cluster), cluster);

@@ -14,23 +14,31 @@ import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.launcher.cluster.ClusterSummary;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 
 /**
- * Manages the tabs of local clusters. A tab opens while the members are still starting. It connects if the start
- * succeeds, and closes if the start fails. From then on, it follows its cluster. Confined to the FX thread.
+ * Manages the tabs of local clusters. A tab shows the progress or failure of a start, and its pages appear when the
+ * cluster is ready. From then on, it follows its cluster. Confined to the FX thread.
  */
 final class LocalTabs implements LocalCommands.Place, AutoCloseable {
+
+    /** How long the first keys have the CPU to themselves, before the requests that can wait are sent. */
+    private static final Duration FIRST_PAINT = Duration.ofMillis(300);
 
     private final MainWindow window;
     private final SettingsStore settingsStore;
     private final PageContext context;
     private final Map<LocalViewModel, LocalConnection> connections = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
+    private boolean isClosed;
 
     LocalTabs(MainWindow window, SettingsStore settingsStore, PageContext context) {
         this.window = window;
@@ -42,18 +50,34 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
     void follow(LocalViewModel cluster) {
         subscriptions.add(cluster.stateProperty().subscribe(state -> stateChanged(cluster, state)));
         subscriptions.add(cluster.pendingProperty().subscribe((before, _) -> pendingChanged(cluster, before)));
+        subscriptions.add(cluster.failureProperty().subscribe((_, _) -> leaveAbandonedStart(cluster)));
     }
 
     @Override
-    public void showStart(LocalViewModel cluster) {
+    public void showStart(String title, LocalViewModel cluster) {
         if (!isSelected(cluster)) {
-            window.showStart(cluster);
+            window.tabs().openLocal(title, cluster, () -> window.startView(cluster));
         }
+        focusStart(cluster);
+    }
+
+    @Override
+    public void prepare(LocalViewModel cluster) {
+        window.tabs()
+                .startTabOf(cluster)
+                .ifPresent(tab -> access(cluster).ifPresent(access -> {
+                    Node progress = tab.getContent();
+                    Node focused = window.window().getScene().getFocusOwner();
+                    ClusterPages pages = pages(cluster, access.with(ApiVersion.V3));
+                    tab.setContent(pages);
+                    cover(pages, progress);
+                    Optional.ofNullable(focused).ifPresent(Node::requestFocus);
+                }));
     }
 
     @Override
     public void show(String title, LocalViewModel cluster) {
-        if (cluster.isStarting() || window.tabs().mainOf(cluster).isPresent()) {
+        if (window.tabs().mainOf(cluster).isPresent()) {
             open(title, cluster, ApiVersion.V3);
         } else {
             access(cluster).ifPresent(access -> searchApi(access, api -> open(title, cluster, api)));
@@ -72,18 +96,16 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
             }
         } else {
             access(cluster)
-                    .map(access -> settingsStore.withLastKeyspace(access.with(api)))
-                    .ifPresent(access -> {
-                        settingsStore.rememberDetectedKeyspace(access);
-                        window.tabs().openLocal(title, cluster, window.pages(access, cluster));
-                    });
+                    .ifPresent(access ->
+                            window.tabs().openLocal(title, cluster, () -> pages(cluster, access.with(api))));
         }
         window.focusPage();
-        if (open.isEmpty() && cluster.isStarting()) {
-            // Focus the tab bar explicitly. The page is disabled while the cluster starts, so JavaFX might focus
-            // the Cancel button instead.
-            window.tabs().pane().requestFocus();
-        }
+    }
+
+    private ClusterPages pages(LocalViewModel cluster, ConnectionSettings detected) {
+        ConnectionSettings access = settingsStore.withLastKeyspace(detected);
+        settingsStore.rememberDetectedKeyspace(access);
+        return window.pages(access, cluster);
     }
 
     @Override
@@ -101,7 +123,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         }
     }
 
-    /** Whether the welcome page shows the cluster's failure, or is about to. */
+    /** Whether the selected tab shows the cluster's failure, or is about to. */
     boolean showsFailureOf(LocalViewModel cluster) {
         return window.tabs().isWelcome()
                 || (cluster.isStarting()
@@ -111,6 +133,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
 
     @Override
     public void close() {
+        isClosed = true;
         subscriptions.close();
     }
 
@@ -128,14 +151,14 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
 
     private void pendingChanged(LocalViewModel cluster, LocalViewModel.Pending before) {
         renewOutdated(cluster);
-        if (before == LocalViewModel.Pending.START) {
-            for (ClusterPages pages : pagesOf(cluster)) {
-                if (isReady(cluster)) {
-                    connect(cluster, pages);
-                } else {
-                    abandon(cluster, pages);
-                }
-            }
+        if (cluster.isStarting()) {
+            pagesOf(cluster).forEach(pages -> cover(pages, window.startView(cluster)));
+            focusStart(cluster);
+        } else if (before == LocalViewModel.Pending.START && isReady(cluster)) {
+            prepare(cluster);
+            pagesOf(cluster).forEach(pages -> connect(cluster, pages));
+        } else {
+            leaveAbandonedStart(cluster);
         }
         pagesOf(cluster)
                 .forEach(pages -> pages.all().forEach(page -> page.members().refresh()));
@@ -168,13 +191,44 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         focusIfSelected(cluster);
     }
 
+    private void cover(ClusterPages pages, Node progress) {
+        pages.cover(progress);
+        pages.setProbing(false);
+        window.showStatus();
+    }
+
     private void connect(LocalViewModel cluster, ClusterPages pages) {
         boolean isNew = pages.shown().isWaiting();
         pages.connect();
-        if (!isNew) {
+        Workspace page = pages.shown();
+        ObservableValue<ConnectionStatus> status = page.cluster().statusProperty();
+        if (!isNew || !cluster.state().is(ClusterSummary.Condition.RUNNING)) {
+            uncover(cluster, pages, isNew);
             return;
         }
+        // A healthy cluster responds at once, so skip the page that would only say "Connecting".
+        status.map(now -> now.state() == ConnectionStatus.State.CONNECTING).subscribe((_, _) -> {
+            if (page.isCovered() && isReady(cluster)) {
+                uncover(cluster, pages, true);
+            }
+        });
+    }
+
+    private void uncover(LocalViewModel cluster, ClusterPages pages, boolean searchesApi) {
+        pages.uncover();
         focusIfSelected(cluster);
+        window.showStatus();
+        context.background().mailbox().postAfter(FIRST_PAINT, () -> {
+            if (!isClosed && pagesOf(cluster).contains(pages)) {
+                pages.setProbing(true);
+                if (searchesApi) {
+                    showApiInUse(cluster, pages);
+                }
+            }
+        });
+    }
+
+    private void showApiInUse(LocalViewModel cluster, ClusterPages pages) {
         searchApi(pages.access(), api -> {
             ApiVersion wanted =
                     settingsStore.withLastKeyspace(pages.access().with(api)).api();
@@ -186,16 +240,30 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         });
     }
 
-    private void abandon(LocalViewModel cluster, ClusterPages pages) {
-        boolean isNew = pages.all().stream().anyMatch(Workspace::isWaiting);
-        boolean hasFailed = cluster.failureProperty().get().isPresent();
-        if (isSelected(cluster) && hasFailed) {
-            window.showStart(cluster);
-        } else if (isSelected(cluster) && isNew) {
+    /** After Cancel, or once a failure is dismissed, closes a new tab and shows the pages of an older one again. */
+    private void leaveAbandonedStart(LocalViewModel cluster) {
+        if (cluster.isStarting() || cluster.hasFailedToStart()) {
+            return;
+        }
+        boolean wasSelected = isSelected(cluster);
+        window.tabs().startTabOf(cluster).ifPresent(window.tabs()::close);
+        for (ClusterPages pages : pagesOf(cluster)) {
+            if (pages.shown().isWaiting()) {
+                window.tabs().close(pages);
+            } else if (pages.shown().isCovered()) {
+                uncover(cluster, pages, false);
+            }
+        }
+        if (wasSelected && !isSelected(cluster)) {
             window.tabs().showWelcome();
         }
-        if (isNew) {
-            window.tabs().close(pages);
+    }
+
+    /** Focuses the progress itself. JavaFX would otherwise focus Cancel, which a repeated key would press. */
+    private void focusStart(LocalViewModel cluster) {
+        if (isSelected(cluster)) {
+            Node content = window.tabs().selectedProperty().getValue().getContent();
+            Optional.ofNullable(content.lookup(".start-view")).ifPresent(Node::requestFocus);
         }
     }
 
@@ -228,7 +296,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
     }
 
     private boolean isSelected(LocalViewModel cluster) {
-        return window.tabs().selected().filter(pagesOf(cluster)::contains).isPresent();
+        return window.tabs().localProperty().getValue().equals(Optional.of(cluster));
     }
 
     private static boolean isReady(LocalViewModel cluster) {

@@ -9,6 +9,7 @@ import io.e3fx.app.diagnostics.Diagnostics;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalNotifications;
 import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.local.StartView;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Link;
@@ -132,7 +133,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         palette = new CommandPalette(
                 menu.bar().getMenus(),
                 local::paletteActions,
-                () -> workspace().filter(page -> !page.isWaiting()),
+                () -> workspace().filter(page -> !page.isCovered()),
                 context.texts());
         register();
         BorderPane root =
@@ -160,6 +161,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             refreshLocalClusters();
             showStatus();
         }));
+        subscriptions.add(tabs.localProperty().subscribe((_, _) -> showStatus()));
         // The palette offers the local clusters on every tab, and the user may have changed them in a terminal.
         subscriptions.add(stage.focusedProperty().subscribe((_, _) -> clusters.refresh()));
         subscriptions.add(
@@ -359,7 +361,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     @Override
     public void startLocalCluster() {
-        local.start(local.selected(workspace()));
+        local.start(selectedLocal());
     }
 
     @Override
@@ -427,7 +429,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     public void onOtherCluster(Workspace page, Consumer<Workspace> action) {
         List<Workspace> others = tabs.all().stream()
                 .map(ClusterPages::shown)
-                .filter(other -> !other.equals(page) && !other.isSnapshot() && !other.isWaiting())
+                .filter(other -> !other.equals(page) && !other.isSnapshot() && !other.isCovered())
                 .toList();
         Consumer<Workspace> shown = other -> {
             tabs.show(other.cluster());
@@ -516,10 +518,12 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         return tabs;
     }
 
-    /** Shows the cluster's progress or failure on the welcome page. */
-    void showStart(LocalViewModel cluster) {
-        tabs.showWelcome();
-        welcome.showStart(cluster);
+    StartView startView(LocalViewModel cluster) {
+        return new StartView(cluster, local, context.texts());
+    }
+
+    private LocalViewModel selectedLocal() {
+        return local.selected(tabs.localProperty().getValue());
     }
 
     ClusterPages pages(ConnectionSettings access, MemberActions actions) {
@@ -528,12 +532,12 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     private void tabChanged(Tab tab) {
         String name = context.texts().get("app.name");
-        stage.setTitle(tabs.selected().isPresent() ? context.texts().get("app.title", tab.getText(), name) : name);
+        stage.setTitle(tab != null && tab.isClosable() ? context.texts().get("app.title", tab.getText(), name) : name);
     }
 
     /** Reads the local clusters that are displayed: all on Home, and otherwise those with a tab. */
     private void refreshLocalClusters() {
-        if (tabs.isWelcome()) {
+        if (tabs.selected().isEmpty()) {
             clusters.refresh();
             return;
         }
@@ -546,19 +550,21 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     void showStatus() {
         workspace().ifPresent(Workspace::tick);
-        statusLine.show(workspace());
+        statusLine.show(
+                workspace().filter(page -> !page.isCovered()),
+                tabs.localProperty().getValue());
         tabs.showProblems();
     }
 
     private void register() {
         commands.on(AppCommand.START_LOCAL, this::startLocalCluster)
                 .on(AppCommand.NEW_LOCAL, local::create)
-                .on(AppCommand.STOP_LOCAL, () -> local.selected(workspace()).stop())
-                .on(AppCommand.RESET_LOCAL, () -> local.reset(local.selected(workspace())))
+                .on(AppCommand.STOP_LOCAL, () -> selectedLocal().stop())
+                .on(AppCommand.RESET_LOCAL, () -> local.reset(selectedLocal()))
                 .toggle(
                         AppCommand.KEEP_RUNNING,
                         observeLocal(LocalViewModel::keepsRunning),
-                        () -> local.selected(workspace()).toggleKeepRunning())
+                        () -> selectedLocal().toggleKeepRunning())
                 .on(AppCommand.CONNECT, connections::add)
                 .on(
                         AppCommand.OPEN_SNAPSHOT,
@@ -575,9 +581,11 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 .on(Diagnostics.OPEN_LOG, diagnostics::openLog)
                 .on(Diagnostics.COPY, diagnostics::copy)
                 .on(AppCommand.ABOUT, () -> AboutDialog.show(stage, context))
-                .enableWhen(AppCommand.CLOSE_TAB, tabs.workspaceProperty().map(Optional::isPresent))
+                .enableWhen(
+                        AppCommand.CLOSE_TAB,
+                        tabs.selectedProperty().map(Tab::isClosable).orElse(false))
                 .enableWhen(AppCommand.STOP_LOCAL, observeLocal(LocalViewModel::canStop))
-                .enableWhen(AppCommand.START_LOCAL, tabs.workspaceProperty().flatMap(local::canStart))
+                .enableWhen(AppCommand.START_LOCAL, tabs.localProperty().flatMap(local::canStart))
                 .enableWhen(AppCommand.RESET_LOCAL, observeLocal(LocalViewModel::canReset))
                 .enableWhen(AppCommand.KEEP_RUNNING, observeLocal(LocalViewModel::canToggleKeepRunning))
                 .enableWhen(AppCommand.ZOOM_IN, theme.zoomPercentProperty().isNotEqualTo(Theme.ZOOMS.getLast()))
@@ -585,7 +593,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     private ObservableValue<Boolean> observeLocal(Function<LocalViewModel, Boolean> fact) {
-        return tabs.workspaceProperty().flatMap(page -> local.selected(page).observe(fact));
+        return tabs.localProperty().flatMap(ofTab -> local.selected(ofTab).observe(fact));
     }
 
     private void run(AppCommand command) {

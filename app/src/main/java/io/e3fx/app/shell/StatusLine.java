@@ -2,6 +2,7 @@ package io.e3fx.app.shell;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.cluster.members.Downtime;
+import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Notice;
@@ -60,7 +61,8 @@ final class StatusLine {
         return bar;
     }
 
-    void show(Optional<Workspace> workspace) {
+    /** Shows the selected tab's state. A local cluster's tab has no workspace to show while it starts. */
+    void show(Optional<Workspace> workspace, Optional<LocalViewModel> local) {
         Banners next = workspace.map(Workspace::banners).orElse(welcomeBanners);
         if (!next.equals(banners)) {
             banners.set(Banners.Source.NOTICE, List.of());
@@ -69,7 +71,15 @@ final class StatusLine {
             showNotices();
         }
         slot.setCenter(banners);
-        workspace.ifPresentOrElse(this::showCluster, () -> showState(Icon.HOME, "welcome.tab"));
+        if (workspace.isPresent()) {
+            showCluster(workspace.get());
+        } else if (local.isEmpty()) {
+            showState(Icon.HOME, "welcome.tab");
+        } else if (local.get().hasFailedToStart()) {
+            showState(Downtime.STOPPED.icon(), Downtime.STOPPED.labelKey());
+        } else {
+            showState(Icon.STARTING, "status.starting");
+        }
     }
 
     /**
@@ -107,8 +117,6 @@ final class StatusLine {
         Optional<Downtime> downtime = cluster.downtime();
         if (workspace.isSnapshot()) {
             showState(Icon.BOOK, "status.snapshot");
-        } else if (cluster.isStarting()) {
-            showState(Icon.STARTING, "status.starting");
         } else if (downtime.isPresent()) {
             showState(downtime.get().icon(), downtime.get().labelKey());
         } else {

@@ -110,8 +110,8 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         setFitToHeight(true);
     }
 
-    /** Scrolls to the cluster's row, which shows the progress or failure of its start. */
-    void showStart(LocalViewModel cluster) {
+    /** Scrolls to the cluster's row, which shows its failure. */
+    private void scrollTo(LocalViewModel cluster) {
         LocalRow row = localRows.get(cluster);
         applyCss();
         layout();
@@ -137,10 +137,10 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         for (LocalViewModel cluster : listed) {
             if (!localRows.containsKey(cluster)) {
                 LocalRow row = new LocalRow(cluster, hasOneRow, local, copy, context.texts());
-                // The steps and the failure of a start make the row taller.
+                // A failure makes the row taller.
                 row.heightProperty().subscribe((_, _) -> {
-                    if (cluster.isStarting() || cluster.failureProperty().get().isPresent()) {
-                        context.background().mailbox().post(() -> showStart(cluster));
+                    if (cluster.failureProperty().get().isPresent()) {
+                        context.background().mailbox().post(() -> scrollTo(cluster));
                     }
                 });
                 row.hoverProperty().subscribe(_ -> holdRowsAbovePointer());

@@ -216,7 +216,6 @@ class LocalRowTest implements LocalRow.Actions {
         expect(() -> model.state().isRunning());
         control.listener.onEvent(new ClusterEvent.ChangeUnfinished("etcd4", "the cluster rejected the change"));
         expect(() -> shows(robot, "The cluster needs attention"));
-        assertThat(row.lookup(".steps").isVisible()).isFalse();
 
         robot.clickOn("#stop-local");
 

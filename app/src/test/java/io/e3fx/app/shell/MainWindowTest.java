@@ -121,10 +121,10 @@ class MainWindowTest {
         robot.push(KeyCode.SPACE);
         expect(() -> local.failureProperty().get().isPresent());
         robot.interact(() -> {
-            assertThat(robot.lookup("#start-local").query().isFocused()).isTrue();
+            assertThat(robot.lookup("#retry-start").query().isFocused()).isTrue();
             assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty();
-            assertThat(bounds(robot, "#start-local").getMaxY())
-                    .isLessThan(bounds(robot, "#connections-add").getMinY());
+            assertThat(bounds(robot, ".start-view .banner").getMaxY())
+                    .isLessThan(bounds(robot, "#retry-start").getMinY());
         });
     }
 

@@ -33,12 +33,13 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
 
 /**
  * The content of a cluster's tab: a page for each keyspace, of which one is shown. A page is created when it is first needed
  * and keeps its state until the tab is closed. Confined to the FX thread.
  */
-public final class ClusterPages extends BorderPane implements AutoCloseable {
+public final class ClusterPages extends StackPane implements AutoCloseable {
 
     private static final int NOT_FOUND = 404;
 
@@ -52,6 +53,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Workspace> shown = new ReadOnlyObjectWrapper<>();
     private final ObjectProperty<KeyCounts> counts = new SimpleObjectProperty<>(KeyCounts.NONE);
     private final Optional<SnapshotSession> snapshot;
+    private final BorderPane holder = new BorderPane();
     private final TotalBadge total = new TotalBadge();
     private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private KeyCounts detected = KeyCounts.NONE;
@@ -89,6 +91,8 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         this.keyspaces = new Keyspaces(now -> context.background().mailbox().post(() -> accept(now)), context.clock());
         timeline.setOnClusterChanged(keyspaces::checkHealthAgain);
 
+        holder.setMinSize(0, 0);
+        getChildren().add(holder);
         show(open(access));
         isOnScreen.subscribe(_ -> countIfVisible());
     }
@@ -122,6 +126,23 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         return counts.get().serves(access().api().other());
     }
 
+    /** Shows a node in place of the pages. They are still laid out, so that they can appear without delay. */
+    public void cover(Node cover) {
+        getChildren().retainAll(holder);
+        getChildren().add(cover);
+        holder.setVisible(false);
+    }
+
+    public void uncover() {
+        holder.setVisible(true);
+        getChildren().retainAll(holder);
+    }
+
+    /** Pauses or resumes the health checks and the reads of the members' metrics. */
+    public void setProbing(boolean isProbing) {
+        keyspaces.setProbing(isProbing);
+    }
+
     /** Connects all pages without delay. Called when the local cluster has become ready. */
     public void connect() {
         pages.values().forEach(Workspace::connect);
@@ -142,7 +163,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         if (snapshot.isEmpty() && !page.isWaiting()) {
             timeline.follow(page.cluster().session(), page.cluster().members());
         }
-        setCenter(page);
+        holder.setCenter(page);
         shown.set(page);
         shareOverview();
         showCounts();
@@ -190,6 +211,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
                 timeline,
                 own);
         Workspace page = new Workspace(cluster, counts, settingsStore, cluster.context(), host);
+        page.visibleProperty().bind(holder.visibleProperty());
         pages.put(access.api(), page);
         page.keys().counts().totalProperty().subscribe((_, _) -> showCounts());
         countIfVisible();

@@ -304,9 +304,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return leaseClock;
     }
 
-    /** Whether the page is not connected because its local cluster is still starting. */
+    /** Whether the local cluster is still starting. */
     public boolean isStarting() {
-        return memberActions.isStarting() && !status.get().isConnected();
+        return memberActions.isStarting();
     }
 
     /** Present if the page is disconnected because its local cluster is not running. */

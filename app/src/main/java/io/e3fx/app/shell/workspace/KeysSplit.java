@@ -41,11 +41,16 @@ final class KeysSplit extends SplitPane {
     /** The user's layout of three columns. The dividers are shares of {@code width}, which is 0 before any layout. */
     record WideLayout(double tree, double details, boolean showsDetails, double width) {}
 
-    KeysSplit(Region tree, CenterPane center, Region details, Settings.Dividers dividers) {
+    KeysSplit(
+            Region tree,
+            Region center,
+            Region details,
+            ObservableValue<Boolean> hasDetails,
+            Settings.Dividers dividers) {
         this.details = details;
         middle = new BorderPane(center);
         getItems().addAll(tree, middle, details);
-        hasDetails = center.hasDetailsProperty();
+        this.hasDetails = hasDetails;
         center.setMinWidth(MIN_CENTER_WIDTH);
         details.setMinWidth(MIN_DETAILS_WIDTH);
         details.prefHeightProperty().bind(heightProperty().multiply(NARROW_DETAILS_SHARE));

@@ -30,7 +30,6 @@ final class StaleBanner {
     private final MemberDataViewModel memberData;
     private final PageContext context;
     private final Button start;
-    private final Button cancel;
     private final Button retry;
     private final Button showOther;
     private final Button signIn;
@@ -66,9 +65,6 @@ final class StaleBanner {
         this.memberData = memberData;
         this.context = context;
         this.start = smallButton(Icon.START, "stale.start", startLocal);
-        this.cancel = smallButton(Icon.CLOSE, "local.cancel", members::stop);
-        cancel.setId("cancel-start");
-        Nodes.ignoreDoubleClicks(cancel);
         this.retry = smallButton(Icon.RESTART, "stale.retry", () -> {
             tunnel.ifPresent(ProcessTunnel::retry);
             reconnect.run();
@@ -89,8 +85,8 @@ final class StaleBanner {
 
     /** Updates the banner. Call it periodically, since the text includes the age of the data. */
     void show(ConnectionStatus now) {
-        if (members.isStarting() && !now.isConnected()) {
-            banner.display(Banner.Tone.INFO, context.texts().get("local.starting"), "", cancel);
+        if (members.isStarting()) {
+            banner.hide();
             return;
         }
         if (now.state() == ConnectionStatus.State.OUTDATED) {

@@ -42,6 +42,8 @@ import io.e3fx.snapshot.SnapshotFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
@@ -87,6 +89,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final SearchTool search;
     private final TabCommands tabs;
     private final ObservableValue<KeyCounts> counts;
+    private final BooleanProperty waiting = new SimpleBooleanProperty();
     private final CommandTable commands = new CommandTable();
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -174,7 +177,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 () -> commands.run(AppCommand.CLUSTER_PAGE),
                 texts,
                 context.clock());
-        split = new KeysSplit(treePane, center, detailsView, dividers);
+        waiting.set(cluster.isStarting());
+        // The page opens with a directory, so a layout with the Details pane would be discarded.
+        ObservableValue<Boolean> hasDetails = waiting.flatMap(waits -> waits ? null : center.hasDetailsProperty())
+                .orElse(false);
+        split = new KeysSplit(treePane, center, detailsView, hasDetails, dividers);
         BorderPane keysPage = new BorderPane(split);
         panes = new ToolPanes(keysPage, dividers.tools(), !isSnapshot(), context.texts());
         panes.drawer().addControl(split.detailsToggle(texts));
@@ -225,28 +232,28 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         subscriptions.add(production.follow());
         subscriptions.watch(safeguard.markedProperty(), isMarked -> pseudoClassStateChanged(PRODUCTION, isMarked));
         subscriptions.add(ClusterIdentification.restore(page, cluster, settingsStore));
-        if (cluster.isStarting()) {
-            setDisable(true);
-            commands.denyOthersWhen(
-                    AppCommand.FOCUS_BANNER,
-                    disableProperty()
-                            .map(waits ->
-                                    Optional.of(texts.get("local.starting")).filter(_ -> waits)));
-        } else {
+        commands.denyAllWhen(visibleProperty()
+                .map(isShown -> isShown ? Optional.empty() : Optional.of(texts.get("local.notReady"))));
+        if (!isWaiting()) {
             cluster.start();
         }
     }
 
     /** Whether the page was built while its cluster was starting, and has not sent a request yet. */
     public boolean isWaiting() {
-        return isDisable();
+        return waiting.get();
+    }
+
+    /** Whether the page is {@linkplain ClusterPages#cover covered}, and so accepts no command. */
+    public boolean isCovered() {
+        return !isVisible();
     }
 
     /** Connects without delay, because the cluster has become ready. */
     void connect() {
         if (isWaiting()) {
             cluster.start();
-            setDisable(false);
+            waiting.set(false);
         } else {
             cluster.session().retryNow();
         }
@@ -305,7 +312,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     /** Closes the tab of the key that is shown; false if none is open. */
     public boolean closeShownTab() {
-        return panes.showsKeys() && tabs.closeShown();
+        return !isCovered() && panes.showsKeys() && tabs.closeShown();
     }
 
     ToolPanes panes() {
@@ -491,6 +498,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     public boolean isWritable() {
-        return !isSnapshot() && !isWaiting() && !availability.isDenied(Need.DELETE);
+        return !isSnapshot() && !isCovered() && !availability.isDenied(Need.DELETE);
     }
 }

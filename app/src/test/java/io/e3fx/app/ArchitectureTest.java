@@ -56,7 +56,7 @@ class ArchitectureTest {
             cluster.activity: keys.tree page session.. ui
             cluster.auth: page session.. ui
             cluster.clients: cluster.members page session.. ui
-            cluster.health: cluster.maintenance cluster.members format keys.tree page session.. ui
+            cluster.health: cluster.maintenance cluster.members cluster.timeline format keys.tree page session.. ui
             cluster.leases: keys.tree page session.. ui
             cluster.maintenance: cluster.members page session.. ui
             cluster.members: page session.. ui

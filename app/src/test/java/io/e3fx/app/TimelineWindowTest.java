@@ -9,6 +9,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.testkit.SentRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,8 @@ import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.testfx.api.FxRobot;
 
 /** A failover of a local cluster, as the timeline shows it. */
@@ -124,6 +127,97 @@ class TimelineWindowTest extends KitWindow {
         driver.press(KeyCode.SPACE);
         driver.advance(Duration.ofSeconds(5));
         driver.expect("one proposal", () -> view().raftIndex().orElseThrow() == before + 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(ApiVersion.class)
+    void killsTheLeaderFromItsRowAndReadsItsSuccessorAndTheOutage(ApiVersion api) {
+        openQuietOverview();
+        driver.switchTo(api);
+        assertThat(summary()).isEqualTo("No election observed.");
+
+        driver.click("#kill-" + leader());
+        driver.advance(Duration.ofSeconds(5));
+
+        assertThat(view().upCount()).isEqualTo(2);
+        assertThat(summary()).matches(leader() + " became the leader at .*\\. No writes for at most 0.[1-4] s from .*");
+        assertThat(driver.isUsable("#timeline-lanes")).isTrue();
+        driver.click("#timeline-show");
+        driver.expect("the election", () -> lists(leader() + " elected leader.*"));
+    }
+
+    @Test
+    void measuresAFaultFromItsStartOnAnotherPage() {
+        openQuietOverview();
+        driver.open("keys");
+        execute(new ClusterCommand.Kill("m3"), Duration.ofSeconds(30));
+
+        execute(new ClusterCommand.Kill("m2"), Duration.ofMillis(4_700));
+        execute(new ClusterCommand.Start(List.of("m2")), Duration.ofSeconds(5));
+
+        driver.open("overview");
+        assertThat(summary()).containsPattern("No writes for 4.\\d–4.\\d s from ");
+    }
+
+    @Test
+    void faultSendsNoProbeIfProbingIsDisabled() {
+        openQuietOverview();
+        driver.open("timeline");
+        driver.click("#timeline-probe");
+        driver.open("overview");
+        var _ = cluster.traffic().takeRequests();
+
+        driver.click("#kill-" + leader());
+        driver.advance(Duration.ofSeconds(5));
+
+        assertThat(summary()).matches(leader() + " became the leader at \\S+");
+        // The health check proposes once after each change.
+        assertThat(cluster.traffic().takeRequests())
+                .filteredOn(SentRequest.named("Txn"))
+                .hasSizeLessThan(5);
+    }
+
+    @Test
+    void warnsOnlyOfElectionsThatTheUserHasNotCaused() {
+        openQuietOverview();
+        for (int i = 0; i < 3; i++) {
+            execute(new ClusterCommand.Lead(follower()), Duration.ofSeconds(12));
+            driver.maintain("MOVE_LEADER");
+            driver.click("#dialog-action");
+            driver.advance(Duration.ofSeconds(12));
+        }
+        assertThat(driver.texts()).noneMatch(text -> text.matches(".*(elections|leader changes).*"));
+
+        for (int i = 0; i < 3; i++) {
+            cluster.changeLeader(cluster.member(follower()));
+            driver.advance(Duration.ofSeconds(3));
+        }
+        assertThat(driver.texts()).contains("At least 3 elections in the last 10 minutes");
+    }
+
+    private void openQuietOverview() {
+        driver.click("#start-local");
+        driver.requireLive(ApiVersion.V3);
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(21));
+    }
+
+    private void execute(ClusterCommand command, Duration thenWait) {
+        driver.robot().interact(() -> driver.workspace().members().actions().execute(command));
+        driver.advance(thenWait);
+    }
+
+    private String summary() {
+        return FxExtension.onFx(
+                () -> driver.robot().lookup("#timeline-summary").queryLabeled().getText());
+    }
+
+    private String leader() {
+        return view().leader().orElseThrow().name();
+    }
+
+    private String follower() {
+        return leader().equals("m1") ? "m2" : "m1";
     }
 
     private ObservedCluster view() {

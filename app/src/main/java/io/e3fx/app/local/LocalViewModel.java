@@ -1,6 +1,7 @@
 package io.e3fx.app.local;
 
 import io.e3fx.app.cluster.members.Downtime;
+import io.e3fx.app.cluster.members.FaultMeter;
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.local.ClusterControl.Lifetime;
@@ -25,6 +26,7 @@ import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +42,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import javafx.util.Subscription;
 
 /** One local cluster: its observed state, and the user's requests to it. Confined to the FX thread. */
 public final class LocalViewModel implements MemberActions, AutoCloseable {
@@ -64,6 +67,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     private final BooleanProperty keepsRunningByDefault = new SimpleBooleanProperty();
     private final ObservableList<ClusterCommand> inFlight = FXCollections.observableArrayList();
     private ClusterRequest request = ClusterRequest.ANY;
+    private FaultMeter meter = FaultMeter.NONE;
+    private Optional<Instant> commandEndedAt = Optional.empty();
 
     /** The start in progress, or the one that has started the running members. */
     private Optional<Attempt> attempt = Optional.empty();
@@ -487,19 +492,36 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         }
     }
 
+    /** Measures each fault with this meter, until the subscription is cancelled or another meter replaces it. */
+    public Subscription measureWith(FaultMeter next) {
+        meter = next;
+        return () -> meter = meter.equals(next) ? FaultMeter.NONE : meter;
+    }
+
+    @Override
+    public Optional<Instant> lastCommandAt() {
+        boolean isInProgress = !inFlight.isEmpty() || experiments.running().getValue();
+        return isInProgress ? Optional.of(background.scheduler().instant()) : commandEndedAt;
+    }
+
     private void execute(List<ClusterCommand> commands) {
         // Clear the failure first, so that the same error is shown again if it recurs.
         failure.set(Optional.empty());
         List<String> warned = warnings();
         inFlight.addAll(commands);
+        FaultMeter.Baseline baseline = commands.stream().anyMatch(FaultMeter::canStopWrites)
+                ? meter.startMeasuring()
+                : FaultMeter.Baseline.NONE;
         poll.change(
                 () -> {
+                    baseline.await();
                     for (ClusterCommand command : commands) {
                         control.execute(command);
                     }
                 },
                 problem -> {
                     commands.forEach(inFlight::remove);
+                    commandEndedAt = Optional.of(background.scheduler().instant());
                     faults.invalidate();
                     boolean isExplained = !warned.containsAll(warnings()) || pending.get() == Pending.STOP;
                     if (problem.isPresent() && !isExplained) {

@@ -89,6 +89,11 @@ public record HealthHistory(
                 absences(cluster, now));
     }
 
+    public HealthHistory withoutElectionsSince(Instant start) {
+        List<Instant> earlier = elections.stream().filter(start::isAfter).toList();
+        return new HealthHistory(leaderlessSince, raftTerm, earlier, progress, resting, absences);
+    }
+
     private Map<String, Instant> absences(ObservedCluster cluster, Instant now) {
         Map<String, Instant> next = new HashMap<>(absences);
         next.values().removeIf(now.minus(ELECTION_WINDOW)::isAfter);

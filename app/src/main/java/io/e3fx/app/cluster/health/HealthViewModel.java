@@ -1,13 +1,16 @@
 package io.e3fx.app.cluster.health;
 
+import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.health.Evidence;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
@@ -34,6 +37,8 @@ public final class HealthViewModel {
     public record Badge(String text, Banner.Tone tone) {}
 
     private final KeyspaceSession session;
+    private final MemberActions actions;
+    private final PlannedElections planned = new PlannedElections();
     private final Texts texts;
     private final InstantSource clock;
     private final ReadOnlyObjectWrapper<List<FindingText>> findings = new ReadOnlyObjectWrapper<>(List.of());
@@ -50,8 +55,9 @@ public final class HealthViewModel {
     private Optional<Finding.Compared> mismatch = Optional.empty();
 
     /** Creates a model whose health is unknown until the first poll. */
-    public HealthViewModel(KeyspaceSession session, Texts texts, InstantSource clock) {
+    public HealthViewModel(KeyspaceSession session, MemberActions actions, Texts texts, InstantSource clock) {
         this.session = session;
+        this.actions = actions;
         this.texts = texts;
         this.clock = clock;
         accept(ObservedCluster.NOTHING, Map.of(), ConnectionStatus.CONNECTING);
@@ -125,10 +131,23 @@ public final class HealthViewModel {
         }
     }
 
+    /** Notes the leadership transfers among the app's requests, whichever feature has sent them. */
+    public void acceptRequests(List<LoggedRequest> requests) {
+        for (LoggedRequest sent : requests) {
+            if (sent.request().path().equals(V3Method.MOVE_LEADER.gatewayPath())) {
+                planned.userActed(sent.at());
+            }
+        }
+    }
+
     /** Updates the findings from a poll of the members and the current connection status. */
     public void accept(ObservedCluster cluster, Map<String, KnownCause> causes, ConnectionStatus status) {
         polledAt = clock.instant();
         history = history.withObservation(cluster, polledAt);
+        if (actions.isLocal()) {
+            actions.lastCommandAt().ifPresent(planned::userActed);
+            history = planned.removeFrom(history, causes, polledAt);
+        }
         reassess(cluster, causes, status);
     }
 
@@ -157,7 +176,7 @@ public final class HealthViewModel {
                 cluster.members().stream().map(ObservedMember::name).toList();
         mismatch =
                 mismatch.filter(old -> names.isEmpty() || old.groups().stream().allMatch(names::containsAll));
-        verdict.set(withoutPlannedRestarts(observed, causes).with(mismatch.stream()));
+        verdict.set(withoutPlannedChanges(observed, causes).with(mismatch.stream()));
         Evidence evidence = session.evidence();
         committedAt.set(evidence.isCommitPeriodic() ? Optional.empty() : evidence.committedAt());
         boolean isStopped = causes.containsValue(KnownCause.CLUSTER_STOPPED);
@@ -197,12 +216,14 @@ public final class HealthViewModel {
         return first instanceof Finding.Unreachable && second instanceof Finding.AdvertisedUrlsUnreachable;
     }
 
-    private Verdict withoutPlannedRestarts(Verdict observed, Map<String, KnownCause> causes) {
+    private Verdict withoutPlannedChanges(Verdict observed, Map<String, KnownCause> causes) {
         localMembers.addAll(causes.keySet());
         return new Verdict(
                 observed.findings().stream()
                         .filter(finding -> !(finding instanceof Finding.Restarts restarts
                                 && localMembers.contains(restarts.member())))
+                        // A member's counter of leader changes includes those that the user has caused.
+                        .filter(finding -> !(finding instanceof Finding.PastElections && actions.isLocal()))
                         .toList(),
                 observed.proven());
     }

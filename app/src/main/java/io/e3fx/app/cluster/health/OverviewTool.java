@@ -6,6 +6,8 @@ import io.e3fx.app.cluster.maintenance.MaintenanceView;
 import io.e3fx.app.cluster.members.MembersView;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.cluster.members.MembershipActions;
+import io.e3fx.app.cluster.timeline.RecentRolesView;
+import io.e3fx.app.cluster.timeline.TimelineViewModel;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
@@ -49,16 +51,22 @@ public final class OverviewTool implements Tool {
     private final Page page;
     private final MembersViewModel members;
     private final HealthViewModel health;
+    private final TimelineViewModel timeline;
 
-    public static <M> Feature<M> feature(Function<M, MembersViewModel> members, Function<M, HealthViewModel> health) {
+    public static <M> Feature<M> feature(
+            Function<M, MembersViewModel> members,
+            Function<M, HealthViewModel> health,
+            Function<M, TimelineViewModel> timeline) {
         return Feature.live(
-                (page, of) -> new OverviewTool(page, members.apply(of), health.apply(of)), MaintenanceTool.RECLAIM);
+                (page, of) -> new OverviewTool(page, members.apply(of), health.apply(of), timeline.apply(of)),
+                MaintenanceTool.RECLAIM);
     }
 
-    private OverviewTool(Page page, MembersViewModel members, HealthViewModel health) {
+    private OverviewTool(Page page, MembersViewModel members, HealthViewModel health, TimelineViewModel timeline) {
         this.page = page;
         this.members = members;
         this.health = health;
+        this.timeline = timeline;
     }
 
     @Override
@@ -90,6 +98,7 @@ public final class OverviewTool implements Tool {
                 findings,
                 table,
                 maintenance,
+                new RecentRolesView(timeline, panes, page.context().texts()),
                 page.context().texts());
         Node overview = panes.addOverview(ID, page.text("page.overview"), view);
         page.scope().watch(panes.overviewShown(), members.tableShownProperty()::set);

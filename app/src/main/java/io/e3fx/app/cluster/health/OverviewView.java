@@ -13,7 +13,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 
 /**
- * Shows the verdict, the members and the findings. Whatever can grow is below the members, so that a new finding cannot
+ * Shows the verdict, the members, the findings and the lanes. Whatever can grow is below the members, so that a new finding cannot
  * move a Kill button to where the user is about to click.
  */
 final class OverviewView extends BorderPane {
@@ -27,6 +27,7 @@ final class OverviewView extends BorderPane {
             FindingsView findings,
             MembersView members,
             Optional<MaintenanceView> maintenance,
+            Node lanes,
             Texts texts) {
         VerdictView verdict = new VerdictView(health::checkAgain, texts);
         health.committedAtProperty().subscribe(verdict::showCommitTime);
@@ -46,7 +47,7 @@ final class OverviewView extends BorderPane {
                 .map(MaintenanceView::restriction)
                 .orElseGet(() -> Nodes.paragraph(texts.get("maintenance.v2"), "remark"));
         ScrollPane scroll =
-                new ScrollPane(Nodes.column("overview-body", members, findings, verdict.checks(), restriction));
+                new ScrollPane(Nodes.column("overview-body", members, findings, verdict.checks(), restriction, lanes));
         scroll.setFitToWidth(true);
         // Reserve the scroll bar's space, so that its appearance does not shift the members' buttons.
         members.maxWidthProperty().bind(widthProperty().subtract(SCROLL_BAR_WIDTH));

@@ -5,6 +5,7 @@ import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +52,11 @@ public interface MemberActions {
 
     /** Executes a command in the background, and shows the error if it fails. */
     void execute(ClusterCommand command);
+
+    /** When a command or an experiment of this app was last in progress. */
+    default Optional<Instant> lastCommandAt() {
+        return Optional.empty();
+    }
 
     /** Whether a command is still running. Not observable, so poll it. */
     boolean isBusy();

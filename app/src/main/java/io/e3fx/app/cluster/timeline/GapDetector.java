@@ -43,6 +43,7 @@ final class GapDetector {
                 noQuorumAt = noQuorumAt == null ? at : noQuorumAt;
                 yield Optional.empty();
             }
+            case ProbeEvent.BeforeFault _ -> Optional.empty();
             case ProbeEvent.Interrupted _ -> restart(null);
         };
     }

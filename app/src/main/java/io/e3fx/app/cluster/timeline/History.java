@@ -62,6 +62,7 @@ final class History {
     private final Deque<TimelineEvent> events = new ArrayDeque<>();
     private final NavigableSet<Instant> faultTimes = new TreeSet<>();
     private final GapDetector gaps = new GapDetector();
+    private final PauseDetector pauses = new PauseDetector();
     private @Nullable Observation previous;
     private @Nullable ObservedMember leader;
     private Optional<Instant> lastPoll = Optional.empty();
@@ -162,6 +163,10 @@ final class History {
     void record(ProbeEvent event) {
         Optional<WriteGap> gap = gaps.accept(event);
         gap.ifPresent(this::add);
+        pauses.accept(event)
+                .filter(measured ->
+                        gaps().stream().noneMatch(listed -> listed.until().isAfter(measured.from())))
+                .ifPresent(measured -> add(new TimelineEvent.WritePause(measured.pausedAt(), measured.longestPause())));
         if (gap.isPresent() || gaps.open().isPresent() || event instanceof ProbeEvent.Interrupted) {
             writes.interrupt();
             metric(Metric.WRITE_LATENCY).interrupt();
@@ -357,7 +362,9 @@ final class History {
             return;
         }
         if (isSameMember ? knownTerm.isPresent() && !term.equals(knownTerm) : leader != null) {
-            add(new Elected(lastPollBeforeElection.orElse(at), at, member.name(), term));
+            Elected election = new Elected(lastPollBeforeElection.orElse(at), at, member.name(), term);
+            add(election);
+            pauses.accept(election);
         }
         leader = member;
     }

@@ -159,6 +159,12 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         List<WriteGap> gaps = history.gaps().stream()
                 .filter(gap -> gap.until().isAfter(axis.from()))
                 .toList();
+        boolean isLaneEmpty = gaps.isEmpty()
+                && history.writes().since(axis.from()).isEmpty()
+                && history.sparse().since(axis.from()).isEmpty();
+        if (isLaneEmpty) {
+            label(Ink.SURFACE, texts.get("writes.unmeasured"), new Span<>(axis.from(), axis.to(), true), top);
+        }
         gaps.forEach(gap -> bar(Ink.DANGER, gap.at(), gap.until(), top));
         for (WriteGap gap : gaps.reversed()) {
             // Draw the label inside the gap if it fits. Most gaps are too narrow, so their label goes to the left.

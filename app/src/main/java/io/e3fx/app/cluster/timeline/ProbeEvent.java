@@ -16,6 +16,9 @@ sealed interface ProbeEvent {
 
     record Acknowledged(Instant at, Duration latency) implements ProbeEvent {}
 
+    /** A probe was acknowledged at this time, and a fault was injected only afterwards. */
+    record BeforeFault(Instant at) implements ProbeEvent {}
+
     /**
      * Probing stopped, or the computer slept. Until the next probe is acknowledged, it is unknown whether the cluster
      * accepts writes.

@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.timeline;
 
+import io.e3fx.app.cluster.members.FaultMeter;
 import io.e3fx.app.session.connection.Polling;
 import io.e3fx.app.session.members.WriteProbe;
 import io.e3fx.client.EtcdException;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -31,12 +33,16 @@ final class ProbeLoop implements AutoCloseable {
 
     private static final int MAX_BUFFERED = 4_096;
 
+    /** The longest time by which a fault is delayed if no probe is acknowledged. */
+    private static final Duration MAX_BASELINE_WAIT = Duration.ofSeconds(2);
+
     private final WriteProbe probe;
     private final Scheduler clock;
     private final ProbeSchedule schedule = new ProbeSchedule();
     private final List<ProbeEvent> buffer = new ArrayList<>();
     private final ExecutorService threads;
     private Optional<EtcdException> rejection = Optional.empty();
+    private CompletableFuture<Boolean> baseline = CompletableFuture.completedFuture(false);
     private int inFlight;
     private int endpointIndex;
 
@@ -60,6 +66,23 @@ final class ProbeLoop implements AutoCloseable {
         notifyAll();
     }
 
+    /** Probes at the fast rate, because a fault is about to be injected. */
+    synchronized FaultMeter.Baseline requestBaseline() {
+        if (threads.isShutdown()) {
+            return FaultMeter.Baseline.NONE;
+        }
+        if (baseline.isDone()) {
+            baseline = new CompletableFuture<>();
+        }
+        CompletableFuture<Boolean> awaited = baseline;
+        clusterChanged();
+        return () -> {
+            if (!clock.awaitDone(MAX_BASELINE_WAIT, awaited)) {
+                awaited.complete(false);
+            }
+        };
+    }
+
     synchronized void endAlert() {
         schedule.endAlert();
     }
@@ -78,6 +101,7 @@ final class ProbeLoop implements AutoCloseable {
     @Override
     public synchronized void close() {
         add(new ProbeEvent.Interrupted());
+        baseline.complete(false);
         threads.shutdownNow();
     }
 
@@ -135,7 +159,11 @@ final class ProbeLoop implements AutoCloseable {
         inFlight--;
         if (!threads.isShutdown()) {
             schedule.acknowledged();
-            add(new ProbeEvent.Acknowledged(clock.instant(), latency));
+            Instant now = clock.instant();
+            add(new ProbeEvent.Acknowledged(now, latency));
+            if (baseline.complete(true)) {
+                add(new ProbeEvent.BeforeFault(now));
+            }
         }
     }
 

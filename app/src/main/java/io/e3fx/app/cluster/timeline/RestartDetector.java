@@ -26,6 +26,11 @@ final class RestartDetector {
         return isRestarting;
     }
 
+    /** Ends a restart early, because the user injects a fault. */
+    void reset() {
+        isRestarting = false;
+    }
+
     private static boolean isStoppedOrChanging(Card card) {
         ProcessState process = card.process().orElse(null);
         return process instanceof ProcessState.Stopping

@@ -27,12 +27,19 @@ import javafx.util.Subscription;
  */
 public final class TimelineChart extends Region {
 
+    enum Kind {
+        /** Lanes that do not start the write probe. */
+        PASSIVE_LANES,
+        LANES,
+        LANES_AND_METRICS
+    }
+
     private static final double GUTTER_EM = 10;
     private static final int CURSOR_STEPS = 60;
 
     private final TimelineViewModel model;
     private final TimelineTexts texts;
-    private final boolean hasMetrics;
+    private final Kind kind;
     private final Canvas canvas = new Canvas();
     private final Palette palette = new Palette(this::invalidate);
     private final ObjectProperty<Duration> range = new SimpleObjectProperty<>(Duration.ofMinutes(1));
@@ -50,13 +57,13 @@ public final class TimelineChart extends Region {
      * {@code ClusterViewModel.timeline()}.
      */
     public static TimelineChart lanes(TimelineViewModel model, Texts texts) {
-        return new TimelineChart(model, new TimelineTexts(texts), false);
+        return new TimelineChart(model, new TimelineTexts(texts), Kind.LANES);
     }
 
-    TimelineChart(TimelineViewModel model, TimelineTexts texts, boolean hasMetrics) {
+    TimelineChart(TimelineViewModel model, TimelineTexts texts, Kind kind) {
         this.model = model;
         this.texts = texts;
-        this.hasMetrics = hasMetrics;
+        this.kind = kind;
         getStyleClass().add("timeline-chart");
         canvas.setManaged(false);
         getChildren().addAll(palette, canvas);
@@ -105,7 +112,7 @@ public final class TimelineChart extends Region {
         double em = palette.font().getSize();
         return snappedTopInset()
                 + LanePainter.height(model.history(), em)
-                + (hasMetrics ? MetricPainter.minHeight(charts.get().series(), em) : 0)
+                + (hasMetrics() ? MetricPainter.minHeight(charts.get().series(), em) : 0)
                 + snappedBottomInset();
     }
 
@@ -137,11 +144,16 @@ public final class TimelineChart extends Region {
         }
     }
 
+    private boolean hasMetrics() {
+        return kind == Kind.LANES_AND_METRICS;
+    }
+
     private void follow(boolean isOnScreen) {
         updates.unsubscribe();
-        updates = isOnScreen
-                ? model.whileShown().and(model.updatedProperty().subscribe(_ -> invalidate()))
-                : Subscription.EMPTY;
+        updates = isOnScreen ? model.updatedProperty().subscribe(_ -> invalidate()) : Subscription.EMPTY;
+        if (isOnScreen && kind != Kind.PASSIVE_LANES) {
+            updates = updates.and(model.whileShown());
+        }
     }
 
     /** Requests a redraw in the next layout pass. Repeated calls cause only one redraw. */
@@ -187,7 +199,7 @@ public final class TimelineChart extends Region {
         Optional<Instant> cursor = pointerX.map(axis::time).or(marked::get).filter(time -> !time.isBefore(axis.from()));
         pen.graphics().clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
         new LanePainter(pen, axis, model.history(), texts).paint();
-        if (hasMetrics) {
+        if (hasMetrics()) {
             new MetricPainter(pen, axis, model.history(), texts, cursor)
                     .paint(charts.get().series(), LanePainter.height(model.history(), pen.em()), canvas.getHeight());
         }
@@ -222,7 +234,7 @@ public final class TimelineChart extends Region {
                 .filter(gap -> !time.isBefore(gap.at()) && !time.isAfter(gap.until()))
                 .map(texts::event)
                 .forEach(lines::add);
-        for (Metric metric : hasMetrics ? charts.get().metrics() : List.<Metric>of()) {
+        for (Metric metric : hasMetrics() ? charts.get().metrics() : List.<Metric>of()) {
             history.metric(metric)
                     .at(time)
                     .map(value -> texts.get("readout." + metric, texts.value(metric, value)))

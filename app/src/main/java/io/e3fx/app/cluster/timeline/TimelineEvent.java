@@ -28,6 +28,9 @@ sealed interface TimelineEvent {
 
     record FaultCleared(Instant earliest, Instant at, String member, Fault fault) implements TimelineEvent {}
 
+    /** The longest time between two acknowledged probes in a failover that was too quick for a {@link WriteGap}. */
+    record WritePause(Instant at, Duration atMost) implements TimelineEvent {}
+
     /**
      * A period in which no write probe was acknowledged. Only a lower and an upper bound of its length are known.
      *

@@ -5,6 +5,7 @@ import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
 import io.e3fx.app.session.members.PollPace;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.text.Sizes;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -55,6 +56,7 @@ record TimelineTexts(Texts texts) {
             case TimelineEvent.FaultInjected injected ->
                 get("event.injected", injected.member(), fault(injected.fault()));
             case TimelineEvent.FaultCleared cleared -> get("event.cleared", cleared.member(), fault(cleared.fault()));
+            case TimelineEvent.WritePause pause -> get("event.pause", secondsRoundedUp(pause.atMost()));
             case WriteGap gap -> get("event.gap", length(gap));
         };
     }
@@ -66,8 +68,31 @@ record TimelineTexts(Texts texts) {
     String length(WriteGap gap) {
         double atLeast = Math.floorDiv(gap.atLeast().toMillis(), 100) / 10.0;
         return gap.hasEnded()
-                ? get("gap.between", atLeast, Math.ceilDiv(gap.atMost().toMillis(), 100) / 10.0)
+                ? get("gap.between", atLeast, secondsRoundedUp(gap.atMost()))
                 : get("gap.atLeast", atLeast);
+    }
+
+    /** Describes the last election and the last outage. Each has its own time, because they may be unrelated. */
+    String summary(List<TimelineEvent> newestFirst) {
+        String election = get("summary.noElection");
+        String outage = "";
+        for (TimelineEvent event : newestFirst) {
+            if (event instanceof TimelineEvent.Elected elected) {
+                election = get("summary.elected", elected.member(), interval(elected));
+                break;
+            }
+        }
+        for (TimelineEvent event : newestFirst) {
+            if (event instanceof WriteGap || event instanceof TimelineEvent.WritePause) {
+                outage = get("summary.outage", event(event), time(event.at()));
+                break;
+            }
+        }
+        return texts.join(election, outage);
+    }
+
+    private static double secondsRoundedUp(Duration duration) {
+        return Math.ceilDiv(duration.toMillis(), 100) / 10.0;
     }
 
     String value(Metric metric, double value) {

@@ -14,7 +14,7 @@ import java.util.function.Function;
 /** The Timeline section of the Cluster page. Confined to the FX thread. */
 public final class TimelineTool implements Tool {
 
-    private static final String ID = "timeline";
+    static final String ID = "timeline";
 
     public static final AppCommand OPEN = new AppCommand(ID, Icon.HISTORY, AppCommand.Place.CLUSTER, Needs.NO_DIALOG);
 

@@ -49,7 +49,7 @@ final class TimelineView extends BorderPane {
         this.readOnly = readOnly;
         this.texts = texts;
         this.failureMessages = failureMessages;
-        chart = new TimelineChart(model, texts, true);
+        chart = new TimelineChart(model, texts, TimelineChart.Kind.LANES_AND_METRICS);
         chart.setId("timeline-chart");
         ScrollPane scroll = new ScrollPane(chart);
         scroll.setFitToWidth(true);

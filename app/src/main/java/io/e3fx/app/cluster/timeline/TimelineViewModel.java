@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.timeline;
 
+import io.e3fx.app.cluster.members.FaultMeter;
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.session.KeyspaceSession;
@@ -24,7 +25,7 @@ import javafx.util.Subscription;
  * Records the history of a cluster for as long as its tab is open, whichever keyspace or page is shown, and runs the write
  * probe. Confined to the FX thread.
  */
-public final class TimelineViewModel implements AutoCloseable {
+public final class TimelineViewModel implements FaultMeter, AutoCloseable {
 
     private final Scheduler clock;
     private final History history = new History();
@@ -38,6 +39,8 @@ public final class TimelineViewModel implements AutoCloseable {
     private Runnable onClusterChanged = () -> {};
     private int shownViewCount;
     private boolean isHidden;
+    private boolean isExperimenting;
+    private boolean hasQuorum;
 
     /**
      * Creates a model that records nothing until {@link #follow} is called.
@@ -83,6 +86,18 @@ public final class TimelineViewModel implements AutoCloseable {
         }
     }
 
+    /** Keeps the write probe running during an experiment, whichever page is shown. */
+    public void setExperimenting(boolean isNowExperimenting) {
+        isExperimenting = isNowExperimenting;
+        countShown(0);
+    }
+
+    @Override
+    public Baseline startMeasuring() {
+        restarts.reset();
+        return loop.filter(_ -> hasQuorum).map(ProbeLoop::requestBaseline).orElse(Baseline.NONE);
+    }
+
     @Override
     public void close() {
         polls.unsubscribe();
@@ -117,7 +132,7 @@ public final class TimelineViewModel implements AutoCloseable {
 
     private void countShown(int change) {
         shownViewCount += change;
-        loop.ifPresent(probes -> probes.setShown(shownViewCount > 0));
+        loop.ifPresent(probes -> probes.setShown(shownViewCount > 0 || isExperimenting));
     }
 
     private void record(MembersViewModel members) {
@@ -128,6 +143,7 @@ public final class TimelineViewModel implements AutoCloseable {
                 members.cardsProperty().get(),
                 members.actions().faults(),
                 members.actions()::lastFault));
+        hasQuorum = members.clusterProperty().get().hasQuorum();
         Map<String, MetricsWindow> windows = new HashMap<>();
         for (ObservedMember member : members.clusterProperty().get().members()) {
             session.flatMap(open -> open.facts(member))
@@ -143,7 +159,7 @@ public final class TimelineViewModel implements AutoCloseable {
             probes.drain().forEach(history::record);
             rejection.set(probes.rejection());
             ObservedCluster cluster = members.clusterProperty().get();
-            if (!isRestarting && cluster.upCount() > 0 && !cluster.hasQuorum()) {
+            if (!isRestarting && cluster.upCount() > 0 && !hasQuorum) {
                 history.record(new ProbeEvent.NoQuorum(now));
             }
             if (isRestarting) {

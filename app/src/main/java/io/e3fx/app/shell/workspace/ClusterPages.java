@@ -34,6 +34,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
+import javafx.util.Subscription;
 
 /**
  * The content of a cluster's tab: a page for each keyspace, of which one is shown. A page is created when it is first needed
@@ -49,6 +50,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
     private final PagesHost host;
     private final Keyspaces keyspaces;
     private final TimelineViewModel timeline;
+    private final Subscription measuring;
     private final Map<ApiVersion, Workspace> pages = new EnumMap<>(ApiVersion.class);
     private final ReadOnlyObjectWrapper<Workspace> shown = new ReadOnlyObjectWrapper<>();
     private final ObjectProperty<KeyCounts> counts = new SimpleObjectProperty<>(KeyCounts.NONE);
@@ -90,6 +92,9 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
         this.timeline = new TimelineViewModel(actions instanceof LocalViewModel, context.clock());
         this.keyspaces = new Keyspaces(now -> context.background().mailbox().post(() -> accept(now)), context.clock());
         timeline.setOnClusterChanged(keyspaces::checkHealthAgain);
+        measuring = actions instanceof LocalViewModel local
+                ? local.measureWith(timeline).and(local.experiments().running().subscribe(timeline::setExperimenting))
+                : Subscription.EMPTY;
 
         holder.setMinSize(0, 0);
         getChildren().add(holder);
@@ -196,6 +201,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
     public void close() {
         isClosed = true;
         countIfVisible();
+        measuring.unsubscribe();
         timeline.close();
         shown().cluster().experiments().ifPresent(ExperimentsViewModel::cancel);
         keyspaces.close();

@@ -110,7 +110,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         background = context.background();
         guard = new KubernetesGuard(session.sampler(), () -> mailbox.post(this::showGuard));
 
-        health = new HealthViewModel(session, members.advice(context.texts()), context.clock());
+        health = new HealthViewModel(session, memberActions, members.advice(context.texts()), context.clock());
+        requestListeners.add(health::acceptRequests);
         Runnable checkHealth =
                 () -> health.accept(members.clusterProperty().get(), members.knownCauses(), status.get());
         subscriptions.add(members.cardsProperty().subscribe(checkHealth));

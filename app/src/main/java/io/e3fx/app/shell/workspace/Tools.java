@@ -37,7 +37,7 @@ public final class Tools {
                     of -> of.members().clusterProperty().get()),
             new Feature<>(SearchTool.COMMANDS, (_, _) -> Optional.empty()),
             MemberPaletteTool.feature(ClusterViewModel::members),
-            OverviewTool.feature(ClusterViewModel::members, ClusterViewModel::health),
+            OverviewTool.feature(ClusterViewModel::members, ClusterViewModel::health, ClusterViewModel::timeline),
             TimelineTool.feature(ClusterViewModel::timeline),
             ClientsTool.feature(ClusterViewModel::members),
             ExperimentsTool.feature(ClusterViewModel::experiments, ClusterViewModel::timeline),

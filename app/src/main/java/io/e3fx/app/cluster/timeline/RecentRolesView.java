@@ -1,0 +1,62 @@
+package io.e3fx.app.cluster.timeline;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.icons.Icon;
+import java.time.Duration;
+import java.time.Instant;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
+
+/** The overview's part of the timeline: the lanes, the last election and the last outage. Causes no requests. */
+public final class RecentRolesView extends VBox {
+
+    private static final Duration SHORT_RANGE = Duration.ofMinutes(1);
+    private static final Duration LONG_RANGE = Duration.ofMinutes(5);
+
+    private final TimelineViewModel model;
+    private final TimelineTexts texts;
+    private final TimelineChart chart;
+    private final Label range = Nodes.unshrinkable(Nodes.label("", "remark"));
+    private final Label summary = Nodes.paragraph("");
+    private Subscription updates = Subscription.EMPTY;
+
+    public RecentRolesView(TimelineViewModel model, ToolPanes panes, Texts texts) {
+        this.model = model;
+        this.texts = new TimelineTexts(texts);
+        Controls ui = new Controls(texts, "timeline");
+        chart = ui.id("lanes", new TimelineChart(model, this.texts, TimelineChart.Kind.PASSIVE_LANES));
+        Button open = ui.button("show", Icon.HISTORY, () -> panes.open(TimelineTool.ID), Styles.SMALL, Styles.FLAT);
+        getChildren()
+                .addAll(
+                        Nodes.row(
+                                "timeline-recent",
+                                range,
+                                ui.id("summary", summary),
+                                Nodes.spacer(),
+                                Nodes.unshrinkable(open)),
+                        chart);
+        chart.onScreenProperty().subscribe(this::follow);
+    }
+
+    private void follow(boolean isOnScreen) {
+        updates.unsubscribe();
+        updates = isOnScreen ? model.updatedProperty().subscribe(this::update) : Subscription.EMPTY;
+    }
+
+    private void update(Instant now) {
+        // In a new tab, the long range would be almost empty.
+        boolean hasOlderRoles = model.history().lanes().stream()
+                .flatMap(lane -> lane.roles().since(now.minus(LONG_RANGE)).stream())
+                .anyMatch(span -> span.from().isBefore(now.minus(SHORT_RANGE)));
+        Duration shown = hasOlderRoles ? LONG_RANGE : SHORT_RANGE;
+        chart.rangeProperty().set(shown);
+        range.setText(texts.get("recent", shown.toMinutes()));
+        summary.setText(texts.summary(model.history().events()));
+    }
+}

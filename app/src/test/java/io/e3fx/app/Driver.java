@@ -11,6 +11,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -127,8 +128,16 @@ abstract class Driver {
 
     Optional<Node> usable(String query) {
         return FxExtension.onFx(() -> robot.lookup(query).queryAll().stream()
-                .filter(node -> isShown(node) && !node.isDisabled())
+                .filter(node -> isShown(node) && !node.isDisabled() && !isInDisabledMenuItem(node))
                 .findFirst());
+    }
+
+    /** The nodes of a disabled menu item only look disabled. */
+    private static boolean isInDisabledMenuItem(Node node) {
+        return Stream.iterate(node, Objects::nonNull, Node::getParent)
+                .anyMatch(above -> above.hasProperties()
+                        && above.getProperties().get(MenuItem.class) instanceof MenuItem item
+                        && item.isDisable());
     }
 
     /** Whether a tree row or a label shows this text. */

@@ -46,7 +46,8 @@ class MembershipWindowTest extends KitWindow {
         assertThat(driver.isUsable("Wipe…")).isEqualTo(canWipe);
         assertThat(driver.isUsable("Remove…")).isEqualTo(canRemove);
         assertThat(List.of("Wipe…", "Remove…")).allMatch(driver::shows);
-        assertThat(driver.showsPartly("m1 is the last member")).isEqualTo(members == 1);
+        String reason = driver.robot().lookup("#REMOVE-m1").query().getAccessibleHelp();
+        assertThat(reason.contains("m1 is the last member")).isEqualTo(members == 1);
         assertThat(driver.robot()
                         .lookup("#add-member")
                         .query()

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
@@ -155,6 +158,86 @@ class OverviewWindowTest extends KitWindow {
         driver.open("overview");
         raiseAlarm();
         assertThat(usable()).containsExactly("SNAPSHOT");
+        driver.click("#menu-m2");
+        assertThat(List.of("Defragment\u2026", "Make leader\u2026"))
+                .allMatch(driver::shows)
+                .noneMatch(driver::isUsable);
+    }
+
+    @Test
+    void memberMenuMaintainsOnlyItsMember() {
+        showThreeMembers();
+        driver.click("#menu-m3");
+        driver.click("#make-leader-m3");
+        driver.click("#dialog-action");
+        driver.expect("the result", () -> driver.shows("Transfer leadership") && driver.shows("m3 is now the leader."));
+        driver.advance(Duration.ofSeconds(3));
+
+        driver.click("#menu-m2");
+        driver.click("#defragment-m2");
+        driver.expect("Cancel has the focus", () -> driver.hasFocus("#dialog-cancel"));
+        driver.click("#dialog-action");
+        driver.expect("the result", () -> driver.shows("Defragment m2") && driver.showsPartly("m2: "));
+        assertThat(List.of("m1: ", "m3: ")).noneMatch(driver::showsPartly);
+
+        driver.click("#maintenance-dismiss");
+        driver.expect("no result", () -> !driver.shows("Defragment m2") && driver.hasFocus("#maintenance-title"));
+    }
+
+    @Test
+    void defragmentsNothingIfTheMemberFailsDuringTheConfirmation() {
+        showThreeMembers();
+        driver.click("#menu-m2");
+        driver.click("#defragment-m2");
+        cluster.member("m2").kill();
+        driver.advance(Duration.ofSeconds(3));
+        driver.click("#dialog-action");
+        driver.expect("the reason", () -> driver.showsPartly("Nothing was done. Not available: m2"));
+    }
+
+    @Test
+    void onlyTheUserSelectsARow() {
+        TableView<Object> table = showThreeMembers();
+        driver.robot().interact(table::requestFocus);
+        assertThat(table.getSelectionModel().getSelectedIndex()).isNegative();
+        assertThat(table.getFocusModel().getFocusedIndex()).isNegative();
+
+        driver.press(KeyCode.DOWN);
+
+        assertThat(table.getSelectionModel().getSelectedIndex()).isZero();
+        assertThat(driver.robot().lookup("#menu-m1").query().getParent().getPseudoClassStates())
+                .contains(PseudoClass.getPseudoClass("selected"));
+    }
+
+    @Test
+    void zoomHidesWholeColumns() {
+        TableView<Object> table = showThreeMembers();
+        driver.robot().interact(() -> wiring.window().window().setWidth(1600));
+        driver.advance(Duration.ofSeconds(2));
+        assertThat(table.getVisibleLeafColumns())
+                .extracting(TableColumn::getText)
+                .contains("Version", "ID");
+
+        driver.robot().interact(() -> wiring.window().window().setWidth(1000));
+        for (int step = 0; step < 3; step++) {
+            driver.press(KeyCode.SHORTCUT, KeyCode.EQUALS);
+            driver.advance(Duration.ofSeconds(2));
+            assertThat(FxExtension.onFx(() -> table.lookupAll(".table-cell").stream()
+                            .flatMap(cell -> LayoutCheck.cut((Labeled) cell).stream())
+                            .toList()))
+                    .isEmpty();
+        }
+        assertThat(table.getVisibleLeafColumns())
+                .hasSizeLessThan(table.getColumns().size());
+        driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT0);
+    }
+
+    private TableView<Object> showThreeMembers() {
+        cluster = kit.cluster(3);
+        connect();
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(2));
+        return driver.robot().lookup("#members-table").query();
     }
 
     @Test

@@ -32,6 +32,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 import org.controlsfx.control.SegmentedButton;
 
 /** Factories for the small controls that all pages use, with their accessible names. */
@@ -104,6 +105,18 @@ public final class Nodes {
         item.setMnemonicParsing(false);
         item.setOnAction(_ -> action.run());
         return item;
+    }
+
+    /** Gives a menu item a tooltip, which also shows while the item is disabled, and which screen readers read. */
+    public static void explain(MenuItem item, Tooltip tooltip) {
+        // A menu item has no tooltip of its own, and no node until its menu is shown.
+        item.parentPopupProperty().flatMap(Window::showingProperty).subscribe((_, _) -> {
+            Node row = item.getStyleableNode();
+            if (row != null) {
+                Tooltip.install(row, tooltip);
+                row.accessibleHelpProperty().bind(tooltip.textProperty());
+            }
+        });
     }
 
     /** Keeps the control from being truncated when its row is too narrow. */

@@ -72,13 +72,17 @@ public final class OverviewTool implements Tool {
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         MembershipActions membership = new MembershipActions(page, members, commands);
-        MembersView table =
-                new MembersView(page, members, membership, member -> panes.follow(new Link.MemberLog(member)));
-        Optional<MaintenanceView> maintenance = page.session()
+        Optional<MaintenanceTool> maintenanceTool = page.session()
                 .maintenance()
                 .map(operations -> new MaintenanceTool(
-                                page, members, operations, commands, () -> panes.open(ID), health::compared)
-                        .view());
+                        page, members, operations, commands, () -> panes.open(ID), health::compared));
+        Optional<MaintenanceView> maintenance = maintenanceTool.map(MaintenanceTool::view);
+        MembersView table = new MembersView(
+                page,
+                members,
+                membership,
+                member -> maintenanceTool.map(tool -> tool.items(member)).orElse(List.of()),
+                member -> panes.follow(new Link.MemberLog(member)));
 
         FindingsView findings = new FindingsView(text -> {
             if (text.finding() instanceof Finding.Impaired(String member, KnownCause cause)) {

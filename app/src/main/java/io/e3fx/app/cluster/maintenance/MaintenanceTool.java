@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.TextField;
 
 /** Offers the maintenance operations, and explains and confirms each before it runs. Confined to the FX thread. */
@@ -49,6 +51,7 @@ public final class MaintenanceTool {
     private static final int MAX_CLUSTER_NAME_LENGTH = 50;
 
     private final Page page;
+    private final MembersViewModel members;
     private final Controls ui;
     private final Runnable showProgress;
     private final Consumer<Finding.Compared> compared;
@@ -70,6 +73,7 @@ public final class MaintenanceTool {
             Consumer<Finding.Compared> compared) {
         this.compared = compared;
         this.page = page;
+        this.members = members;
         this.showProgress = showProgress;
         ui = page.controls("maintenance");
         PageContext context = page.context();
@@ -112,13 +116,56 @@ public final class MaintenanceTool {
         return view;
     }
 
+    /** Creates the maintenance section of a member's menu. */
+    public List<MenuItem> items(ObservedMember member) {
+        MenuItem defragment = Nodes.menuItem(ui.text("DEFRAGMENT"), () -> confirmDefragment(member));
+        defragment.setId("defragment-" + member.name());
+        defragment.setDisable(!view.enabled(Action.DEFRAGMENT).getValue()
+                || !includes(model.members().ready(), member));
+        // A local member has its own Make leader command, which also works in the v2 keyspace.
+        if (members.actions().isLocal() || isLeader(member)) {
+            return List.of(new SeparatorMenuItem(), defragment);
+        }
+        MenuItem lead = Nodes.menuItem(ui.text("makeLeader"), () -> confirmLeader(member));
+        lead.setId("make-leader-" + member.name());
+        lead.setDisable(!view.enabled(Action.MOVE_LEADER).getValue()
+                || !includes(model.members().leaderCandidates(), member));
+        return List.of(new SeparatorMenuItem(), defragment, lead);
+    }
+
+    private static boolean includes(List<ObservedMember> members, ObservedMember member) {
+        return members.stream().anyMatch(each -> each.id().equals(member.id()));
+    }
+
+    private static boolean isLeader(ObservedMember member) {
+        return member.observedState() == ObservedMember.ObservedState.LEADER;
+    }
+
+    private void confirmDefragment(ObservedMember member) {
+        String title = ui.text("defragmentMember.title", member.name());
+        Runnable start = () -> start(() -> model.defragmentMember(member));
+        boolean stallsOthers = isLeader(member) && !members.actions().isLocal();
+        page.form(Icon.WARNING, "maintenance.defragmentMember", member.name())
+                .focusingCancel()
+                .paragraph(stallsOthers ? ui.text("defragmentMember.leader", member.name()) : "")
+                .paragraph(model.missingVoters())
+                .confirm(() -> page.safeguard().confirmIfProduction(title, start));
+    }
+
+    private void confirmLeader(ObservedMember member) {
+        Form form = page.form(Icon.WARNING, "maintenance.MOVE_LEADER");
+        Runnable transfer = moveLeader(form, Optional.of(member));
+        form.paragraph(model.caveat(Action.MOVE_LEADER));
+        confirming(form, Action.MOVE_LEADER, transfer).run();
+    }
+
     private void confirm(Action action) {
         Form form = page.form(action.isRead() ? MaintenanceView.icon(action) : Icon.WARNING, "maintenance." + action);
         Runnable show = switch (action) {
             case RECLAIM -> confirming(form, action, reclaim(form));
             case COMPACT -> confirming(form, action, compact(form));
             case SNAPSHOT -> snapshot(form);
-            case MOVE_LEADER -> confirming(form, action, moveLeader(form));
+            case MOVE_LEADER -> confirming(form, action, moveLeader(form, Optional.empty()));
             case DEFRAGMENT -> confirming(form.focusingCancel(), action, model::defragment);
             case DISARM -> confirming(form.focusingCancel(), action, model::disarm);
             case CHECK -> confirming(form, action, () -> model.checkConsistency(compared));
@@ -225,16 +272,18 @@ public final class MaintenanceTool {
                 .replaceAll("-+", "-");
     }
 
-    private Runnable moveLeader(Form form) {
+    private Runnable moveLeader(Form form, Optional<ObservedMember> selected) {
         ComboBox<ObservedMember> next =
                 ui.choice("MOVE_LEADER.field", model.members().leaderCandidates(), ObservedMember::name);
+        selected.ifPresent(member -> next.setValue(next.getItems().stream()
+                .filter(candidate -> candidate.id().equals(member.id()))
+                .findFirst()
+                .orElse(member)));
         form.input(ui.text("MOVE_LEADER.field"), next)
                 .require(
                         next,
                         () -> next.getValue() != null
-                                && model.members().leaderCandidates().stream()
-                                        .anyMatch(member -> member.id()
-                                                .equals(next.getValue().id())),
+                                && includes(model.members().leaderCandidates(), next.getValue()),
                         ui.text("MOVE_LEADER.wrong"));
         return () -> model.moveLeader(next.getValue());
     }

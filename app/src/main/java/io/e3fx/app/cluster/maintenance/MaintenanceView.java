@@ -29,9 +29,11 @@ public final class MaintenanceView extends HBox {
     private final Map<Action, BooleanProperty> disabled = new EnumMap<>(Action.class);
     private final ProgressBar bar = new ProgressBar();
     private final Label restriction;
+    private final Label operation;
     private final Label state;
     private final Label finished;
     private final Button cancel;
+    private final Button dismiss;
     private final Node footer;
 
     MaintenanceView(MaintenanceViewModel model, Consumer<Action> confirm, Controls ui) {
@@ -51,13 +53,27 @@ public final class MaintenanceView extends HBox {
         restriction = ui.label("restriction", "remark");
         getStyleClass().add("overview-actions");
         getChildren().addAll(snapshot, menu);
+        operation = Nodes.unshrinkable(ui.label("operation", "section-title"));
         state = ui.label("state");
         finished = ui.label("finished", "remark");
         finished.setMinWidth(USE_PREF_SIZE);
         cancel = ui.button("end", Icon.STOP, model::cancel);
+        dismiss = ui.id(
+                "dismiss",
+                Nodes.iconButton(
+                        Icon.CLOSE,
+                        ui.texts().get("notice.close"),
+                        () -> {
+                            // The button disappears, and JavaFX would focus whatever comes next.
+                            menu.requestFocus();
+                            model.dismiss();
+                        },
+                        Styles.SMALL));
+        state.setMaxWidth(Double.MAX_VALUE);
         bar.accessibleTextProperty().bind(state.textProperty());
         footer = Nodes.shownWhen(
-                Nodes.row("pane-footer", cancel, bar, finished, Nodes.grow(state)), state.visibleProperty());
+                Nodes.row("pane-footer", operation, cancel, bar, Nodes.grow(state), finished, dismiss),
+                state.visibleProperty());
     }
 
     /**
@@ -91,6 +107,8 @@ public final class MaintenanceView extends HBox {
         boolean hasSteps = progress.filter(now -> now.action().hasSteps()).isPresent();
         Nodes.show(bar, hasSteps);
         Nodes.show(cancel, hasSteps);
+        Nodes.show(dismiss, progress.isEmpty());
+        operation.setText(model.title());
         state.setText(
                 progress.map(this::describe).orElse(model.outcomeProperty().get()));
         progress.ifPresent(now -> {

@@ -87,6 +87,7 @@ final class MaintenanceViewModel {
     private volatile boolean isCancelled;
     private List<Alarm> knownAlarms = List.of();
     private boolean reportsDisarming;
+    private String title = "";
 
     MaintenanceViewModel(
             ClusterMaintenance maintenance,
@@ -108,6 +109,15 @@ final class MaintenanceViewModel {
     /** Describes the result of the last operation; empty before the first one and while one is running. */
     ReadOnlyStringProperty outcomeProperty() {
         return outcome.getReadOnlyProperty();
+    }
+
+    /** Names the running or last operation. */
+    String title() {
+        return title;
+    }
+
+    void dismiss() {
+        outcome.set("");
     }
 
     /** Whether the operation's preconditions hold and no other operation is running. */
@@ -156,13 +166,17 @@ final class MaintenanceViewModel {
             case RECLAIM ->
                 members.missingVoters().isEmpty()
                         ? texts.join(skipped, hasLearner ? texts.get("maintenance.RECLAIM.learner") : "")
-                        : texts.join(
-                                texts.get("maintenance.missing", withReasons(members.missingVoters())),
-                                texts.get("maintenance.RECLAIM.unreachable"));
+                        : texts.join(missingVoters(), texts.get("maintenance.RECLAIM.unreachable"));
             case DEFRAGMENT, MOVE_LEADER, CHECK -> skipped;
             case SNAPSHOT -> members.ready().isEmpty() ? texts.get("maintenance.SNAPSHOT.noQuorum") : skipped;
             case COMPACT, DISARM -> "";
         };
+    }
+
+    /** Names the voters that are not available; empty if all are. */
+    String missingVoters() {
+        List<ObservedMember> missing = members().missingVoters();
+        return missing.isEmpty() ? "" : texts.get("maintenance.missing", withReasons(missing));
     }
 
     private String skipped(List<ObservedMember> skipped) {
@@ -214,6 +228,17 @@ final class MaintenanceViewModel {
                 Action.DEFRAGMENT,
                 monitor -> maintenance.defragment(members, done, monitor),
                 () -> done.stream().map(this::sizes).collect(Collectors.joining("   ")));
+    }
+
+    void defragmentMember(ObservedMember member) {
+        List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
+        ObservedCluster members = cluster.get();
+        start(
+                Action.DEFRAGMENT,
+                texts.get("maintenance.defragmentMember.title", member.name()),
+                List.of(),
+                monitor -> maintenance.defragmentMember(members, member, done, monitor),
+                () -> done.isEmpty() ? "" : sizes(done.getFirst()));
     }
 
     /** Saves the database in a file. */
@@ -300,6 +325,14 @@ final class MaintenanceViewModel {
      * @param done describes what was completed, even if the operation stopped early
      */
     private void start(Action action, Operation work, Supplier<String> done) {
+        List<ObservedMember> skipped =
+                action.hasSteps() || action == Action.CHECK ? members().skipped() : List.of();
+        start(action, texts.get("maintenance." + action + ".title"), skipped, work, done);
+    }
+
+    private void start(
+            Action action, String title, List<ObservedMember> skipped, Operation work, Supplier<String> done) {
+        this.title = title;
         isCancelled = false;
         reportsDisarming = false;
         outcome.set("");
@@ -309,8 +342,6 @@ final class MaintenanceViewModel {
                 progress.set(Optional.of(updates.getLast()));
             }
         });
-        List<ObservedMember> skipped =
-                action.hasSteps() || action == Action.CHECK ? members().skipped() : List.of();
         background.change(
                 () -> work.run(new Steps(action, steps)),
                 result -> {

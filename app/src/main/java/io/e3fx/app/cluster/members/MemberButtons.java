@@ -8,12 +8,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuItem;
 import javafx.scene.layout.HBox;
 
 /** The buttons at the end of a member's row. A remote cluster has only the menu. */
 final class MemberButtons extends HBox {
+
+    private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
+    private static final PseudoClass CURSOR = PseudoClass.getPseudoClass("cursor");
 
     private final String memberName;
     private final Button start;
@@ -34,6 +38,16 @@ final class MemberButtons extends HBox {
         List.of(stop, kill).forEach(Nodes::ignoreDoubleClicks);
         getStyleClass().add("member-buttons");
         getChildren().addAll(start, stop, kill, menu);
+        setOnContextMenuRequested(request -> {
+            menu.hide();
+            menu.showAt(request.getScreenX(), request.getScreenY());
+        });
+    }
+
+    /** Continues the background of the table's row. */
+    void highlight(boolean isSelected, boolean isTableFocused) {
+        pseudoClassStateChanged(SELECTED, isSelected);
+        pseudoClassStateChanged(CURSOR, isSelected && isTableFocused);
     }
 
     MemberMenu menu() {

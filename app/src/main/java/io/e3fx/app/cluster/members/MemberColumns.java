@@ -1,9 +1,7 @@
 package io.e3fx.app.cluster.members;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import javafx.scene.control.Labeled;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.text.Font;
@@ -13,53 +11,63 @@ import javafx.scene.text.Text;
 /** Sizes the columns of the member table to their contents, and hides those that do not fit. */
 final class MemberColumns {
 
-    private static final double PADDING = 25;
-    private static final double HEADER_PADDING = 7;
-    private static final double SHORTENED_WIDTH = 130;
+    /** The lengths below are for this font size, and grow with the zoom. */
+    private static final double BASE_FONT_SIZE = 13;
+
+    private static final double PADDING = 26;
+    private static final double HEADER_PADDING = 6;
+    private static final double SHORTENED_NAME_WIDTH = 130;
     private static final Map<String, Integer> GRAPHIC_WIDTHS = Map.of("role", 35, "bytes", 52);
 
     /** The columns that a narrow table may omit, the most useful first. The member's details have their values too. */
-    private static final List<String> OPTIONAL = List.of("lag", "address", "bytes", "term", "etcdIndex");
+    private static final List<String> OPTIONAL =
+            List.of("raftIndex", "lag", "address", "bytes", "term", "etcdIndex", "version", "id");
 
     private MemberColumns() {}
 
-    static void fit(TableView<MemberRow.Cells> table) {
-        Font font = table.lookup(".table-cell") instanceof Labeled cell ? cell.getFont() : Font.getDefault();
+    static void fit(TableView<MemberRow.Cells> table, Font font) {
         double spare = table.getWidth() - table.snappedLeftInset() - table.snappedRightInset();
-        for (TableColumn<MemberRow.Cells, ?> column : table.getColumns()) {
-            spare -= rank(column) < 0 ? width(column, font) : 0;
+        if (spare <= 0) {
+            return;
         }
-        boolean isCramped = spare < 0;
-        boolean isChanged = false;
-        for (TableColumn<MemberRow.Cells, ?> column : table.getColumns().stream()
-                .sorted(Comparator.comparingInt(MemberColumns::rank))
-                .toList()) {
-            double full = width(column, font);
-            if (rank(column) >= 0) {
-                column.setVisible(full <= spare);
-                spare -= column.isVisible() ? full : 0;
-            }
-            double min = isCramped ? Math.min(full, SHORTENED_WIDTH) : full;
-            if (min != column.getMinWidth() || full != column.getPrefWidth()) {
-                column.setMinWidth(min);
-                column.setPrefWidth(full);
-                isChanged = true;
-            }
+        // The name and the role always stay. If even they do not fit, a long name is shortened, and then the role.
+        double role = width(column(table, "role"), font);
+        double maxName = Math.max(spare - role, Math.min(spare, zoomed(SHORTENED_NAME_WIDTH, font)));
+        double name = Math.min(width(column(table, "name"), font), maxName);
+        boolean isChanged = resize(column(table, "name"), name);
+        isChanged |= resize(column(table, "role"), Math.min(role, spare - name));
+        spare -= name + role;
+        for (String optional : OPTIONAL) {
+            TableColumn<MemberRow.Cells, ?> column = column(table, optional);
+            double width = width(column, font);
+            isChanged |= resize(column, width);
+            column.setVisible(width <= spare);
+            spare -= column.isVisible() ? width : 0;
         }
-        if (isChanged && table.getWidth() > 0) {
+        if (isChanged) {
             var _ = table.getColumnResizePolicy().call(new TableView.ResizeFeatures<>(table, null, 0.0));
         }
     }
 
-    /** Negative for a column that is always shown. */
-    private static int rank(TableColumn<?, ?> column) {
-        return OPTIONAL.indexOf((String) column.getUserData());
+    private static TableColumn<MemberRow.Cells, ?> column(TableView<MemberRow.Cells> table, String name) {
+        return table.getColumns().stream()
+                .filter(column -> name.equals(column.getUserData()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns whether the width has changed. */
+    private static boolean resize(TableColumn<?, ?> column, double width) {
+        boolean isChanged = width != column.getMinWidth() || width != column.getPrefWidth();
+        column.setMinWidth(width);
+        column.setPrefWidth(width);
+        return isChanged;
     }
 
     private static double width(TableColumn<MemberRow.Cells, ?> column, Font font) {
-        int graphic = GRAPHIC_WIDTHS.getOrDefault((String) column.getUserData(), 0);
-        double full =
-                HEADER_PADDING + width(column.getText(), Font.font(font.getFamily(), FontWeight.BOLD, font.getSize()));
+        double graphic = zoomed(GRAPHIC_WIDTHS.getOrDefault((String) column.getUserData(), 0), font);
+        Font bold = Font.font(font.getFamily(), FontWeight.BOLD, font.getSize());
+        double full = zoomed(HEADER_PADDING, font) + width(column.getText(), bold);
         for (MemberRow.Cells row : column.getTableView().getItems()) {
             full = Math.max(full, graphic + width(String.valueOf(column.getCellData(row)), font));
         }
@@ -69,6 +77,10 @@ final class MemberColumns {
     private static double width(String content, Font font) {
         Text text = new Text(content);
         text.setFont(font);
-        return Math.ceil(text.getLayoutBounds().getWidth()) + PADDING;
+        return Math.ceil(text.getLayoutBounds().getWidth()) + zoomed(PADDING, font);
+    }
+
+    private static double zoomed(double length, Font font) {
+        return Math.ceil(length * font.getSize() / BASE_FONT_SIZE);
     }
 }

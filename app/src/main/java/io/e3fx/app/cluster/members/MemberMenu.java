@@ -15,14 +15,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.geometry.Side;
 import javafx.scene.control.ContextMenu;
-import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.VBox;
 
-/** A member's menu. The commands for a local process come last, each with a one-line explanation. */
+/** A member's menu. The commands for a local process come last; a tooltip says what each does, or why it cannot. */
 final class MemberMenu extends MenuButton {
 
     private final String member;
@@ -73,11 +71,12 @@ final class MemberMenu extends MenuButton {
     private List<MenuItem> createItems() {
         itemUpdates.clear();
         List<MenuItem> items = new ArrayList<>(firstItems.get());
-        if (!items.isEmpty() && possible.indexOf(MemberCommand.LOG) > 0) {
-            items.add(new SeparatorMenuItem());
-        }
-        for (MemberCommand command : possible) {
-            if (command == MemberCommand.LOG) {
+        // Make leader belongs to the maintenance items before it.
+        int firstProcessCommand = possible.indexOf(MemberCommand.LEAD) + 1;
+        for (int i = 0; i < possible.size(); i++) {
+            MemberCommand command = possible.get(i);
+            boolean startsGroup = i == firstProcessCommand || command == MemberCommand.LOG;
+            if (startsGroup && !items.isEmpty()) {
                 items.add(new SeparatorMenuItem());
             }
             items.add(item(command));
@@ -87,19 +86,14 @@ final class MemberMenu extends MenuButton {
     }
 
     private MenuItem item(MemberCommand command) {
-        Label title = Nodes.label(texts.get("member." + command), "member-command");
-        Label note = Nodes.label("", "remark");
-        VBox words = new VBox(title, note);
-        MenuItem item = Nodes.menuItem("", () -> run.accept(command, member));
-        item.setGraphic(words);
+        MenuItem item = Nodes.menuItem(texts.get("member." + command), () -> run.accept(command, member));
         item.setId(command + "-" + member);
-        item.getStyleClass().add("member-item");
+        Tooltip note = new Tooltip();
+        Nodes.explain(item, note);
         itemUpdates.add(() -> {
             Optional<String> reason = rejections.apply(command).map(rejection -> reason(rejection, texts));
             item.setDisable(reason.isPresent() || !possible.contains(command));
-            title.setDisable(item.isDisable());
             note.setText(reason.orElse(texts.get("member." + command + ".remark")));
-            words.setAccessibleText(title.getText() + ". " + note.getText());
         });
         return item;
     }

@@ -39,7 +39,8 @@ record MemberRow(
             String lag,
             String database,
             OptionalDouble usage,
-            String address) {}
+            String address,
+            String version) {}
 
     Cells cells() {
         return new Cells(
@@ -53,7 +54,8 @@ record MemberRow(
                 current(lag),
                 database(),
                 usage(),
-                address());
+                address(),
+                version());
     }
 
     /** The address that is used or tried from this computer. */

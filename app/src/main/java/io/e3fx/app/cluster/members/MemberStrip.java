@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
@@ -88,7 +89,10 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         } else {
             getScene().getRoot().lookupAll("#" + MembersView.TABLE_ID).stream()
                     .filter(table -> Nodes.onScreen(table).getValue())
-                    .forEach(Node::requestFocus);
+                    .forEach(table -> {
+                        table.requestFocus();
+                        MembersView.ensureSelection((TableView<?>) table);
+                    });
         }
     }
 

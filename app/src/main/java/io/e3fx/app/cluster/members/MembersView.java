@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
@@ -32,6 +33,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TableRow;
+import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -44,14 +46,17 @@ public final class MembersView extends VBox {
 
     static final String TABLE_ID = "members-table";
 
-    private static final double HEADER_HEIGHT = 32;
-
     private final Page page;
     private final MembersViewModel model;
     private final Controls ui;
     private final MemberCommandRunner runner;
     private final MembershipActions membership;
+    private final Function<ObservedMember, List<MenuItem>> maintenanceItems;
     private final Table<Cells> table;
+
+    /** A hidden label with the font of the cells. A cell itself has the default font until it is styled. */
+    private final Label fontSample = new Label();
+
     private final ObjectProperty<List<MemberRow>> rows = new SimpleObjectProperty<>(List.of());
     private final BooleanProperty showsDetails = new SimpleBooleanProperty();
     private final Button add;
@@ -77,10 +82,16 @@ public final class MembersView extends VBox {
 
     private record RowControls(String member, MemberButtons buttons, MemberTrouble trouble) {}
 
-    public MembersView(Page page, MembersViewModel model, MembershipActions membership, Consumer<String> showLog) {
+    public MembersView(
+            Page page,
+            MembersViewModel model,
+            MembershipActions membership,
+            Function<ObservedMember, List<MenuItem>> maintenanceItems,
+            Consumer<String> showLog) {
         this.page = page;
         this.model = model;
         this.membership = membership;
+        this.maintenanceItems = maintenanceItems;
         ui = page.controls("members");
         runner = new MemberCommandRunner(model, showLog, page);
         add = ui.button("add", runner::add);
@@ -99,6 +110,8 @@ public final class MembersView extends VBox {
                 .column("lag", 58, Cells::lag)
                 .column("bytes", 240, Cells::database, MembersView::decorateUsage)
                 .keyColumn("address", 185, Cells::address)
+                .column("version", 80, Cells::version)
+                .column("id", 150, Cells::id)
                 .identifiedBy(Cells::id);
         table.setRowFactory(_ -> createRow());
         addKeys();
@@ -106,7 +119,10 @@ public final class MembersView extends VBox {
         table.setFixedCellSize(28);
         table.setMinSize(0, USE_PREF_SIZE);
         getStyleClass().add("members");
-        getChildren().addAll(new HBox(Nodes.grow(table), Nodes.unshrinkable(buttonRows)), createDetails(), troubles);
+        Nodes.show(fontSample, false);
+        HBox tableWithButtons = new HBox(Nodes.grow(table), Nodes.unshrinkable(buttonRows), fontSample);
+        getChildren().addAll(tableWithButtons, createDetails(), troubles);
+        page.scope().onChange(this::highlightButtons, table.selectedProperty(), table.focusedProperty());
         Ticker ticker = new Ticker(page.context().clock(), Duration.ofSeconds(1), this::show);
         page.scope().add(ticker::stop);
         page.scope().watch(Nodes.onScreen(this), ticker::setPlaying);
@@ -147,16 +163,39 @@ public final class MembersView extends VBox {
     }
 
     private void addKeys() {
-        Nodes.onKey(table, KeyCode.ENTER, () -> showsDetails.set(!showsDetails.get()));
+        table.focusVisibleProperty().subscribe(isReachedByTab -> {
+            if (isReachedByTab) {
+                ensureSelection(table);
+            }
+        });
+        Nodes.onKey(table, KeyCode.ENTER, () -> {
+            showsDetails.set(table.selected().isEmpty() || !showsDetails.get());
+            ensureSelection(table);
+        });
         table.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             boolean isMenuKey =
                     press.getCode() == KeyCode.CONTEXT_MENU || (press.getCode() == KeyCode.F10 && press.isShiftDown());
-            int index = table.getSelectionModel().getSelectedIndex();
-            if (isMenuKey && index >= 0) {
+            if (isMenuKey && !rowControls.isEmpty()) {
                 press.consume();
+                ensureSelection(table);
+                int index = table.getSelectionModel().getSelectedIndex();
                 rowControls.get(index).buttons().menu().show();
             }
         });
+    }
+
+    /** Selects the first row if none is selected, for a user who has come to the table with the keyboard. */
+    static void ensureSelection(TableView<?> table) {
+        if (table.getSelectionModel().isEmpty()) {
+            table.getSelectionModel().selectFirst();
+        }
+    }
+
+    private void highlightButtons() {
+        int selectedIndex = table.selected().map(table.getItems()::indexOf).orElse(-1);
+        for (int i = 0; i < rowControls.size(); i++) {
+            rowControls.get(i).buttons().highlight(i == selectedIndex, table.isFocused());
+        }
     }
 
     /** Creates a button for each command that would restore the impaired member. */
@@ -203,12 +242,15 @@ public final class MembersView extends VBox {
                 .toList());
         table.setRows(rows.get().stream().map(MemberRow::cells).toList());
         // The rows must not scroll away from their buttons.
-        table.setPrefHeight(HEADER_HEIGHT + table.getFixedCellSize() * Math.max(1, cards.size()));
-        MemberColumns.fit(table);
+        double headerHeight = buttonRows.snappedTopInset();
+        table.setPrefHeight(headerHeight + 1 + table.getFixedCellSize() * Math.max(1, cards.size()));
+        MemberColumns.fit(table, fontSample.getFont());
         if (table.selected().isEmpty()) {
-            table.getSelectionModel().selectFirst();
+            // JavaFX focuses the first row, which would look selected, and which Down would skip.
+            table.getFocusModel().focus(-1);
         }
         showRowControls(cards, now);
+        highlightButtons();
         List.of(addHolder, stopAll).forEach(node -> Nodes.show(node, model.isLocal()));
         if (!model.canAdd() && add.equals(getScene().getFocusOwner())) {
             // JavaFX would focus the next button, which stops the cluster.
@@ -257,10 +299,12 @@ public final class MembersView extends VBox {
     }
 
     private RowControls createRowControls(String member, int index) {
-        return new RowControls(
-                member,
-                new MemberButtons(member, () -> menuItems(index), runner::run, ui.texts()),
-                new MemberTrouble(member, this::runFromPanel, ui.texts()));
+        MemberButtons buttons = new MemberButtons(member, () -> menuItems(index), runner::run, ui.texts());
+        buttons.setOnMousePressed(_ -> {
+            table.requestFocus();
+            table.getSelectionModel().select(index);
+        });
+        return new RowControls(member, buttons, new MemberTrouble(member, this::runFromPanel, ui.texts()));
     }
 
     private List<MenuItem> menuItems(int index) {
@@ -274,7 +318,8 @@ public final class MembersView extends VBox {
                 card.process().filter(process -> process.processId().isEmpty()).isPresent();
         copy.setDisable(url.isEmpty()
                 || (hasExited && !page.session().access().endpoints().contains(Endpoint.parse(url))));
-        return Stream.concat(Stream.of(details, copy), membership.items(card.member()).stream())
+        return Stream.of(List.of(details, copy), maintenanceItems.apply(card.member()), membership.items(card.member()))
+                .flatMap(List::stream)
                 .toList();
     }
 

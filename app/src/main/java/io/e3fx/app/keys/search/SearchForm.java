@@ -29,7 +29,6 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
-import javafx.stage.Window;
 
 /** The Find field, its menu of options, and a removable chip for each option that is set. */
 final class SearchForm extends VBox {
@@ -153,10 +152,7 @@ final class SearchForm extends VBox {
         Tooltip tooltip = new Tooltip(texts.get("search.expression.tip"));
         options.getItems().add(item);
         chip("expression", item.selectedProperty(), _ -> item.getText()).setTooltip(tooltip);
-        // A menu item has no tooltip of its own, and no node until its menu is shown.
-        item.parentPopupProperty()
-                .flatMap(Window::showingProperty)
-                .subscribe((_, _) -> Tooltip.install(item.getStyleableNode(), tooltip));
+        Nodes.explain(item, tooltip);
         return item.selectedProperty();
     }
 

@@ -141,10 +141,26 @@ public final class ClusterMaintenance {
      */
     public Outcome defragment(ObservedCluster cluster, List<Defragmented> done, Monitor monitor) throws EtcdException {
         MaintenanceMembers choice = new MaintenanceMembers(cluster);
-        List<ObservedMember> members = choice.ready();
-        if (members.isEmpty()) {
-            return new Outcome.Unreachable(choice.skipped());
-        }
+        return choice.ready().isEmpty()
+                ? new Outcome.Unreachable(choice.skipped())
+                : defragmentEach(choice.ready(), done, monitor);
+    }
+
+    /** Defragments one member, if it is still ready in {@code cluster}. */
+    public Outcome defragmentMember(
+            ObservedCluster cluster, ObservedMember member, List<Defragmented> done, Monitor monitor)
+            throws EtcdException {
+        ObservedMember current = cluster.members().stream()
+                .filter(each -> each.id().equals(member.id()))
+                .findFirst()
+                .orElse(member);
+        return new MaintenanceMembers(cluster).ready().contains(current)
+                ? defragmentEach(List.of(current), done, monitor)
+                : new Outcome.Unreachable(List.of(current));
+    }
+
+    private Outcome defragmentEach(List<ObservedMember> members, List<Defragmented> done, Monitor monitor)
+            throws EtcdException {
         return run(() -> {
             for (int i = 0; i < members.size(); i++) {
                 if (monitor.isCancelled()) {

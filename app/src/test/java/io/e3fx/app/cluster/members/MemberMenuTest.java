@@ -48,6 +48,7 @@ class MemberMenuTest {
         robot.interact(() -> menu.show(List.of(MemberCommand.STOP, MemberCommand.WIPE), _ -> Optional.empty()));
         assertThat(offered()).containsExactly("START-etcd1", "WIPE-etcd1");
         assertThat(menu.getItems()).extracting(MenuItem::isDisable).containsExactly(true, false);
+        assertThat(menu.getItems()).extracting(MenuItem::getGraphic).containsOnlyNulls();
         robot.interact(menu::hide);
         robot.clickOn(menu);
         assertThat(offered()).containsExactly("STOP-etcd1", "WIPE-etcd1");
@@ -61,7 +62,7 @@ class MemberMenuTest {
         robot.interact(() -> {
             menu.getScene().getWindow().setX(screen.getWidth() * shareOfScreenWidth);
             menu.getScene().getWindow().setY(screen.getHeight() / 2);
-            menu.show(Collections.nCopies((int) screen.getHeight() / 60, MemberCommand.KILL), _ -> Optional.empty());
+            menu.show(Collections.nCopies((int) screen.getHeight() / 36, MemberCommand.KILL), _ -> Optional.empty());
         });
         robot.interact(() -> menu.show());
 

@@ -32,7 +32,7 @@ import javafx.scene.layout.VBox;
  */
 final class EmptyKeyspace extends VBox {
 
-    /** The column hangs at a fixed height, so that a longer example does not move the buttons. */
+    /** The space above the column. Centring would move the buttons whenever the example changes its height. */
     private static final double TOP_SHARE = 0.2;
 
     private final Page page;

@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import javafx.scene.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,7 +47,9 @@ class MembershipWindowTest extends KitWindow {
         assertThat(driver.isUsable("Wipe…")).isEqualTo(canWipe);
         assertThat(driver.isUsable("Remove…")).isEqualTo(canRemove);
         assertThat(List.of("Wipe…", "Remove…")).allMatch(driver::shows);
-        String reason = driver.robot().lookup("#REMOVE-m1").query().getAccessibleHelp();
+        Node remove = driver.robot().lookup("#REMOVE-m1").query();
+        assertThat(remove.isDisabled()).as("a disabled node shows no tooltip").isFalse();
+        String reason = remove.getAccessibleHelp();
         assertThat(reason.contains("m1 is the last member")).isEqualTo(members == 1);
         assertThat(driver.robot()
                         .lookup("#add-member")

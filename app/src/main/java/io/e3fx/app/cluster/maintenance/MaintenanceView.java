@@ -20,6 +20,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 
 /** The button that saves a snapshot, and the menu of the other maintenance operations. */
 public final class MaintenanceView extends HBox {
@@ -53,7 +54,7 @@ public final class MaintenanceView extends HBox {
         restriction = ui.label("restriction", "remark");
         getStyleClass().add("overview-actions");
         getChildren().addAll(snapshot, menu);
-        operation = Nodes.unshrinkable(ui.label("operation", "section-title"));
+        operation = ui.label("operation", "section-title");
         state = ui.label("state");
         finished = ui.label("finished", "remark");
         finished.setMinWidth(USE_PREF_SIZE);
@@ -69,11 +70,10 @@ public final class MaintenanceView extends HBox {
                             model.dismiss();
                         },
                         Styles.SMALL));
-        state.setMaxWidth(Double.MAX_VALUE);
         bar.accessibleTextProperty().bind(state.textProperty());
+        VBox report = new VBox(Nodes.row("member-title", operation, finished), state);
         footer = Nodes.shownWhen(
-                Nodes.row("pane-footer", operation, cancel, bar, Nodes.grow(state), finished, dismiss),
-                state.visibleProperty());
+                Nodes.row("pane-footer", cancel, bar, Nodes.grow(report), dismiss), state.visibleProperty());
     }
 
     /**

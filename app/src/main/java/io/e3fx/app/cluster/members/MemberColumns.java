@@ -15,7 +15,7 @@ final class MemberColumns {
     private static final double BASE_FONT_SIZE = 13;
 
     private static final double PADDING = 26;
-    private static final double HEADER_PADDING = 6;
+    private static final double HEADER_PADDING = 2;
     private static final double SHORTENED_NAME_WIDTH = 130;
     private static final Map<String, Integer> GRAPHIC_WIDTHS = Map.of("role", 35, "bytes", 52);
 

@@ -80,7 +80,7 @@ class OlderEtcdWindowTest extends KitWindow {
         driver.expect("the old version", () -> driver.value().equals("first"));
 
         try (V3Client client = new V3Client(cluster.endpoints(), kit.options())) {
-            ClusterScan du = new ClusterScan(client, new FactsReader(kit.options(), Optional.empty())::quota);
+            ClusterScan du = new ClusterScan(client, new FactsReader(kit.options(), Optional.empty())::metrics);
             var _ = kit.clock().call(() -> du.run(Bytes.EMPTY, '/', (_, _) -> {}));
         }
     }

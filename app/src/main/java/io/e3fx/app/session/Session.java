@@ -176,7 +176,7 @@ public final class Session implements KeyspaceSession, RawRequests {
                 access,
                 watch,
                 TwinCheck.of(anyClusterClient),
-                member -> facts.metrics(member, POLL_RESPONSE),
+                facts.forPolls(POLL_RESPONSE),
                 executor,
                 probing.andThen(members),
                 observedStates.andThen(this::use));
@@ -343,7 +343,7 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public Optional<ClusterScan> usageScan() {
-        return client instanceof V3Client v3 ? Optional.of(new ClusterScan(v3, facts::quota)) : Optional.empty();
+        return client instanceof V3Client v3 ? Optional.of(new ClusterScan(v3, facts::metrics)) : Optional.empty();
     }
 
     @Override

@@ -29,6 +29,8 @@ public enum EtcdRelease {
      * added.
      */
     V3_5,
+    /** Like {@link #V3_5}, but denies Status, as 3.5.30 does to a user without the root role. */
+    V3_5_NOT_ROOT,
     /**
      * The responses of etcd 3.7, as recorded in {@code etcd-3.7.1.txt}. {@code EtcdReleaseTest} replays that recording.
      */
@@ -44,6 +46,10 @@ public enum EtcdRelease {
 
     private boolean isEarly() {
         return this == V3_5_0 || this == V3_5_4;
+    }
+
+    boolean denies(SentRequest request) {
+        return this == V3_5_NOT_ROOT && request.method().equals("Status");
     }
 
     boolean rejectsAsFull(SentRequest request) {
@@ -62,7 +68,7 @@ public enum EtcdRelease {
                             .build()
                     : response;
         }
-        if (this == V3_5) {
+        if (this != V3_7) {
             return response instanceof StatusResponse status
                     ? status.toBuilder().clearDbSizeQuota().build()
                     : response;

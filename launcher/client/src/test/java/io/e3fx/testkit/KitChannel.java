@@ -166,6 +166,10 @@ final class KitChannel implements HttpChannel, GrpcChannel {
             roundtrip = begin(first, responses);
             call = server.call(path, start.metadata(), this::respond, this::end);
             roundtrip.toMember(() -> {
+                if (version.denies(first)) {
+                    end(new CallStatus(StatusCode.PERMISSION_DENIED, "etcdserver: permission denied"));
+                    return;
+                }
                 if (version.rejectsAsFull(first)) {
                     end(new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"));
                     return;

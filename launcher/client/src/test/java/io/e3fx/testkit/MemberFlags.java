@@ -13,6 +13,7 @@ public record MemberFlags(boolean servesV2, int maxTxnOps, long quotaBytes, Etcd
 
     public static final MemberFlags ETCD_3_5_0 = new MemberFlags(false, DEFAULT.maxTxnOps, 0, EtcdRelease.V3_5_0);
     public static final MemberFlags ETCD_3_5_4 = new MemberFlags(false, DEFAULT.maxTxnOps, 0, EtcdRelease.V3_5_4);
+    public static final MemberFlags NOT_ROOT = new MemberFlags(false, DEFAULT.maxTxnOps, 0, EtcdRelease.V3_5_NOT_ROOT);
     public static final MemberFlags ETCD_3_7 = new MemberFlags(false, DEFAULT.maxTxnOps, 0, EtcdRelease.V3_7);
 
     public MemberFlags withoutV2() {

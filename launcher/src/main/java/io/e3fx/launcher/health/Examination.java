@@ -65,7 +65,7 @@ public final class Examination {
                 new MemberPoller(client, clock),
                 new EnteredAddresses(client.endpoints(), Map.of()),
                 TwinCheck.of(client),
-                member -> reader.metrics(member, Duration.ofSeconds(2)));
+                reader.forPolls(Duration.ofSeconds(2)));
     }
 
     /**

@@ -6,6 +6,9 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.maintenance.Maintenance.Errors;
 import io.e3fx.client.members.ObservedMember;
+import io.e3fx.client.members.ObservedMember.ObservedState;
+import io.e3fx.client.members.PeerConnections;
+import io.e3fx.client.members.PublishedStatus;
 import io.e3fx.client.tls.TlsHandshake;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
@@ -49,6 +52,9 @@ public final class FactsReader {
 
     private final Map<String, Scrape> unclaimed = new ConcurrentHashMap<>();
 
+    /** The newest status in any metrics, by the ID of the member that they name. */
+    private final Map<String, PublishedStatus> published = new ConcurrentHashMap<>();
+
     private final Set<Endpoint> directPeers = ConcurrentHashMap.newKeySet();
 
     /**
@@ -85,6 +91,10 @@ public final class FactsReader {
                 .flatMapToLong(OptionalLong::stream)
                 .findFirst();
         Optional<Scrape> own = scrape.filter(found -> isFrom(member, found));
+        boolean isStatusDenied = member.published().isPresent() || member.observedState() == ObservedState.ROLE_UNKNOWN;
+        if (isStatusDenied) {
+            quota = own.map(Scrape::quotaBytes).orElse(previous.quotaBytes());
+        }
         return new MemberFacts(
                 quota,
                 certificates,
@@ -185,7 +195,7 @@ public final class FactsReader {
     }
 
     private Optional<Scrape> scrape(Endpoint source, Duration timeout) throws InterruptedException {
-        return get(source, METRICS, timeout)
+        return readMetrics(source, timeout)
                 .map(text -> Scrape.parse(text, options.scheduler().instant()));
     }
 
@@ -211,12 +221,43 @@ public final class FactsReader {
     }
 
     public OptionalLong quota(Endpoint member) throws InterruptedException {
-        return metrics(member, TIMEOUT).map(Space::parseQuota).orElse(OptionalLong.empty());
+        return metrics(member).map(Space::parseQuota).orElse(OptionalLong.empty());
+    }
+
+    public Optional<String> metrics(Endpoint member) throws InterruptedException {
+        return metrics(member, TIMEOUT);
     }
 
     /** Returns the text of {@code /metrics} for the member with this client URL. */
     public Optional<String> metrics(Endpoint member, Duration timeout) throws InterruptedException {
-        return get(sources.getOrDefault(member, member), METRICS, timeout);
+        return readMetrics(sources.getOrDefault(member, member), timeout);
+    }
+
+    /** Returns the metrics for the polls of the members, which thereby share this reader's other reads. */
+    public PeerConnections.Metrics forPolls(Duration timeout) {
+        return new PeerConnections.Metrics() {
+            @Override
+            public Optional<String> read(Endpoint member) throws InterruptedException {
+                return metrics(member, timeout);
+            }
+
+            @Override
+            public Optional<PublishedStatus> latest(String memberId) {
+                return Optional.ofNullable(published.get(memberId));
+            }
+        };
+    }
+
+    private Optional<String> readMetrics(Endpoint source, Duration timeout) throws InterruptedException {
+        long requestedNanos = options.scheduler().nanoTime();
+        Optional<String> text = get(source, METRICS, timeout);
+        text.flatMap(metrics -> PublishedStatus.parse(metrics, requestedNanos))
+                .ifPresent(status -> published.merge(status.memberId(), status, FactsReader::newer));
+        return text;
+    }
+
+    private static PublishedStatus newer(PublishedStatus known, PublishedStatus next) {
+        return next.requestedNanos() - known.requestedNanos() >= 0 ? next : known;
     }
 
     /**

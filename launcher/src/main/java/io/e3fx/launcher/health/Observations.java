@@ -218,8 +218,8 @@ public record Observations(
     private Stream<Finding> versions() {
         Map<String, List<String>> versions = new TreeMap<>();
         cluster.members()
-                .forEach(member -> member.status()
-                        .ifPresent(status -> versions.computeIfAbsent(status.version(), _ -> new ArrayList<>())
+                .forEach(member -> member.version()
+                        .ifPresent(version -> versions.computeIfAbsent(version, _ -> new ArrayList<>())
                                 .add(member.name())));
         Stream<Finding> downgrade = cluster.members().stream()
                 .filter(member -> member.observedState().isConnected())
@@ -238,7 +238,7 @@ public record Observations(
                     : Stream.of(new Finding.Unchecked(Check.MEMBERS, List.of()));
         }
         return Stream.of(
-                        unchecked(Check.STATUS, member -> member.status().isEmpty()),
+                        unchecked(Check.STATUS, member -> member.dbSizeBytes().isEmpty()),
                         unchecked(
                                 Check.LAG,
                                 member -> member.raftIndex().isEmpty()
@@ -253,7 +253,7 @@ public record Observations(
                         unchecked(
                                 Check.QUOTA,
                                 member -> facts(member).isPresent()
-                                        && member.status().isPresent()
+                                        && member.dbSizeBytes().isPresent()
                                         && facts(member)
                                                 .orElseThrow()
                                                 .quotaBytes()

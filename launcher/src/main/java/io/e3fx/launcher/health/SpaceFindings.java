@@ -57,7 +57,14 @@ record SpaceFindings(ObservedCluster cluster, Map<String, MemberFacts> facts) {
                 .filter(member -> member.observedState().isConnected() && hasLargeUncompactedHistory(member))
                 .findFirst()
                 .map(member -> new Finding.Uncompacted(
-                        member.etcdIndex().orElse(0), member.dbSizeInUseBytes().orElse(0)));
+                        revision(member), member.dbSizeInUseBytes().orElse(0)));
+    }
+
+    /** A poll may lack the revision if the user may not call Status. Requires the member's metrics. */
+    private long revision(ObservedMember member) {
+        long polled = member.etcdIndex().orElse(0);
+        Scrape last = facts(member).metrics().scrapes().getLast();
+        return polled > 0 ? polled : (long) last.value(Scrape.REVISION, "").orElse(0);
     }
 
     private boolean hasLargeUncompactedHistory(ObservedMember member) {

@@ -7,6 +7,8 @@ import io.e3fx.client.Reply;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.members.PeerConnections;
+import io.e3fx.client.members.PublishedStatus;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
 import java.util.Optional;
@@ -15,13 +17,9 @@ import java.util.OptionalLong;
 /** Measures a live cluster's storage usage by reading every key and value once. Thread-safe. */
 public final class ClusterScan {
     private final V3Client client;
-    private final Quotas quotas;
+    private final PeerConnections.Metrics metrics;
 
-    /** Reads a member's quota from its metrics, because Status reports it only since etcd 3.6. */
-    public interface Quotas {
-        /** Returns the quota in bytes, or empty if it cannot be read. */
-        OptionalLong read(Endpoint member) throws InterruptedException;
-    }
+    private record Database(long bytes, long bytesInUse, OptionalLong quotaBytes) {}
 
     /** Is notified after each page, on the scanning thread. */
     public interface Progress {
@@ -35,9 +33,9 @@ public final class ClusterScan {
         void scanned(long keys, long knownKeys);
     }
 
-    public ClusterScan(V3Client client, Quotas quotas) {
+    public ClusterScan(V3Client client, PeerConnections.Metrics metrics) {
         this.client = client;
-        this.quotas = quotas;
+        this.metrics = metrics;
     }
 
     /**
@@ -48,7 +46,7 @@ public final class ClusterScan {
     public Usage run(Bytes prefix, char separator, Progress progress) throws EtcdException, InterruptedException {
         Reply<Boolean> start = client.confirm();
         long revision = start.etcdIndex().orElseThrow();
-        Optional<Maintenance.Status> status = status(start.endpoint());
+        Optional<Database> database = database(start.endpoint());
         UsageTally tally = new UsageTally(prefix, separator);
         Scan.Coverage coverage = client.at(revision)
                 .inBackground()
@@ -71,13 +69,13 @@ public final class ClusterScan {
         boolean isRestricted = !coverage.unreadable().isEmpty();
         UsageNode root = tally.finish();
         Optional<Space> space = Optional.empty();
-        if (status.isPresent()) {
+        if (database.isPresent()) {
             space = Optional.of(Space.ofMember(
-                    status.get().bytes(),
-                    status.get().bytesInUse(),
+                    database.get().bytes(),
+                    database.get().bytesInUse(),
                     root.bytes(),
                     prefix.isEmpty() && !isRestricted,
-                    status.get().quotaBytes()));
+                    database.get().quotaBytes()));
         }
         return new Usage(
                 revision,
@@ -90,17 +88,35 @@ public final class ClusterScan {
     }
 
     /**
-     * Reads the member's status and quota. Returns empty if the request is rejected, because some etcd releases allow it only for
-     * root. Also returns empty if the status lacks {@code dbSizeInUse}, as it does before etcd 3.4.
+     * Reads the member's size and quota. The metrics have the quota, which Status lacks before etcd 3.6, and the size if
+     * the user may not call Status. Returns empty if the status lacks {@code dbSizeInUse}, as it does before etcd 3.4.
      */
-    public Optional<Maintenance.Status> status(Endpoint member) throws EtcdException, InterruptedException {
+    private Optional<Database> database(Endpoint member) throws EtcdException, InterruptedException {
         try {
             Maintenance.Status status = client.maintenance().status(member);
             if (status.bytesInUse() == 0 && status.bytes() > 0) {
                 return Optional.empty();
             }
-            return Optional.of(status.quotaBytes().isPresent() ? status : status.orQuota(quotas.read(member)));
+            OptionalLong quota = status.quotaBytes().isPresent()
+                    ? status.quotaBytes()
+                    : Space.parseQuota(metrics.read(member).orElse(""));
+            return Optional.of(new Database(status.bytes(), status.bytesInUse(), quota));
         } catch (RejectedException _) {
+            return publishedDatabase(member);
+        }
+    }
+
+    private Optional<Database> publishedDatabase(Endpoint member) throws InterruptedException {
+        try {
+            String id = client.via(member).stats().value().id();
+            long requestedNanos = client.calls().scheduler().nanoTime();
+            String text = metrics.read(member).orElse("");
+            return PublishedStatus.parse(text, requestedNanos)
+                    .filter(status -> status.memberId().equals(id))
+                    .flatMap(PublishedStatus::size)
+                    .map(size -> new Database(size.bytes(), size.bytesInUse(), Space.parseQuota(text)));
+        } catch (EtcdException _) {
+            // The keys can be measured without the size.
             return Optional.empty();
         }
     }

@@ -1,9 +1,11 @@
 package io.e3fx.launcher.usage;
 
 import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The space usage of a database at one revision.
@@ -34,23 +36,26 @@ public record Usage(
     }
 
     /**
-     * Returns a copy with the database size and quota from a member's status. If the status has no quota, the previous
-     * quota is kept.
+     * Returns a copy with the database size and quota of a member whose size is known. If it reports no quota, the
+     * previous quota is kept.
      */
-    public Usage withStatus(Endpoint reporter, Maintenance.Status status) {
+    public Usage withSizeOf(ObservedMember reporter) {
+        long bytesInUse = reporter.dbSizeInUseBytes().orElseThrow();
+        OptionalLong quota =
+                reporter.status().map(Maintenance.Status::quotaBytes).orElse(OptionalLong.empty());
         return new Usage(
                 revision,
                 root,
                 largest,
                 mostRewritten,
-                Optional.of(reporter),
+                Optional.of(reporter.address()),
                 isRestricted,
                 space.map(old -> Space.ofMember(
-                        status.bytes(),
-                        status.bytesInUse(),
-                        Math.min(root.bytes(), status.bytesInUse()),
+                        reporter.dbSizeBytes().orElseThrow(),
+                        bytesInUse,
+                        Math.min(root.bytes(), bytesInUse),
                         root.name().isEmpty() && !isRestricted,
-                        status.quotaBytes().isPresent() ? status.quotaBytes() : old.quotaBytes())));
+                        quota.isPresent() ? quota : old.quotaBytes())));
     }
 
     /** Returns whether the usage was read from a file, in which case the history size of each prefix is known. */

@@ -25,7 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -178,7 +178,7 @@ class DuIT {
         etcdctl("auth", "enable");
 
         assertThat(du("--endpoints", url, "--user", "ann:secret"))
-                .contains("Only the keys that this user may read", "/app/big", "zone")
+                .contains("Only the keys that this user may read", "Database of", "/app/big", "zone")
                 .doesNotContain("/jobs/");
         assertThat(CommandRun.of(folder, "du", "--endpoints", url).status()).isEqualTo(1);
     }
@@ -198,7 +198,7 @@ class DuIT {
     }
 
     private static ClusterScan scan() {
-        return new ClusterScan(client, _ -> OptionalLong.empty());
+        return new ClusterScan(client, _ -> Optional.empty());
     }
 
     private static List<String> rows(JsonObject report, String list, String... numbers) {

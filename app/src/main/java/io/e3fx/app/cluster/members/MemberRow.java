@@ -74,7 +74,7 @@ record MemberRow(
     }
 
     String version() {
-        return member.status().map(status -> status.version()).orElse(NOTHING);
+        return member.version().orElse(NOTHING);
     }
 
     String clientUrls() {
@@ -102,7 +102,7 @@ record MemberRow(
     }
 
     String database() {
-        if (member.status().isEmpty()) {
+        if (member.dbSizeBytes().isEmpty()) {
             return NOTHING;
         }
         String size = size(member.dbSizeBytes());

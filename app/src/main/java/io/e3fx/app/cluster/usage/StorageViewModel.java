@@ -59,15 +59,14 @@ final class StorageViewModel {
 
     /**
      * Returns a copy of the scan result whose database size is updated from the latest status poll. The size is that of
-     * the scanned member or, if that member has no status, of another one.
+     * the scanned member or, if its size is unknown, of another one.
      */
     static Usage withCurrentSize(Usage scanned, ObservedCluster cluster) {
         return Stream.concat(scanned.member().flatMap(cluster::at).stream(), cluster.members().stream())
                 .filter(member ->
-                        member.status().isPresent() && member.clientUrl().isPresent())
+                        member.dbSizeBytes().isPresent() && member.clientUrl().isPresent())
                 .findFirst()
-                .map(member ->
-                        scanned.withStatus(member.address(), member.status().orElseThrow()))
+                .map(scanned::withSizeOf)
                 .orElse(scanned);
     }
 

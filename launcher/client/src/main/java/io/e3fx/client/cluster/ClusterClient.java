@@ -68,6 +68,11 @@ public interface ClusterClient extends AutoCloseable {
     /** Returns the statistics of the responding member. Use {@link #via} to select one. */
     Reply<MemberStats> stats() throws EtcdException, InterruptedException;
 
+    /** Whether the API has a Status call, so that {@link #stats} lack the status only if the user may not call it. */
+    default boolean hasStatusCall() {
+        return false;
+    }
+
     /**
      * Returns whether a prefix range contains any key. Needs no quorum. The result is always true for
      * {@link KeyRange#ALL}. The v2 API instead tests whether the prefix names an existing directory or key.

@@ -39,6 +39,7 @@ public final class MemberObserver {
     private EnteredAddresses enteredAddresses;
     private final MemberLocator locator;
     private final UnresponsiveMembers silentMembers;
+    private final DeniedMembers deniedMembers;
     private List<Member> knownMembers = List.of();
     private Optional<String> clusterId = Optional.empty();
 
@@ -52,6 +53,7 @@ public final class MemberObserver {
         this.locator = new MemberLocator(
                 enteredAddresses, poller.scheduler(), address -> probe(poller, address), twins, client::routing);
         this.silentMembers = new UnresponsiveMembers(metrics, poller.scheduler());
+        this.deniedMembers = new DeniedMembers(metrics, poller.scheduler());
     }
 
     /**
@@ -95,10 +97,12 @@ public final class MemberObserver {
         List<Location> silent = round.locations().stream()
                 .filter(location -> location.response().isEmpty())
                 .toList();
-        List<ObservedMember> members = new ArrayList<>(FanOut.poll(
+        List<ObservedMember> responding = FanOut.poll(
                 executor,
                 round.locations().stream().filter(not(silent::contains)).toList(),
-                location -> responding(location, withIndexes)));
+                location -> responding(location, withIndexes));
+        List<ObservedMember> members =
+                new ArrayList<>(client.hasStatusCall() ? deniedMembers.describe(responding, executor) : responding);
         members.addAll(silentMembers.describe(silent, new ObservedCluster(members, listFailure), round, foreign));
         ObservedCluster view = new ObservedCluster(members, listFailure);
         stateListener.accept(observedStates(view, round));

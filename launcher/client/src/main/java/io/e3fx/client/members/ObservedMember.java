@@ -22,6 +22,7 @@ import java.util.OptionalLong;
  * @param status the database status and alarms; absent while the member is down, in the v2 API, and for users who may
  *     not call Status
  * @param route how the member is reached, or why it cannot be
+ * @param published what the member's current metrics show, if the user may not call Status
  */
 public record ObservedMember(
         String id,
@@ -35,8 +36,39 @@ public record ObservedMember(
         Optional<Instant> downSince,
         boolean isLearner,
         Optional<Maintenance.Status> status,
-        MemberRoute route)
+        MemberRoute route,
+        Optional<PublishedStatus> published)
         implements MemberPoller.Claim {
+
+    /** A member whose metrics are not used. */
+    public ObservedMember(
+            String id,
+            String name,
+            Optional<URI> clientUrl,
+            ObservedState observedState,
+            OptionalLong raftTerm,
+            OptionalLong raftIndex,
+            OptionalLong etcdIndex,
+            Optional<Duration> latency,
+            Optional<Instant> downSince,
+            boolean isLearner,
+            Optional<Maintenance.Status> status,
+            MemberRoute route) {
+        this(
+                id,
+                name,
+                clientUrl,
+                observedState,
+                raftTerm,
+                raftIndex,
+                etcdIndex,
+                latency,
+                downSince,
+                isLearner,
+                status,
+                route,
+                Optional.empty());
+    }
 
     @Override
     public boolean isLeader() {
@@ -53,35 +85,48 @@ public record ObservedMember(
         return new Endpoint(clientUrl.orElseThrow()).toMember(id);
     }
 
+    public Optional<String> version() {
+        return status.map(Maintenance.Status::version).or(() -> published.flatMap(PublishedStatus::version));
+    }
+
     /** The allocated size of the member's database, which counts towards the quota. */
     public OptionalLong dbSizeBytes() {
-        return status.stream().mapToLong(Maintenance.Status::bytes).findFirst();
+        return size().stream().mapToLong(PublishedStatus.Size::bytes).findFirst();
     }
 
     /** The number of bytes in use in the member's database. */
     public OptionalLong dbSizeInUseBytes() {
-        return status.stream().mapToLong(Maintenance.Status::bytesInUse).findFirst();
+        return size().stream().mapToLong(PublishedStatus.Size::bytesInUse).findFirst();
+    }
+
+    private Optional<PublishedStatus.Size> size() {
+        return status.map(own -> new PublishedStatus.Size(own.bytes(), own.bytesInUse()))
+                .or(() -> published.flatMap(PublishedStatus::size));
     }
 
     public ObservedMember named(String other) {
-        return with(other, observedState);
+        return with(other, observedState, published);
     }
 
     ObservedMember with(ObservedState other) {
-        return with(name, other);
+        return with(name, other, published);
     }
 
-    private ObservedMember with(String otherName, ObservedState other) {
+    ObservedMember with(PublishedStatus metrics) {
+        return with(name, observedState, Optional.of(metrics));
+    }
+
+    private ObservedMember with(String otherName, ObservedState other, Optional<PublishedStatus> metrics) {
         return new ObservedMember(
                 id, otherName, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince, isLearner, status,
-                route);
+                route, metrics);
     }
 
     /** The current role or availability of a member. */
     public enum ObservedState {
         LEADER,
         FOLLOWER,
-        /** The member responds, but reveals its role only to root. */
+        /** The member responds, but reveals its role only to root, and the metrics do not show who leads. */
         ROLE_UNKNOWN,
         /** The member responds, but no member knows a leader. */
         LEADERLESS,

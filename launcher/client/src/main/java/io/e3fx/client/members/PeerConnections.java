@@ -30,6 +30,11 @@ public final class PeerConnections {
 
         /** Returns the metrics; absent if the member does not serve them. */
         Optional<String> read(Endpoint member) throws InterruptedException;
+
+        /** Returns the newest metrics that name this member, from any read of this source. Sends no request. */
+        default Optional<PublishedStatus> latest(String memberId) {
+            return Optional.empty();
+        }
     }
 
     /** A responding member, whose metrics show which of its peers are connected. */

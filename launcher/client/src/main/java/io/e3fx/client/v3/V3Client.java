@@ -286,6 +286,11 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     @Override
+    public boolean hasStatusCall() {
+        return true;
+    }
+
+    @Override
     public Reply<MemberStats> stats() throws EtcdException, InterruptedException {
         Reply<StatusResponse> reply;
         try {

@@ -140,7 +140,7 @@ public final class DuCommand implements Callable<Integer> {
     private Usage scan(TargetOptions.Target scanned) throws CommandFailure, InterruptedException {
         try (V3Client client = scanned.connect();
                 ProgressLine progress = new ProgressLine(context.console())) {
-            return new ClusterScan(client, new FactsReader(scanned.options(), Optional.empty())::quota)
+            return new ClusterScan(client, new FactsReader(scanned.options(), Optional.empty())::metrics)
                     .run(Bytes.of(prefix), target.separator(), (keys, known) -> progress.show("Scanned", keys, known));
         } catch (EtcdException e) {
             boolean isCompacted = e.is(EtcdException.Reason.COMPACTED);

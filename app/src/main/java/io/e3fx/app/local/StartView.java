@@ -41,6 +41,7 @@ public final class StartView extends StackPane {
 
     private void show() {
         cancel.setDisable(!model.isStarting());
+        Nodes.toggleStyleClass(column, "failed", model.hasFailedToStart());
         if (model.hasFailedToStart()) {
             showFailure();
         } else if (!column.getChildren().contains(members)) {

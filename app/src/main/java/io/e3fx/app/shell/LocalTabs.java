@@ -232,7 +232,8 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         searchApi(pages.access(), api -> {
             ApiVersion wanted =
                     settingsStore.withLastKeyspace(pages.access().with(api)).api();
-            if (api == ApiVersion.V2 && wanted == api && pagesOf(cluster).contains(pages)) {
+            boolean maySwitch = pagesOf(cluster).contains(pages) && !Dialogs.isAnyOpen(window.window());
+            if (api == ApiVersion.V2 && wanted == api && maySwitch) {
                 pages.show(wanted);
                 settingsStore.rememberDetectedKeyspace(pages.access());
                 focusIfSelected(cluster);

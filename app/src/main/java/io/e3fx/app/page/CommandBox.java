@@ -13,13 +13,13 @@ import javafx.scene.input.DataFormat;
 import javafx.scene.layout.HBox;
 
 /** A shell command with a button that copies it. */
-public final class CommandBox extends HBox {
+final class CommandBox extends HBox {
 
     private final Texts texts;
     private final Label code = Nodes.grow(Nodes.paragraph("", "command-text"));
     private final Button copy;
 
-    public CommandBox(String line, Texts texts) {
+    CommandBox(String line, Texts texts) {
         this.texts = texts;
         getStyleClass().add("command");
         setAlignment(Pos.CENTER_LEFT);
@@ -30,7 +30,7 @@ public final class CommandBox extends HBox {
         setLine(line);
     }
 
-    public void setLine(String line) {
+    void setLine(String line) {
         code.setText(line);
         copy.setAccessibleText(texts.get("details.curl.copy", line));
         copy.setGraphic(Icon.COPY.view());

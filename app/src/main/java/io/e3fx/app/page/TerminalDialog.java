@@ -44,7 +44,7 @@ public final class TerminalDialog {
     }
 
     /** Creates the buttons that select an example, in the order of the examples. */
-    public static SegmentedButton programs(ObjectProperty<QuickStartCommands> selected, Texts texts) {
+    static SegmentedButton programs(ObjectProperty<QuickStartCommands> selected, Texts texts) {
         return Nodes.segmented(
                 List.of(QuickStartCommands.values()),
                 selected,

@@ -5,6 +5,7 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.FirstKeyExample;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.TerminalDialog;
 import io.e3fx.app.ui.Nodes;

@@ -1,11 +1,7 @@
-package io.e3fx.app.shell.workspace;
+package io.e3fx.app.page;
 
 import io.e3fx.app.copyas.QuickStartCommands;
 import io.e3fx.app.copyas.RequestText;
-import io.e3fx.app.page.CommandBox;
-import io.e3fx.app.page.Page;
-import io.e3fx.app.page.ShownCluster;
-import io.e3fx.app.page.TerminalDialog;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WrappingRow;
@@ -20,7 +16,7 @@ import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
 
 /** A shell command that writes a key, for the program that the user selects. */
-final class FirstKeyExample extends VBox {
+public final class FirstKeyExample extends VBox {
 
     private final ShownCluster cluster;
     private final ObjectProperty<QuickStartCommands> selected;
@@ -31,7 +27,7 @@ final class FirstKeyExample extends VBox {
 
     private Optional<RequestText> verified = Optional.empty();
 
-    FirstKeyExample(Page page) {
+    public FirstKeyExample(Page page) {
         cluster = page.cluster();
         Texts texts = page.context().texts();
         setId("first-example");
@@ -48,7 +44,7 @@ final class FirstKeyExample extends VBox {
     }
 
     /** Shows the command for the current member and login, or hides the example. */
-    void update(boolean isOffered) {
+    public void update(boolean isOffered) {
         Optional<RequestText> current = isOffered ? Optional.of(cluster.requestText()) : Optional.empty();
         if (current.equals(requested)) {
             return;

@@ -193,9 +193,11 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
                 // The exact time of the election is unknown, so draw a bracket over the interval in which it happened.
                 double x = axis.x(elected.earliest());
                 double end = axis.x(elected.at());
-                pen.fill(Ink.TEXT, x, 0.3 * em, end - x, 1);
-                pen.fill(Ink.TEXT, x, 0.3 * em, 1, bottom - 0.3 * em);
-                pen.fill(Ink.TEXT, end, 0.3 * em, 1, bottom - 0.3 * em);
+                boolean isBelowLabel = end > labelledFrom;
+                double top = (isBelowLabel ? HEADER_EM - 0.2 : 0.3) * em;
+                pen.fill(Ink.TEXT, x, top, end - x, 1);
+                pen.fill(Ink.TEXT, x, top, 1, bottom - top);
+                pen.fill(Ink.TEXT, end, top, 1, bottom - top);
                 String label = elected.term().isPresent()
                         ? texts.get("term", elected.term().getAsLong())
                         : texts.get("election");

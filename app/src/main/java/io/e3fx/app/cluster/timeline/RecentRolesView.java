@@ -16,8 +16,7 @@ import javafx.util.Subscription;
 /** The overview's part of the timeline: the lanes, the last election and the last outage. Causes no requests. */
 public final class RecentRolesView extends VBox {
 
-    private static final Duration SHORT_RANGE = Duration.ofMinutes(1);
-    private static final Duration LONG_RANGE = Duration.ofMinutes(5);
+    private static final Duration MAX_RANGE = Duration.ofMinutes(5);
 
     private final TimelineViewModel model;
     private final TimelineTexts texts;
@@ -50,11 +49,13 @@ public final class RecentRolesView extends VBox {
     }
 
     private void update(Instant now) {
-        // In a new tab, the long range would be almost empty.
-        boolean hasOlderRoles = model.history().lanes().stream()
-                .flatMap(lane -> lane.roles().since(now.minus(LONG_RANGE)).stream())
-                .anyMatch(span -> span.from().isBefore(now.minus(SHORT_RANGE)));
-        Duration shown = hasOlderRoles ? LONG_RANGE : SHORT_RANGE;
+        // The range grows with the history, so that the lanes of a new tab are not almost empty.
+        long recordedMinutes = model.history().lanes().stream()
+                .flatMap(lane -> lane.roles().since(now.minus(MAX_RANGE)).stream())
+                .mapToLong(span -> Duration.between(span.from(), now).toMinutes())
+                .max()
+                .orElse(0);
+        Duration shown = Duration.ofMinutes(Math.clamp(recordedMinutes + 1, 1, MAX_RANGE.toMinutes()));
         chart.rangeProperty().set(shown);
         range.setText(texts.get("recent", shown.toMinutes()));
         summary.setText(texts.summary(model.history().events()));

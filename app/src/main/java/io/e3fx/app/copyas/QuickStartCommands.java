@@ -1,5 +1,6 @@
 package io.e3fx.app.copyas;
 
+import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
@@ -27,6 +28,11 @@ public enum QuickStartCommands {
     /** Returns the shortest example that writes to the connection's keyspace. */
     public static QuickStartCommands of(ConnectionSettings access) {
         return access.api() == ApiVersion.V2 ? CURL_V2 : ETCDCTL;
+    }
+
+    /** Whether a local cluster serves the example's API. It can disable only v2. */
+    public boolean isServed(KeyCounts counts) {
+        return api == ApiVersion.V3 || counts.serves(api);
     }
 
     /** Returns the write, and then the read. */

@@ -5,7 +5,6 @@ import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WrappingRow;
-import io.e3fx.client.ApiVersion;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
@@ -35,10 +34,11 @@ public final class FirstKeyExample extends VBox {
                 QuickStartCommands.of(cluster.session().access()));
         command = new CommandBox("", texts);
         Label invitation = Nodes.grow(Nodes.unshrinkable(Nodes.label(texts.get("empty.terminal"), "remark")));
-        SegmentedButton programs = TerminalDialog.programs(selected, texts);
-        ToggleButton v2 =
-                programs.getButtons().get(List.of(QuickStartCommands.values()).indexOf(QuickStartCommands.CURL_V2));
-        page.scope().watch(page.counts(), counts -> v2.setDisable(!counts.serves(ApiVersion.V2)));
+        SegmentedButton programs = Nodes.segmented(List.of(QuickStartCommands.values()), selected, example -> {
+            ToggleButton button = new ToggleButton(texts.get("terminal." + example));
+            page.scope().watch(page.counts(), counts -> button.setDisable(!example.isServed(counts)));
+            return button;
+        });
         getChildren().addAll(new WrappingRow("first-programs", invitation, programs), command);
         selected.subscribe(_ -> showCommand());
     }

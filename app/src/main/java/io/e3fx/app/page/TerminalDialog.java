@@ -43,8 +43,8 @@ public final class TerminalDialog {
         Dialogs.show(owner, Icon.TERMINAL, texts.get("terminal.title"), programs(selected, texts), examples);
     }
 
-    /** Creates the buttons that select an example, in the order of the examples. */
-    static SegmentedButton programs(ObjectProperty<QuickStartCommands> selected, Texts texts) {
+    /** Creates the buttons that select an example. */
+    private static SegmentedButton programs(ObjectProperty<QuickStartCommands> selected, Texts texts) {
         return Nodes.segmented(
                 List.of(QuickStartCommands.values()),
                 selected,

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class History {
 
     static final Duration RETENTION = Duration.ofHours(1);
+    static final List<Duration> RANGES =
+            List.of(Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ofMinutes(15), RETENTION);
     static final int MAX_EVENTS = 1_000;
     static final int MAX_LANES = 32;
 

@@ -16,8 +16,6 @@ import javafx.util.Subscription;
 /** The overview's part of the timeline: the lanes, the last election and the last outage. Causes no requests. */
 public final class RecentRolesView extends VBox {
 
-    private static final Duration MAX_RANGE = Duration.ofMinutes(5);
-
     private final TimelineViewModel model;
     private final TimelineTexts texts;
     private final TimelineChart chart;
@@ -49,15 +47,10 @@ public final class RecentRolesView extends VBox {
     }
 
     private void update(Instant now) {
-        // The range grows with the history, so that the lanes of a new tab are not almost empty.
-        long recordedMinutes = model.history().lanes().stream()
-                .flatMap(lane -> lane.roles().since(now.minus(MAX_RANGE)).stream())
-                .mapToLong(span -> Duration.between(span.from(), now).toMinutes())
-                .max()
-                .orElse(0);
-        Duration shown = Duration.ofMinutes(Math.clamp(recordedMinutes + 1, 1, MAX_RANGE.toMinutes()));
+        LatestEvents latest = LatestEvents.of(model.history().events());
+        Duration shown = latest.range(now);
         chart.rangeProperty().set(shown);
         range.setText(texts.get("recent", shown.toMinutes()));
-        summary.setText(texts.summary(model.history().events()));
+        summary.setText(texts.summary(latest));
     }
 }

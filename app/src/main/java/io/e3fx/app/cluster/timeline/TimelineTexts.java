@@ -73,21 +73,16 @@ record TimelineTexts(Texts texts) {
     }
 
     /** Describes the last election and the last outage. Each has its own time, because they may be unrelated. */
-    String summary(List<TimelineEvent> newestFirst) {
-        String election = get("summary.noElection");
-        String outage = "";
-        for (TimelineEvent event : newestFirst) {
-            if (event instanceof TimelineEvent.Elected elected) {
-                election = get("summary.elected", elected.member(), interval(elected));
-                break;
-            }
-        }
-        for (TimelineEvent event : newestFirst) {
-            if (event instanceof WriteGap || event instanceof TimelineEvent.WritePause) {
-                outage = get("summary.outage", event(event), time(event.at()));
-                break;
-            }
-        }
+    String summary(LatestEvents latest) {
+        String election = latest.election()
+                .map(elected -> get("summary.elected", elected.member(), interval(elected)))
+                .orElse(get("summary.noElection"));
+        String outage = latest.outage()
+                .map(event -> get(
+                        latest.isOutageEarlier() ? "summary.earlierOutage" : "summary.outage",
+                        event(event),
+                        time(event.at())))
+                .orElse("");
         return texts.join(election, outage);
     }
 

@@ -26,9 +26,6 @@ import javafx.util.Subscription;
 /** The Timeline section: the chart, its time range, the write probe's check box, and the list of events. */
 final class TimelineView extends BorderPane {
 
-    private static final List<Duration> RANGES =
-            List.of(Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ofMinutes(15), History.RETENTION);
-
     private final TimelineViewModel model;
     private final TimelineTexts texts;
     private final FailureMessages failureMessages;
@@ -62,7 +59,7 @@ final class TimelineView extends BorderPane {
     }
 
     private HBox header(Controls ui) {
-        Node ranges = Nodes.segmented(RANGES, chart.rangeProperty(), range -> {
+        Node ranges = Nodes.segmented(History.RANGES, chart.rangeProperty(), range -> {
             ToggleButton button = new ToggleButton(ui.text("range", range.toMinutes()));
             button.getStyleClass().add(Styles.SMALL);
             return ui.id("range-" + range.toMinutes(), button);
@@ -103,10 +100,10 @@ final class TimelineView extends BorderPane {
         Duration age = Duration.between(time, model.updatedProperty().getValue());
         if (age.compareTo(chart.rangeProperty().get()) > 0) {
             chart.rangeProperty()
-                    .set(RANGES.stream()
+                    .set(History.RANGES.stream()
                             .filter(range -> range.compareTo(age) > 0)
                             .findFirst()
-                            .orElse(RANGES.getLast()));
+                            .orElse(History.RANGES.getLast()));
         }
         chart.markedProperty().set(Optional.of(time));
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextArea;
 import javafx.stage.Stage;
@@ -25,19 +26,41 @@ public final class ConnectPrompts {
 
     private ConnectPrompts() {}
 
-    /** Prompts for the password. {@code closed} receives the completed connection, or empty if the user cancels. */
+    /**
+     * Prompts for the password.
+     *
+     * @param canRemember whether to offer the keychain
+     * @param closed receives the connection with the password and the choice of where to store it, or empty if the user
+     *     cancels
+     */
     public static void askPassword(
-            Window owner, Connection connection, Texts texts, Consumer<Optional<Connection>> closed) {
+            Window owner,
+            Connection connection,
+            boolean canRemember,
+            Texts texts,
+            Consumer<Optional<Connection>> closed) {
         ConnectForm form = connection.form();
-        String reason = connection.secrets() == Connection.Secrets.KEYCHAIN ? "missing" : "memory";
+        boolean usesKeychain = canRemember && connection.secrets() == Connection.Secrets.KEYCHAIN;
         PasswordField password = new PasswordField();
         password.setId("ask-password");
-        new Form(owner, Icon.CONNECT, texts, "connection.ask", form.user())
-                .paragraph(texts.get("connection.ask." + reason, form.withTunnel(form.addresses())))
+        CheckBox keychain = new Controls(texts, "connection").checkBox("keychain", usesKeychain);
+        Nodes.show(keychain, canRemember);
+        new Form(
+                        owner,
+                        Icon.CONNECT,
+                        texts,
+                        "connection.ask",
+                        connection.name().isEmpty() ? form.user() : connection.name(),
+                        form.user(),
+                        form.withTunnel(form.addresses()))
+                .paragraph(usesKeychain ? texts.get("connection.ask.missing") : "")
                 .input(texts.get("connect.password"), password)
+                .add(keychain)
                 .ask(
-                        () -> connection.with(form.withPasswords(
-                                password.getText(), form.files().password())),
+                        () -> connection
+                                .with(form.withPasswords(
+                                        password.getText(), form.files().password()))
+                                .with(keychain.isSelected() ? Connection.Secrets.KEYCHAIN : Connection.Secrets.ASKED),
                         closed);
     }
 

@@ -100,6 +100,10 @@ public record Connection(
         return new Connection(name, group, kind, colour, api, secrets, other);
     }
 
+    public Connection with(Secrets other) {
+        return new Connection(name, group, kind, colour, api, other, form);
+    }
+
     /** Returns a copy that is safe to store. */
     public Connection withoutPasswords() {
         return with(form.withPasswords("", ""));

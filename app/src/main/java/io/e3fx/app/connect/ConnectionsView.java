@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
@@ -25,7 +26,16 @@ public final class ConnectionsView extends VBox {
 
     /** The actions that the view delegates to the window. */
     public interface Actions {
+        /** Opens the connection, unless it is being opened. */
         void open(Connection connection);
+
+        ObservableValue<Boolean> isOpening(Connection connection);
+
+        /** Stops opening the connection. */
+        void cancel(Connection connection);
+
+        /** Returns an unsaved connection with the default settings. */
+        Connection newConnection(String addresses);
 
         /** Prompts for a new connection. */
         void add();

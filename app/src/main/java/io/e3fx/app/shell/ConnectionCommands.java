@@ -10,11 +10,9 @@ import io.e3fx.app.connect.KeychainEdit;
 import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
-import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.shell.settings.SettingsStore;
-import io.e3fx.app.ssh.TunnelException;
 import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.client.Credentials;
@@ -32,9 +30,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
 import javafx.stage.FileChooser;
 
-/** Saves connections, prompts for missing input, and opens their clusters. Confined to the FX thread. */
+/** The commands that open, save, import and export connections. Confined to the FX thread. */
 final class ConnectionCommands implements WelcomePage.Connecting {
 
     private final PageHost host;
@@ -42,7 +41,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private final PageContext context;
     private final BiConsumer<ConnectionSettings, Connection> show;
     private final Tunnels tunnels;
-    private final KeychainPasswords passwords = new KeychainPasswords();
+    private final ConnectionOpener opener;
     private final KeychainUpdates keychain;
 
     /**
@@ -59,9 +58,16 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         this.settingsStore = settingsStore;
         this.context = context;
         this.show = show;
-        this.keychain = new KeychainUpdates(passwords, this::all, host, context);
+        this.keychain = new KeychainUpdates(new KeychainPasswords(), this::all, host, context);
         this.tunnels = new Tunnels(
                 ConnectPrompts.sshHandler(host::window, context.background().mailbox(), context.texts()));
+        this.opener = new ConnectionOpener(
+                host,
+                context,
+                tunnels,
+                settingsStore.connectionsProperty(),
+                saved -> store(nameOf(saved), saved),
+                (failed, target) -> dialog(nameOf(failed), target, _ -> {}));
     }
 
     /** Stops all tunnels. */
@@ -73,22 +79,11 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         show.accept(access, Connection.of(ConnectForm.of("")));
     }
 
-    @Override
-    public void openNew(ConnectionSettings access) {
-        settingsStore.rememberDetectedKeyspace(access);
-        open(access.withSeparator(settingsStore.separator()));
-    }
-
     private void showDetected(ConnectionSettings access, Connection connection) {
         if (connection.api().isEmpty()) {
             settingsStore.rememberDetectedKeyspace(access);
         }
         show.accept(access, connection);
-    }
-
-    @Override
-    public void check(String addresses) {
-        dialog(Optional.empty()).showAndCheck(newConnection(addresses));
     }
 
     @Override
@@ -103,34 +98,24 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     @Override
     public void open(Connection connection) {
-        open(connection, this::showDetected);
+        if (!isOpening(connection).getValue()) {
+            opener.open(connection, this::showDetected);
+        }
     }
 
-    private void open(Connection connection, BiConsumer<ConnectionSettings, Connection> target) {
-        loadPasswords(
-                connection,
-                filled -> filled.ifPresent(ready -> context.background()
-                        .runInterruptibly(() -> connectAndDetectApi(ready, target), Runnable::run)));
+    @Override
+    public ObservableValue<Boolean> isOpening(Connection connection) {
+        return opener.isOpening(connection);
+    }
+
+    @Override
+    public void cancel(Connection connection) {
+        opener.cancel(connection);
     }
 
     /** Reopens the tabs of the previous run in order, even if their clusters do not respond. */
     void reopen(List<Connection> pages) {
-        if (pages.isEmpty()) {
-            return;
-        }
-        Runnable next = () -> reopen(pages.subList(1, pages.size()));
-        loadPasswords(
-                pages.getFirst(),
-                filled -> filled.ifPresentOrElse(
-                        ready -> context.background()
-                                .request(
-                                        () -> restore(ready),
-                                        outcome -> {
-                                            outcome.run();
-                                            next.run();
-                                        },
-                                        _ -> next.run()),
-                        next));
+        opener.reopen(pages, show);
     }
 
     @Override
@@ -150,8 +135,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 .withPasswords(current.credentials().map(Credentials::password).orElse(""), "");
         context.background()
                 .run(
-                        () -> withKeychain(edited.with(form)),
-                        filled -> dialog(nameOf(filled), apply, saved -> open(saved, apply))
+                        () -> opener.withKeychain(edited.with(form)),
+                        filled -> dialog(nameOf(filled), apply, saved -> opener.open(saved, apply))
                                 .showAtAddresses(filled));
     }
 
@@ -244,85 +229,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         }
     }
 
-    /** Fills in the passwords from the keychain, or else prompts the user. */
-    private void loadPasswords(Connection connection, Consumer<Optional<Connection>> filled) {
-        context.background().run(() -> withKeychain(connection), found -> {
-            if (found.form().lacksPassword()) {
-                ConnectPrompts.askPassword(host.window(), found, context.texts(), filled);
-            } else {
-                filled.accept(Optional.of(found));
-            }
-        });
-    }
-
-    /** Fills in the passwords from the keychain, if the connection stores them there. */
-    private Connection withKeychain(Connection connection) {
-        return connection.secrets() == Connection.Secrets.KEYCHAIN
-                ? connection.with(passwords.fill(connection.form()))
-                : connection;
-    }
-
-    /** Connects and detects whether to use v2 or v3. Returns the action to run next on the FX thread. */
-    private Runnable connectAndDetectApi(Connection connection, BiConsumer<ConnectionSettings, Connection> target)
-            throws InterruptedException {
-        Runnable check = () -> dialog(nameOf(connection), target, _ -> {}).showAndCheck(connection);
-        try {
-            ConnectionSettings access = access(connection);
-            try (var _ = access.hold()) {
-                if (access.via().isPresent()) {
-                    TunnelException.check(access.via().get().open());
-                }
-                return ApiSearch.of(access)
-                        .map(api -> access.with(connection.api().orElse(api)))
-                        .<Runnable>map(found -> () -> target.accept(found, connection))
-                        .orElse(check);
-            }
-        } catch (ConnectForm.InvalidFieldException _) {
-            return check;
-        } catch (TunnelException e) {
-            return () -> warnOfTunnel(connection, e);
-        }
-    }
-
-    private Runnable restore(Connection connection) {
-        try {
-            ConnectionSettings access = access(connection);
-            return () -> show.accept(access, connection);
-        } catch (ConnectForm.InvalidFieldException _) {
-            return () -> warnOfFiles(connection);
-        } catch (TunnelException e) {
-            return () -> warnOfTunnel(connection, e);
-        } catch (InterruptedException _) {
-            // The app is exiting.
-            return () -> {};
-        }
-    }
-
-    private ConnectionSettings access(Connection connection)
-            throws ConnectForm.InvalidFieldException, TunnelException, InterruptedException {
-        ConnectionSettings access = connection.form().access(tunnels).withEnvironment(context.environment());
-        return connection.api().map(access::with).orElse(access);
-    }
-
-    /**
-     * Reports a tunnel failure without running the connection check, which would repeat the SSH login and its prompts.
-     */
-    private void warnOfTunnel(Connection connection, TunnelException e) {
-        ShownErrors.logCause(e.failure().kind());
-        host.warn(
-                e.failure().describe(this::text),
-                text("connect.options"),
-                () -> dialog(nameOf(connection)).show(connection));
-    }
-
-    private void warnOfFiles(Connection connection) {
-        host.warn(
-                text("connection.notAgain", connection.form().addresses()),
-                text("connect.options"),
-                () -> dialog(nameOf(connection)).showAndCheck(connection));
-    }
-
-    private Connection newConnection(String addresses) {
+    @Override
+    public Connection newConnection(String addresses) {
         return Connection.of(ConnectForm.of(addresses, settingsStore.separator()));
     }
 
@@ -355,7 +263,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                         onSaved.accept(connection);
                     }
                 });
-        dialog.offer(all(), selected -> context.background().run(() -> withKeychain(selected), dialog::fill));
+        dialog.offer(all(), selected -> context.background().run(() -> opener.withKeychain(selected), dialog::fill));
         return dialog;
     }
 

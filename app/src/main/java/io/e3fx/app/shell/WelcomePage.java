@@ -3,7 +3,6 @@ package io.e3fx.app.shell;
 import atlantafx.base.controls.CustomTextField;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.connect.AddressField;
-import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.local.LocalClusters;
@@ -12,8 +11,6 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.paste.PastedScript;
-import io.e3fx.app.session.check.ApiSearch;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.ClusterRow;
 import io.e3fx.app.ui.Nodes;
@@ -27,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -41,12 +40,6 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
 
     /** The ways to connect to a cluster. */
     interface Connecting extends ConnectionsView.Actions {
-        /** Opens a cluster for which the user has entered only an address. Uses the default key separator. */
-        void openNew(ConnectionSettings access);
-
-        /** Runs the connection check to diagnose a failure. */
-        void check(String addresses);
-
         /** Opens the Connect dialog with the advanced fields, such as user and TLS. */
         void showOptions(String addresses);
     }
@@ -62,7 +55,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private final VBox localColumn = new VBox();
     private final Map<LocalViewModel, LocalRow> localRows = new HashMap<>();
     private final CustomTextField address = new AddressField(this::connectTo);
-    private final Button connect;
+    private final ObjectProperty<Connection> typed = new SimpleObjectProperty<>();
     private final Banner problem = new Banner();
     private final ConnectionsView connections;
     private final Subscriptions subscriptions = new Subscriptions();
@@ -88,8 +81,6 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         Texts texts = context.texts();
         getStyleClass().addAll("welcome", "edge-to-edge");
 
-        connect = Nodes.button(texts.get("connect.action"), this::connect);
-        connect.setId("connect");
         Button snapshot = Nodes.button(texts.get(AppCommand.OPEN_SNAPSHOT.textKey()), openSnapshot, Styles.FLAT);
         snapshot.setId("open-snapshot");
         connections = new ConnectionsView(connecting, snapshot, copy, texts);
@@ -164,7 +155,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
 
     /** Shows the recent addresses, most recent first. */
     void showRecent(List<String> addresses, Consumer<String> forget) {
-        connections.showRecent(addresses, this::connectTo, forget);
+        connections.showRecent(addresses, recent -> connecting.open(connecting.newConnection(recent)), forget);
     }
 
     @Override
@@ -184,7 +175,24 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         Button options = Nodes.button(
                 texts.get("connect.options"), () -> connecting.showOptions(address.getText()), Styles.FLAT);
         options.setId("connect-options");
-        return Nodes.row("home-address-bar", Nodes.grow(address), connect, Nodes.unshrinkable(options));
+        ObservableValue<Boolean> isOpening =
+                typed.flatMap(connecting::isOpening).orElse(false);
+        Button connect = Nodes.button("", this::connect);
+        connect.setId("connect");
+        connect.textProperty().bind(isOpening.map(is -> texts.get(is ? "connect.inProgress" : "connect.action")));
+        Button cancel = Nodes.button(
+                texts.get("cancel"),
+                () -> {
+                    address.requestFocus();
+                    connecting.cancel(typed.get());
+                },
+                Styles.FLAT);
+        cancel.setId("cancel-connect");
+        // Cancel takes the place of the options, so that it never appears where Connect was clicked.
+        cancel.visibleProperty().bind(isOpening);
+        options.visibleProperty().bind(cancel.visibleProperty().not());
+        return Nodes.row(
+                "home-address-bar", Nodes.grow(address), connect, Nodes.unshrinkable(new StackPane(options, cancel)));
     }
 
     private void connect() {
@@ -205,31 +213,12 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
             return;
         }
         problem.hide();
-        connect.setDisable(true);
-        connect.setText(context.texts().get("connect.inProgress"));
-        var _ = context.background()
-                .request(
-                        () -> search(text),
-                        found -> searchFinished(text, found),
-                        _ -> searchFinished(text, Optional.empty()));
-    }
-
-    /**
-     * Connects to the typed address, and returns its settings with the API (v2 or v3) to show. Returns empty if the
-     * address is invalid or the connection fails.
-     */
-    private Optional<ConnectionSettings> search(String text) throws InterruptedException {
-        try {
-            ConnectionSettings access = ConnectForm.of(text).access().withEnvironment(context.environment());
-            return ApiSearch.of(access).map(access::with);
-        } catch (ConnectForm.InvalidFieldException _) {
-            return Optional.empty();
-        }
-    }
-
-    private void searchFinished(String text, Optional<ConnectionSettings> found) {
-        connect.setDisable(false);
-        connect.setText(context.texts().get("connect.action"));
-        found.ifPresentOrElse(connecting::openNew, () -> connecting.check(text));
+        Connection connection = connecting.newConnection(text);
+        // A corrected address replaces the attempt that is in progress.
+        Optional.ofNullable(typed.get())
+                .filter(last -> !last.equals(connection))
+                .ifPresent(connecting::cancel);
+        typed.set(connection);
+        connecting.open(connection);
     }
 }

@@ -198,6 +198,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
                 ConnectPrompts.askPassword(
                         Window.getWindows().getFirst(),
                         Connection.of(ConnectForm.of("")),
+                        false,
                         Texts.load(),
                         result ->
                                 passwords.add(result.map(filled -> filled.form().password())));

@@ -1,0 +1,242 @@
+package io.e3fx.app.shell;
+
+import io.e3fx.app.connect.ConnectDialog;
+import io.e3fx.app.connect.ConnectForm;
+import io.e3fx.app.connect.ConnectPrompts;
+import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.KeychainPasswords;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.PageHost;
+import io.e3fx.app.session.check.ApiSearch;
+import io.e3fx.app.session.check.ConnectionCheck;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.ShownErrors;
+import io.e3fx.app.ssh.TunnelException;
+import io.e3fx.app.ssh.Tunnels;
+import io.e3fx.client.ApiVersion;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javafx.beans.binding.Bindings;
+import javafx.beans.value.ObservableValue;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableList;
+import javafx.util.Subscription;
+
+/** Opens connections: gets their passwords, and connects in attempts that can be cancelled. Confined to the FX thread. */
+final class ConnectionOpener {
+
+    /** Creates the dialog in which the user corrects a connection that has failed to open. */
+    interface Dialogs {
+        ConnectDialog create(Connection connection, BiConsumer<ConnectionSettings, Connection> target);
+    }
+
+    private enum Mode {
+        /** Opens the cluster once it has responded. */
+        CONNECT,
+        /** Opens the cluster without waiting for it. */
+        RESTORE
+    }
+
+    private final PageHost host;
+    private final PageContext context;
+    private final Tunnels tunnels;
+    private final ObservableValue<List<Connection>> saved;
+    private final Consumer<Connection> store;
+    private final Dialogs dialogs;
+    private final KeychainPasswords passwords = new KeychainPasswords();
+    private final ObservableList<Attempt> attempts = FXCollections.observableArrayList();
+
+    /**
+     * Creates the opener for one window.
+     *
+     * @param store updates a saved connection, with its passwords
+     */
+    ConnectionOpener(
+            PageHost host,
+            PageContext context,
+            Tunnels tunnels,
+            ObservableValue<List<Connection>> saved,
+            Consumer<Connection> store,
+            Dialogs dialogs) {
+        this.host = host;
+        this.context = context;
+        this.tunnels = tunnels;
+        this.saved = saved;
+        this.store = store;
+        this.dialogs = dialogs;
+        // A connection that was edited or deleted meanwhile must not open with its old settings.
+        saved.subscribe((before, now) -> cancelIf(each -> before.contains(each) && !now.contains(each)));
+    }
+
+    /** Connects, and passes the result to {@code target}. If that fails, shows why. */
+    void open(Connection connection, BiConsumer<ConnectionSettings, Connection> target) {
+        new Attempt(connection, Mode.CONNECT, target, () -> {}).start();
+    }
+
+    /** Opens the connections in order, even if their clusters do not respond. */
+    void reopen(List<Connection> tabs, BiConsumer<ConnectionSettings, Connection> target) {
+        if (!tabs.isEmpty()) {
+            Runnable next = () -> reopen(tabs.subList(1, tabs.size()), target);
+            new Attempt(tabs.getFirst(), Mode.RESTORE, target, next).start();
+        }
+    }
+
+    ObservableValue<Boolean> isOpening(Connection connection) {
+        return Bindings.createBooleanBinding(
+                () -> attempts.stream().anyMatch(attempt -> areSame(attempt.connection, connection)), attempts);
+    }
+
+    /** Stops opening the connection. Its tunnel stops too, unless something else uses it. */
+    void cancel(Connection connection) {
+        cancelIf(each -> areSame(each, connection));
+    }
+
+    private void cancelIf(Predicate<Connection> isUnwanted) {
+        for (Attempt attempt : List.copyOf(attempts)) {
+            if (isUnwanted.test(attempt.connection.withoutPasswords())) {
+                attempt.cancel();
+            }
+        }
+    }
+
+    private static boolean areSame(Connection one, Connection other) {
+        if (one.name().isEmpty() && other.name().isEmpty()) {
+            return one.form().storageKeys().equals(other.form().storageKeys());
+        }
+        return one.name().equals(other.name());
+    }
+
+    /** Fills in the passwords from the keychain, if the connection stores them there. Blocks. */
+    Connection withKeychain(Connection connection) {
+        return connection.secrets() == Connection.Secrets.KEYCHAIN
+                ? connection.with(passwords.fill(connection.form()))
+                : connection;
+    }
+
+    /** Finds the saved connection that this one's password belongs to. A tab may have signed in as another user. */
+    private Optional<Connection> ownerOfPassword(Connection connection) {
+        ConnectForm form = connection.form();
+        return saved.getValue().stream()
+                .filter(each -> each.name().equals(connection.name()))
+                .filter(each -> each.form().user().equals(form.user()))
+                .filter(each -> each.form().storageKeys().equals(form.storageKeys()))
+                .findFirst();
+    }
+
+    /** Saves the password once it has passed the check, because a saved typo would never be asked for again. */
+    private void rememberPassword(ConnectionSettings access, Connection typed) {
+        ConnectForm form = typed.form();
+        Runnable warn = () -> host.warn(text("connection.ask.notSaved", typed.name()));
+        Consumer<Connection> remember = owner -> store.accept(owner.with(Connection.Secrets.KEYCHAIN)
+                .with(owner.form().withPasswords(form.password(), form.files().password())));
+        var _ = context.background()
+                .request(
+                        () -> new ConnectionCheck(access, context.environment().scheduler(), _ -> {}).run(),
+                        result -> ownerOfPassword(typed)
+                                .filter(_ -> result.isUsable())
+                                .ifPresentOrElse(remember, warn),
+                        _ -> warn.run());
+    }
+
+    private String text(String name, Object... arguments) {
+        return context.texts().get(name, arguments);
+    }
+
+    /** One attempt, from the keychain to the tab. */
+    private final class Attempt {
+        private final Connection connection;
+        private final Mode mode;
+        private final BiConsumer<ConnectionSettings, Connection> target;
+        private final Runnable ended;
+        private Subscription running = Subscription.EMPTY;
+        private boolean remembersPassword;
+
+        Attempt(Connection connection, Mode mode, BiConsumer<ConnectionSettings, Connection> target, Runnable ended) {
+            this.connection = connection;
+            this.mode = mode;
+            this.target = target;
+            this.ended = ended;
+        }
+
+        void start() {
+            attempts.add(this);
+            running = context.background().request(() -> withKeychain(connection), this::askIfNeeded, _ -> cancel());
+        }
+
+        /** Interrupts the work, which releases its hold on the tunnel. */
+        void cancel() {
+            running.unsubscribe();
+            finish(() -> {});
+        }
+
+        private void finish(Runnable outcome) {
+            if (attempts.remove(this)) {
+                outcome.run();
+                ended.run();
+            }
+        }
+
+        private void askIfNeeded(Connection found) {
+            if (!found.form().lacksPassword()) {
+                connect(found);
+                return;
+            }
+            boolean canRemember = ownerOfPassword(found).isPresent();
+            ConnectPrompts.askPassword(host.window(), found, canRemember, context.texts(), reply -> {
+                remembersPassword = reply.filter(typed -> typed.secrets() == Connection.Secrets.KEYCHAIN)
+                        .isPresent();
+                reply.ifPresentOrElse(this::connect, this::cancel);
+            });
+        }
+
+        private void connect(Connection ready) {
+            running = context.background().request(() -> reach(ready), this::finish, _ -> cancel());
+        }
+
+        /** Blocks, and returns the action to run next on the FX thread. */
+        private Runnable reach(Connection ready) throws InterruptedException {
+            Runnable check = () -> dialogs.create(ready, target).showAndCheck(ready);
+            try {
+                ConnectionSettings access = ready.form().access(tunnels).withEnvironment(context.environment());
+                Optional<ApiVersion> api = mode == Mode.CONNECT ? detectApi(access) : Optional.of(access.api());
+                return api.isEmpty()
+                        ? check
+                        : () -> show(access.with(ready.api().orElseGet(api::get)), ready);
+            } catch (ConnectForm.InvalidFieldException _) {
+                return mode == Mode.CONNECT
+                        ? check
+                        : () -> warn(text("connection.notAgain", ready.form().addresses()), check);
+            } catch (TunnelException e) {
+                ShownErrors.logCause(e.failure().kind());
+                // The connection check would repeat the SSH login and its prompts.
+                return () -> warn(
+                        e.failure().describe(ConnectionOpener.this::text),
+                        () -> dialogs.create(ready, target).show(ready));
+            }
+        }
+
+        private static Optional<ApiVersion> detectApi(ConnectionSettings access)
+                throws TunnelException, InterruptedException {
+            try (var _ = access.hold()) {
+                if (access.via().isPresent()) {
+                    TunnelException.check(access.via().get().open());
+                }
+                return ApiSearch.of(access);
+            }
+        }
+
+        private void show(ConnectionSettings access, Connection ready) {
+            target.accept(access, connection.with(ready.form()));
+            if (remembersPassword) {
+                rememberPassword(access, ready);
+            }
+        }
+
+        private void warn(String message, Runnable showOptions) {
+            host.warn(message, text("connect.options"), showOptions);
+        }
+    }
+}

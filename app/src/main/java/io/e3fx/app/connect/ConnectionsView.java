@@ -6,14 +6,18 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
@@ -56,6 +60,7 @@ public final class ConnectionsView extends VBox {
     private final Texts texts;
     private final VBox saved = new VBox();
     private final VBox recent = new VBox();
+    private final Map<Connection, Button> openButtons = new LinkedHashMap<>();
 
     /**
      * Creates an empty list.
@@ -82,6 +87,7 @@ public final class ConnectionsView extends VBox {
     /** Shows the connections, sorted by group and name. */
     public void show(List<Connection> connections) {
         saved.getChildren().clear();
+        openButtons.clear();
         List<Connection> sorted = new ArrayList<>(connections);
         sorted.sort(Comparator.comparing(ConnectionsView::groupOrder)
                 .thenComparing(each -> each.name().toLowerCase(Locale.ROOT)));
@@ -91,24 +97,36 @@ public final class ConnectionsView extends VBox {
                 group = connection.group();
                 saved.getChildren().add(Nodes.label(group, "connection-group"));
             }
-            saved.getChildren().add(row(connection));
+            saved.getChildren().add(savedRow(connection));
         }
     }
 
+    /** Returns the Open button of each saved connection, in the order of the rows. */
+    public Map<Connection, Button> openButtons() {
+        return Collections.unmodifiableMap(openButtons);
+    }
+
+    /** Returns what a row shows besides the name, on one line. */
+    public String details(Connection connection) {
+        return Stream.of(kind(connection), connection.group(), address(connection.form()))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" \u00b7 "));
+    }
+
     /** Shows the recent addresses in the given order. */
-    public void showRecent(List<String> addresses, Consumer<String> connect, Consumer<String> forget) {
+    public void showRecent(List<String> addresses, Consumer<String> forget) {
         recent.getChildren().setAll(Nodes.label(texts.get("recent.title"), "connection-group"));
         Nodes.show(recent, !addresses.isEmpty());
         for (String endpoints : addresses) {
             String first = ClusterRow.firstAddress(endpoints);
             String host = first.replaceFirst(":\\d+$", "");
-            ClusterRow row = new ClusterRow(host, Optional.empty(), copy, texts);
-            row.getStyleClass().addAll("home-entry", "home-recent");
+            Connection connection = actions.newConnection(endpoints);
+            ClusterRow row = row(host, connection, openButton(host, connection));
+            row.getStyleClass().add("home-recent");
             row.setMark(Icon.HISTORY.view());
             // These rows have no name to tell them apart.
             int others = endpoints.split(",", -1).length - 1;
             row.setAddress(others == 0 ? first : first + " +" + others, endpoints);
-            row.setButtons(List.of(openButton(host, endpoints, () -> connect.accept(endpoints))), List.of());
             row.menu().getItems().add(item("recent.remove", () -> forget.accept(endpoints)));
             recent.getChildren().add(row);
         }
@@ -118,25 +136,46 @@ public final class ConnectionsView extends VBox {
         return connection.group().toLowerCase(Locale.ROOT);
     }
 
-    private Optional<Node> badge(Connection.Kind kind) {
-        if (kind == Connection.Kind.OTHER) {
-            return Optional.empty();
-        }
-        return Optional.of(Nodes.label(
-                texts.get("connection.kind." + kind),
-                "connection-kind",
-                "kind-" + kind.name().toLowerCase(Locale.ROOT)));
+    private String kind(Connection connection) {
+        return connection.kind() == Connection.Kind.OTHER ? "" : texts.get("connection.kind." + connection.kind());
     }
 
-    private ClusterRow row(Connection connection) {
-        ConnectForm form = connection.form();
-        ClusterRow row = new ClusterRow(connection.name(), badge(connection.kind()), copy, texts);
+    private static String address(ConnectForm form) {
+        return form.withTunnel(ClusterRow.firstAddress(form.addresses()));
+    }
+
+    /** Creates a row that shows its progress and Cancel while the connection is being opened. */
+    private ClusterRow row(String name, Connection connection, Button open) {
+        Label progress = Nodes.shownWhen(Nodes.label(texts.get("connect.inProgress")), actions.isOpening(connection));
+        Label badge = Nodes.label(
+                kind(connection),
+                "connection-kind",
+                "kind-" + connection.kind().name().toLowerCase(Locale.ROOT));
+        Nodes.shownWhen(
+                badge,
+                badge.textProperty().isNotEmpty().and(progress.visibleProperty().not()));
+        Button cancel = Nodes.button(
+                texts.get("cancel"),
+                () -> {
+                    open.requestFocus();
+                    actions.cancel(connection);
+                },
+                Styles.FLAT,
+                "cancel-opening");
+        cancel.setAccessibleText(cancel.getText() + " " + name);
+        ClusterRow row = new ClusterRow(name, Nodes.row("connection-state", badge, progress), copy, texts);
         row.getStyleClass().add("home-entry");
-        row.setMark(connection.colour() == Connection.Colour.NONE ? Icon.CONNECT.view() : mark(connection.colour()));
-        row.setAddress(form.withTunnel(ClusterRow.firstAddress(form.addresses())), form.addresses());
-        Button open = openButton(connection.name(), form.withTunnel(form.addresses()), () -> actions.open(connection));
+        row.setButtons(List.of(open), List.of(Nodes.shownWhen(cancel, progress.visibleProperty())));
+        return row;
+    }
+
+    private ClusterRow savedRow(Connection connection) {
+        Button open = openButton(connection.name(), connection);
         open.setId("connection-" + connection.name());
-        row.setButtons(List.of(open), List.of());
+        openButtons.put(connection, open);
+        ClusterRow row = row(connection.name(), connection, open);
+        row.setMark(connection.colour() == Connection.Colour.NONE ? Icon.CONNECT.view() : mark(connection.colour()));
+        row.setAddress(address(connection.form()), connection.form().addresses());
         row.menu()
                 .getItems()
                 .addAll(
@@ -147,8 +186,9 @@ public final class ConnectionsView extends VBox {
         return row;
     }
 
-    private Button openButton(String name, String addresses, Runnable action) {
-        Button open = Nodes.button(texts.get("welcome.open"), action);
+    private Button openButton(String name, Connection connection) {
+        String addresses = connection.form().withTunnel(connection.form().addresses());
+        Button open = Nodes.button(texts.get("welcome.open"), () -> actions.open(connection));
         open.setAccessibleText(texts.get("connection.open", name, addresses));
         open.setTooltip(new Tooltip(open.getAccessibleText()));
         Nodes.ignoreDoubleClicks(open);

@@ -27,7 +27,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** Home's row of one local cluster. Until the first cluster exists, it is a card that invites the user to start one. */
+/** Home's row of one local cluster. Until a cluster or a saved connection exists, it is the large Start card. */
 public final class LocalRow extends VBox implements AutoCloseable {
 
     /** The actions that need a tab or a dialog. */
@@ -93,7 +93,7 @@ public final class LocalRow extends VBox implements AutoCloseable {
         this.texts = texts;
         getStyleClass().addAll("home-entry", "local-row");
         state = new ClusterStateLabel(texts);
-        row = new ClusterRow(model.name(), Optional.of(state), _ -> copyEndpoints(copy), texts);
+        row = new ClusterRow(model.name(), state, _ -> copyEndpoints(copy), texts);
         row.setMark(state.mark());
         start = button("start", "local.start", () -> actions.start(model));
         open = button("show", "welcome.open", () -> actions.show(model));

@@ -25,7 +25,6 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
@@ -182,11 +181,14 @@ final class CommandPalette extends VBox {
         private final Label title = Nodes.label("", "palette-title");
         private final Label menu = Nodes.label("", "remark");
         private final Label shortcut = Nodes.label("", "tag");
-        private final HBox line = new HBox(title, menu, Nodes.spacer(), shortcut);
+        private final HBox line = new HBox(title, Nodes.grow(menu), Nodes.unshrinkable(shortcut));
 
         Line() {
             line.getStyleClass().add("palette-line");
-            HBox.setHgrow(title, Priority.SOMETIMES);
+            // A long line shortens its group, instead of its title or widening the list.
+            setPrefWidth(0);
+            menu.setPrefWidth(0);
+            menu.setMaxWidth(Double.MAX_VALUE);
             setOnMouseClicked(_ -> run(getItem()));
         }
 

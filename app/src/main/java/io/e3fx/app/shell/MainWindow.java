@@ -132,7 +132,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 shown.map(page -> page.map(Workspace::commands).orElse(null)));
         palette = new CommandPalette(
                 menu.bar().getMenus(),
-                local::paletteActions,
+                () -> welcome.paletteActions(tabs::showWelcome),
                 () -> workspace().filter(page -> !page.isCovered()),
                 context.texts());
         register();

@@ -10,6 +10,7 @@ import io.e3fx.app.local.LocalRow;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.ClusterRow;
@@ -19,12 +20,15 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -52,6 +56,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private final LocalCommands local;
     private final Consumer<String> copy;
     private final ObservableValue<Boolean> hasOneRow;
+    private final BooleanProperty hasSaved = new SimpleBooleanProperty();
     private final VBox localColumn = new VBox();
     private final Map<LocalViewModel, LocalRow> localRows = new HashMap<>();
     private final CustomTextField address = new AddressField(this::connectTo);
@@ -87,7 +92,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         Button newCluster = Nodes.button(Icon.ADD, texts.get("welcome.new"), local::create, Styles.FLAT);
         newCluster.setAccessibleText(texts.get(AppCommand.NEW_LOCAL.textKey()));
         newCluster.setId("new-local");
-        hasOneRow = clusters.listedProperty().map(listed -> listed.size() == 1);
+        hasOneRow = clusters.listedProperty().flatMap(listed -> hasSaved.map(has -> !has && listed.size() == 1));
         subscriptions.watch(clusters.listedProperty(), this::showLocal);
         connections.hoverProperty().subscribe(_ -> holdRowsAbovePointer());
         VBox localList = new VBox(ClusterRow.heading(texts.get("localClusters.title"), newCluster), localColumn);
@@ -101,14 +106,28 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         setFitToHeight(true);
     }
 
-    /** Scrolls to the cluster's row, which shows its failure. */
-    private void scrollTo(LocalViewModel cluster) {
-        LocalRow row = localRows.get(cluster);
+    /** Returns an action for each local cluster and saved connection. */
+    List<PaletteAction> paletteActions(Runnable showHome) {
+        List<PaletteAction> actions = new ArrayList<>(local.paletteActions());
+        connections.openButtons().forEach((connection, open) -> {
+            String details = context.texts().get("palette.connection", connections.details(connection));
+            actions.add(new PaletteAction(details, connection.name(), () -> {
+                // The row has the progress and Cancel.
+                showHome.run();
+                scrollTo(open.getParent());
+                open.requestFocus();
+                open.fire();
+            }));
+        });
+        return actions;
+    }
+
+    private void scrollTo(Node row) {
         applyCss();
         layout();
         double visible = getViewportBounds().getHeight();
         double hidden = getContent().getLayoutBounds().getHeight() - visible;
-        if (row != null && hidden > 0) {
+        if (row.getScene() != null && hidden > 0) {
             double bottom = getContent()
                     .sceneToLocal(row.localToScene(row.getLayoutBounds()))
                     .getMaxY();
@@ -131,7 +150,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
                 // A failure makes the row taller.
                 row.heightProperty().subscribe((_, _) -> {
                     if (cluster.failureProperty().get().isPresent()) {
-                        context.background().mailbox().post(() -> scrollTo(cluster));
+                        context.background().mailbox().post(() -> scrollTo(row));
                     }
                 });
                 row.hoverProperty().subscribe(_ -> holdRowsAbovePointer());
@@ -150,12 +169,13 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     }
 
     void showConnections(List<Connection> saved) {
+        hasSaved.set(!saved.isEmpty());
         connections.show(saved);
     }
 
     /** Shows the recent addresses, most recent first. */
     void showRecent(List<String> addresses, Consumer<String> forget) {
-        connections.showRecent(addresses, recent -> connecting.open(connecting.newConnection(recent)), forget);
+        connections.showRecent(addresses, forget);
     }
 
     @Override

@@ -4,7 +4,6 @@ import atlantafx.base.theme.Styles;
 import atlantafx.base.theme.Tweaks;
 import io.e3fx.icons.Icon;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -17,7 +16,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 
-/** A row of Home. The widths of its columns do not depend on their contents, so a change of state moves no button. */
+/** A row of Home. Its buttons have columns of a fixed width, so a change of state moves no button. */
 public final class ClusterRow extends HBox {
     private final Texts texts;
     private final StackPane mark = new StackPane();
@@ -31,10 +30,9 @@ public final class ClusterRow extends HBox {
     /**
      * Creates a row whose menu only copies the endpoints.
      *
-     * @param state if empty, the name also takes its column
      * @param copy copies endpoints to the clipboard
      */
-    public ClusterRow(String name, Optional<Node> state, Consumer<String> copy, Texts texts) {
+    public ClusterRow(String name, Node state, Consumer<String> copy, Texts texts) {
         this.texts = texts;
         getStyleClass().add("home-row");
         setAlignment(Pos.CENTER_LEFT);
@@ -45,11 +43,12 @@ public final class ClusterRow extends HBox {
         address.setFocusTraversable(false);
         address.setTooltip(new Tooltip());
         address.getTooltip().textProperty().bind(address.accessibleTextProperty());
-        HBox identity =
-                Nodes.row("home-identity", Nodes.grow(Nodes.row("home-name", Nodes.truncating(Nodes.label(name)))));
-        state.ifPresent(node -> identity.getChildren().add(Nodes.grow(Nodes.row("home-state", node))));
-        description = Nodes.grow(Nodes.row(
-                "home-description", mark, Nodes.grow(identity), Nodes.grow(Nodes.row("home-endpoints", address))));
+        address.setWrapText(true);
+        ClusterColumns columns = new ClusterColumns(
+                Nodes.row("home-name", Nodes.paragraph(name)),
+                Nodes.row("home-state", state),
+                Nodes.row("home-endpoints", address));
+        description = Nodes.grow(Nodes.row("home-description", mark, Nodes.grow(columns)));
         menu = menuButton(
                 texts.get("connection.more", name),
                 Nodes.menuItem(texts.get("welcome.copy"), () -> copy.accept(endpoints)));

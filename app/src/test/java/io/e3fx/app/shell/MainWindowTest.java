@@ -140,7 +140,7 @@ class MainWindowTest {
         List<String> recent = List.of("http://127.0.0.1:1", "http://127.0.0.1:1,http://127.0.0.1:2,http://127.0.0.1:3");
         robot.interact(() -> robot.lookup((Node node) -> node instanceof ConnectionsView)
                 .queryAs(ConnectionsView.class)
-                .showRecent(recent, _ -> {}, _ -> {}));
+                .showRecent(recent, _ -> {}));
         expect(() -> robot.lookup("127.0.0.1:1 +2").tryQuery().isPresent());
         expect(() -> robot.lookup("127.0.0.1:1").tryQuery().isPresent());
     }

@@ -44,6 +44,7 @@ import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -119,6 +120,29 @@ class SshTunnelIT {
     @AfterEach
     void closeTunnels() {
         tunnels.close();
+    }
+
+    @Test
+    void logsInWithKeyFile() throws Exception {
+        Path key = Files.copy(sshd.privateKey("plain"), home.resolve("my key"));
+        var form = new ConnectForm(
+                plain.url(),
+                "",
+                "",
+                ConnectForm.Files.none(),
+                "",
+                "",
+                Set.of(),
+                '/',
+                "stranger",
+                "",
+                "",
+                key.toString());
+
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
+        assertThat(tunnelFailure(form.access(tunnels)).details()).contains("bad permissions");
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+        assertThat(check(form.access(tunnels)).isUsable()).isTrue();
     }
 
     @Test
@@ -371,12 +395,23 @@ class SshTunnelIT {
                 TlsFiles.Check.ON,
                 location,
                 "");
-        return new ConnectForm(secure.url(), "", "", files, "", "", Set.of(), '/', "locked", "", "");
+        return new ConnectForm(secure.url(), "", "", files, "", "", Set.of(), '/', "locked", "", "", "");
     }
 
     private ConnectionSettings forwarded(int port, String command) throws Exception {
         return new ConnectForm(
-                        "127.0.0.1:" + port, "", "", ConnectForm.Files.none(), "", "", Set.of(), '/', "", command, "")
+                        "127.0.0.1:" + port,
+                        "",
+                        "",
+                        ConnectForm.Files.none(),
+                        "",
+                        "",
+                        Set.of(),
+                        '/',
+                        "",
+                        command,
+                        "",
+                        "")
                 .access(tunnels);
     }
 

@@ -96,6 +96,10 @@ final class Sshd implements AutoCloseable {
         return List.of(ExternalProgram.SSH.path(), "-F", config.toString());
     }
 
+    Path privateKey(String name) {
+        return folder.resolve(name);
+    }
+
     String publicKey(String name) throws IOException {
         return Files.readString(folder.resolve(name + ".pub"));
     }

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.scene.input.Clipboard;
 
-/** A field for client URLs. A pasted etcdctl command goes to a callback instead, with its line breaks intact. */
+/** A field for client URLs or a host. A pasted command goes to a callback instead, with its line breaks intact. */
 public final class AddressField extends CustomTextField {
 
     private final Consumer<String> onCommand;

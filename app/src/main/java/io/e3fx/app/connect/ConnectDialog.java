@@ -9,12 +9,16 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.icons.Icon;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.Menu;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -33,6 +37,8 @@ public final class ConnectDialog extends RequestDialog {
     private final Button useAddresses;
     private final HBox remedies = Nodes.row("connect-row");
     private final HBox buttons;
+    private final Label otherMembers = Nodes.paragraph("");
+    private final HBox offer;
 
     /** Receives the result of the dialog. */
     public interface Actions {
@@ -41,6 +47,9 @@ public final class ConnectDialog extends RequestDialog {
 
         /** Saves the connection. Its name is never empty. */
         void save(Connection connection);
+
+        /** Whether another saved connection has this one's name. */
+        boolean isNameTaken(Connection connection);
     }
 
     public ConnectDialog(
@@ -54,7 +63,7 @@ public final class ConnectDialog extends RequestDialog {
         super(owner, Icon.CONNECT, texts, "connect");
         this.texts = texts;
         this.actions = actions;
-        fields = new ConnectFields(texts, this::paste);
+        fields = new ConnectFields(texts, this::paste, this::pasteLogin);
         model = new ConnectViewModel(background, environment, tunnels);
         list = new CheckList(texts, new FindingText(texts, failureMessages));
         Controls ui = new Controls(texts, "check");
@@ -62,8 +71,12 @@ public final class ConnectDialog extends RequestDialog {
         openAnyway = ui.button("anyway", Icon.CONNECT, this::openAnyway);
         useAddresses = ui.id("use-addresses", ui.button("useAddresses", Icon.LINK, this::useAddresses));
         addButton(texts.get("connection.save"), this::save).setId("connection-save");
+        addButton(texts.get("connection.test"), this::test).setId("connect-test");
+        offer = Nodes.row("connect-row", Nodes.grow(otherMembers), ui.button("addMembers", Icon.ADD, this::addMembers));
+        fields.onTargetChanged(model::withdrawOffer);
+        scope().add(model.otherMembersProperty().subscribe(this::showOffer));
         buttons = Nodes.row("connect-row", remedies, cancelCheck, useAddresses, openAnyway);
-        append(fields, list, buttons);
+        append(fields, list, offer, buttons);
         // On a short screen, scroll the fields instead of clipping their last line.
         content().setMinHeight(VBox.USE_PREF_SIZE);
         addStyleClass("connect-dialog");
@@ -90,8 +103,10 @@ public final class ConnectDialog extends RequestDialog {
         }
     }
 
+    /** Copies the settings of a saved connection. A name that has been entered stays. */
     public void fill(Connection connection) {
-        fields.show(connection);
+        String entered = fields.connection().name();
+        fields.show(entered.isEmpty() ? connection : connection.named(entered));
     }
 
     public void show(Connection connection) {
@@ -127,20 +142,56 @@ public final class ConnectDialog extends RequestDialog {
             showError(pasted.options().isEmpty() ? texts.get("connect.fill.nothing") : "");
         } catch (ConnectForm.InvalidFieldException e) {
             fields.requireAddress();
-            showError(texts.get("connect.wrong." + e.field(), String.valueOf(e.getMessage())));
+            showInvalid(e);
         }
     }
 
+    /** A bare ssh command says nothing about etcd, so it changes only the tunnel. */
+    private void pasteLogin(String text) {
+        if (text.toLowerCase(Locale.ROOT).contains("etcdctl")) {
+            paste(text);
+            return;
+        }
+        model.cancel();
+        try {
+            PastedConnection pasted = PastedConnection.parse(text);
+            if (pasted.ssh().isEmpty()) {
+                throw new ConnectForm.InvalidFieldException(ConnectForm.Field.SSH, text);
+            }
+            fields.fillTunnel(pasted);
+            showError("");
+        } catch (ConnectForm.InvalidFieldException e) {
+            showInvalid(e);
+        }
+    }
+
+    private void showInvalid(ConnectForm.InvalidFieldException e) {
+        showError(texts.get("connect.wrong." + e.field(), String.valueOf(e.getMessage())));
+    }
+
     /**
-     * If the address field holds an etcdctl command, fills the form from it and returns true. A typed or dropped
+     * If the address or the SSH host is a command, fills the form from it and returns true. A typed or dropped
      * command must not be used as an address, because it may contain a password.
      */
     private boolean pasteIfCommand(Connection typed) {
-        boolean isCommand = PastedScript.isCommand(typed.form().addresses());
-        if (isCommand) {
+        if (PastedScript.isCommand(typed.form().addresses())) {
             paste(typed.form().addresses());
+            return true;
         }
-        return isCommand;
+        if (PastedScript.isCommand(typed.form().ssh())) {
+            pasteLogin(typed.form().ssh());
+            return true;
+        }
+        return false;
+    }
+
+    private boolean reportTakenName() {
+        Connection typed = fields.connection();
+        boolean isTaken = !typed.name().isEmpty() && actions.isNameTaken(typed);
+        if (isTaken) {
+            fields.rejectName(texts.get("connection.nameTaken", typed.name()));
+        }
+        return isTaken;
     }
 
     private boolean reportMissingAddress() {
@@ -153,13 +204,11 @@ public final class ConnectDialog extends RequestDialog {
 
     private void save() {
         Connection typed = fields.connection();
-        if (pasteIfCommand(typed) || reportMissingAddress()) {
+        if (pasteIfCommand(typed) || reportMissingAddress() || reportTakenName()) {
             return;
         }
         if (typed.name().isEmpty()) {
-            fields.reveal(Setting.NAME);
-            showError(texts.get("connection.nameless"));
-            action().setDisable(model.phaseProperty().get() == ConnectViewModel.Phase.CHECKING);
+            fields.rejectName(texts.get("connection.nameless"));
             return;
         }
         close();
@@ -168,10 +217,31 @@ public final class ConnectDialog extends RequestDialog {
 
     @Override
     protected void send() {
-        if (pasteIfCommand(fields.connection()) || reportMissingAddress()) {
+        if (pasteIfCommand(fields.connection()) || reportMissingAddress() || reportTakenName()) {
             return;
         }
         model.check(fields.connection().form(), this::open);
+    }
+
+    private void test() {
+        if (!pasteIfCommand(fields.connection()) && !reportMissingAddress()) {
+            model.check(fields.connection().form(), _ -> {});
+        }
+    }
+
+    private void showOffer(List<Endpoint> others) {
+        String addresses = others.stream().map(Endpoint::authority).collect(Collectors.joining(", "));
+        otherMembers.setText(texts.get("check.otherMembers", others.size(), addresses));
+        Nodes.show(offer, !others.isEmpty());
+        if (offer.isVisible()) {
+            scrollToEnd();
+        }
+    }
+
+    private void addMembers() {
+        List<Endpoint> others = model.otherMembersProperty().get();
+        fields.setAddresses(fields.connection().form().withMoreAddresses(others).addresses());
+        test();
     }
 
     private void openAnyway() {
@@ -183,6 +253,10 @@ public final class ConnectDialog extends RequestDialog {
     }
 
     private void open(ConnectionSettings access) {
+        // The name may have been edited since the check began.
+        if (reportTakenName()) {
+            return;
+        }
         Connection typed = fields.connection();
         close();
         actions.open(typed.api().map(access::with).orElse(access), typed);

@@ -54,7 +54,8 @@ final class ConnectFields extends VBox {
     private final PasswordField keyPassword = new PasswordField();
     private final TextField serverName = new TextField();
     private final CheckBox skipTlsVerify = new CheckBox();
-    private final TextField ssh = new TextField();
+    private final TextField ssh;
+    private final PathField sshKey;
     private final TextField command = new TextField();
     private final TextField metrics = new TextField();
     private final ComboBox<ConnectForm.Location> location;
@@ -65,12 +66,14 @@ final class ConnectFields extends VBox {
     private final Sections sections;
     private final MenuButton presets;
     private final Label pastedNotes;
+    private final Label nameProblem;
     private String offeredTunnel = "";
 
-    /** Creates the fields. {@code onCommand} receives a pasted etcdctl command. */
-    ConnectFields(Texts texts, Consumer<String> onCommand) {
+    /** Creates the fields. {@code onCommand} receives a command pasted as the address, and {@code onLogin} one pasted as the SSH host. */
+    ConnectFields(Texts texts, Consumer<String> onCommand, Consumer<String> onLogin) {
         ui = new Controls(texts, "connect");
         address = new AddressField(onCommand);
+        ssh = new AddressField(onLogin);
         readOnly = ui.id(WriteCaution.READ_ONLY.name(), ui.checkBox("caution.READ_ONLY", false));
         location = ui.choice("location", List.of(ConnectForm.Location.values()));
         presets = ui.named("fill", new MenuButton(), Styles.SMALL);
@@ -94,6 +97,9 @@ final class ConnectFields extends VBox {
         ca = file("ca");
         certificate = file("certificate");
         key = file("key");
+        sshKey = file("sshKey");
+        nameProblem = saved.label("name.problem", "field-problem");
+        name.textProperty().subscribe((_, _) -> nameProblem.setText(""));
         address.setPromptText(DEFAULT_ADDRESS);
         pastedNotes = ui.id("pasted", RequestDialog.message(""));
         showNotes(List.of());
@@ -112,6 +118,7 @@ final class ConnectFields extends VBox {
                 row(ui.field("user", user), ui.field("password", password)),
                 saved.named("keychain", keychain),
                 row(saved.field("name", name), saved.field("group", group), narrow(kind), narrow(colour)),
+                nameProblem,
                 Nodes.row("connect-row", readOnly, Nodes.spacer(), presets));
         sections.add(
                 "tls",
@@ -123,6 +130,7 @@ final class ConnectFields extends VBox {
         sections.add(
                 "tunnel",
                 ui.field("ssh", ssh),
+                RequestDialog.field(ui.text("sshKey"), sshKey),
                 ui.field("command", command),
                 Nodes.shownWhen(location, ssh.textProperty().isNotEmpty()));
         sections.add(
@@ -142,6 +150,23 @@ final class ConnectFields extends VBox {
         sections.reveal(input(setting));
     }
 
+    /** Shows the problem below the name until that is edited. */
+    void rejectName(String problem) {
+        nameProblem.setText(problem);
+        markInvalid(Optional.of(Setting.NAME));
+        reveal(Setting.NAME);
+    }
+
+    /** Calls back when an input changes that decides which cluster is meant. */
+    void onTargetChanged(Runnable changed) {
+        List.of(address, ssh, command).forEach(input -> input.textProperty().subscribe((_, _) -> changed.run()));
+    }
+
+    void setAddresses(String urls) {
+        address.setText(urls);
+        focusAddressEnd();
+    }
+
     void markInvalid(Optional<Setting> setting) {
         sections.markInvalid(setting.map(this::input));
     }
@@ -156,6 +181,7 @@ final class ConnectFields extends VBox {
             case CERTIFICATE -> certificate.textField();
             case SERVER_NAME -> serverName;
             case TUNNEL -> command.getText().isBlank() ? ssh : command;
+            case SSH_KEY -> sshKey.textField();
             case START -> start;
             case METRICS -> metrics;
             case MAPPING -> mapping;
@@ -201,8 +227,7 @@ final class ConnectFields extends VBox {
     void fill(PastedConnection pasted) {
         fill(pasted.options());
         if (pasted.hasRoute()) {
-            ssh.setText(pasted.ssh());
-            command.setText(pasted.tunnel());
+            fillTunnel(pasted);
         } else if (command.getText().equals(offeredTunnel)
                 && pasted.options().containsKey(ConnectionOption.ENDPOINTS)) {
             command.clear();
@@ -213,6 +238,12 @@ final class ConnectFields extends VBox {
         }
         showNotes(pasted.notes());
         address.setPromptText(pasted.hasRoute() ? "" : DEFAULT_ADDRESS);
+    }
+
+    void fillTunnel(PastedConnection pasted) {
+        ssh.setText(pasted.ssh());
+        sshKey.textField().setText(pasted.sshKey());
+        command.setText(pasted.tunnel());
     }
 
     /** Stops an empty address from meaning this machine's etcd, because a pasted command may mean another one. */
@@ -283,6 +314,7 @@ final class ConnectFields extends VBox {
         address.setText(form.addresses());
         user.setText(form.user());
         ssh.setText(form.ssh());
+        sshKey.textField().setText(form.sshKey());
         command.setText(form.command());
         metrics.setText(form.metrics());
         location.setValue(form.files().location());
@@ -327,7 +359,8 @@ final class ConnectFields extends VBox {
                         separator.getValue(),
                         ssh.getText(),
                         command.getText(),
-                        metrics.getText()));
+                        metrics.getText(),
+                        sshKey.textField().getText()));
     }
 
     private Set<WriteCaution> cautions() {

@@ -16,6 +16,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
  * @param ssh the SSH host, or empty for a direct connection
  * @param command the tunnel command; may be empty
  * @param metrics the URL of a separate metrics listener; may be empty
+ * @param sshKey the private key file for the SSH host; may be empty
  */
 public record ConnectForm(
         String addresses,
@@ -51,12 +53,14 @@ public record ConnectForm(
         char separator,
         String ssh,
         String command,
-        String metrics) {
+        String metrics,
+        String sshKey) {
 
     public ConnectForm {
         ssh = ssh.strip();
         command = command.strip();
         metrics = metrics.strip();
+        sshKey = ssh.isEmpty() ? "" : sshKey.strip();
         if (ssh.isEmpty()) {
             files = new Files(
                     files.ca(),
@@ -79,7 +83,7 @@ public record ConnectForm(
             String start,
             Set<WriteCaution> cautions,
             char separator) {
-        this(addresses, user, password, files, mapping, start, cautions, separator, "", "", "");
+        this(addresses, user, password, files, mapping, start, cautions, separator, "", "", "", "");
     }
 
     /**
@@ -147,6 +151,7 @@ public record ConnectForm(
         USER,
         TLS,
         SSH,
+        SSH_KEY,
         COMMAND,
         TWO_TUNNELS,
         FORWARDED_ADDRESS,
@@ -200,7 +205,31 @@ public record ConnectForm(
                 separator,
                 ssh,
                 command,
-                metrics);
+                metrics,
+                sshKey);
+    }
+
+    /** Returns a copy with more client URLs after the present ones. */
+    public ConnectForm withMoreAddresses(List<Endpoint> others) {
+        StringBuilder all = new StringBuilder(addresses.replaceFirst("[,\\s]+$", ""));
+        others.forEach(other -> all.append(',').append(other));
+        return new ConnectForm(
+                all.toString(),
+                user,
+                password,
+                files,
+                mapping,
+                start,
+                cautions,
+                separator,
+                ssh,
+                command,
+                metrics,
+                sshKey);
+    }
+
+    public boolean hasTunnel() {
+        return !ssh.isEmpty() || !command.isEmpty();
     }
 
     /** Whether the form has a user name but no password. */
@@ -226,23 +255,34 @@ public record ConnectForm(
         if (ssh.isEmpty()) {
             return access();
         }
-        if (!SshHost.isValid(ssh)) {
-            throw new InvalidFieldException(Field.SSH, ssh);
-        }
+        SshHost host = sshHost();
         List<String> paths = Stream.of(files.ca(), files.certificate(), files.key())
                 .filter(path -> !path.isBlank())
                 .map(ConnectForm::remotePath)
                 .distinct()
                 .toList();
         if (files.location() == Location.LOCAL || paths.isEmpty()) {
-            return parse(TlsFiles.Source.LOCAL).withTunnel(tunnels.to(new SshHost(ssh)));
+            return parse(TlsFiles.Source.LOCAL).withTunnel(tunnels.to(host));
         }
         RemoteFiles remote = new RemoteFiles(paths, files.location() == Location.SUDO);
-        ProcessTunnel tunnel = tunnels.to(new Route.Ssh(new SshHost(ssh), remote));
+        ProcessTunnel tunnel = tunnels.to(new Route.Ssh(host, remote));
         try (var _ = tunnel.hold()) {
             TunnelException.check(tunnel.open());
             return parse(file -> tunnel.file(remotePath(file.toString()))).withTunnel(tunnel);
         }
+    }
+
+    private SshHost sshHost() throws InvalidFieldException {
+        if (!SshHost.isValid(ssh)) {
+            throw new InvalidFieldException(Field.SSH, ssh);
+        }
+        // A relative path would depend on where the app was started.
+        File key = new File(HomeDirectory.expand(sshKey));
+        boolean isReadable = key.isAbsolute() && key.isFile() && key.canRead();
+        if (!sshKey.isEmpty() && !isReadable) {
+            throw new InvalidFieldException(Field.SSH_KEY, sshKey);
+        }
+        return new SshHost(ssh, sshKey);
     }
 
     /**
@@ -254,7 +294,7 @@ public record ConnectForm(
 
     /** Parses a form that has no tunnel. */
     public ConnectionSettings access() throws InvalidFieldException {
-        if (!ssh.isEmpty() || !command.isEmpty()) {
+        if (hasTunnel()) {
             throw new IllegalStateException("the connection needs a tunnel");
         }
         return parse(TlsFiles.Source.LOCAL);

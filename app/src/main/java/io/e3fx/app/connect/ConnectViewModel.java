@@ -3,6 +3,7 @@ package io.e3fx.app.connect;
 import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.CheckStep;
 import io.e3fx.app.session.check.ConnectionCheck;
+import io.e3fx.app.session.check.OtherMembers;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ssh.ProcessTunnel;
@@ -44,6 +45,8 @@ public final class ConnectViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<CheckResult> result = new ReadOnlyObjectWrapper<>(CheckResult.NOTHING);
     private final ReadOnlyObjectWrapper<Optional<FieldError>> fieldError =
             new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<List<Endpoint>> otherMembers = new ReadOnlyObjectWrapper<>(List.of());
+    private boolean offersMembers;
     private Subscription running = Subscription.EMPTY;
     private int run;
     private boolean usesTunnel;
@@ -69,11 +72,23 @@ public final class ConnectViewModel implements AutoCloseable {
         return fieldError.getReadOnlyProperty();
     }
 
+    /** The addresses of the members that the checked form lacks. They are looked up after the check. */
+    ReadOnlyObjectProperty<List<Endpoint>> otherMembersProperty() {
+        return otherMembers.getReadOnlyProperty();
+    }
+
+    /** Offers no members until the next check, because the form may now mean another cluster. */
+    void withdrawOffer() {
+        offersMembers = false;
+        otherMembers.set(List.of());
+    }
+
     /** Starts a check, and calls {@code onUsable} if it passes without warnings. */
     public void check(ConnectForm form, Consumer<? super ConnectionSettings> onUsable) {
         cancel();
         int runId = ++run;
-        usesTunnel = !form.ssh().isEmpty() || !form.command().isEmpty();
+        usesTunnel = form.hasTunnel();
+        offersMembers = true;
         checked = Optional.empty();
         fieldError.set(Optional.empty());
         result.set(CheckResult.NOTHING);
@@ -88,6 +103,7 @@ public final class ConnectViewModel implements AutoCloseable {
 
     public void cancel() {
         run++;
+        withdrawOffer();
         tunnel.close();
         running.unsubscribe();
         running = Subscription.EMPTY;
@@ -98,14 +114,14 @@ public final class ConnectViewModel implements AutoCloseable {
 
     /**
      * Returns the settings that were last checked, provided that the server proved to be etcd. Problems that other
-     * steps of the check found are ignored.
+     * steps of the check found are ignored. Empty if there is nothing to ignore.
      */
     public Optional<ConnectionSettings> accessIgnoringFindings() {
         boolean isEtcd = result.get()
                 .step(CheckStep.VERSION)
                 .filter(step -> step instanceof CheckResult.Step.Passed)
                 .isPresent();
-        return checked.filter(_ -> isEtcd && phase.get() == Phase.DONE);
+        return checked.filter(_ -> isEtcd && phase.get() == Phase.DONE && !isClean());
     }
 
     /** Returns the settings that may resolve what the finished check has found. */
@@ -178,11 +194,21 @@ public final class ConnectViewModel implements AutoCloseable {
         result.set(outcome.result());
         fieldError.set(outcome.fieldError());
         phase.set(outcome.fieldError().isPresent() ? Phase.IDLE : Phase.DONE);
-        boolean isClean = outcome.result().isUsable()
-                && outcome.result().steps().values().stream().noneMatch(step -> isWarning(outcome.result(), step));
-        if (isClean) {
+        if (isClean()) {
             checked.ifPresent(onUsable);
         }
+        boolean isSplit = outcome.result().step(CheckStep.MEMBERS).orElse(null)
+                instanceof CheckResult.Step.Warned(var _, ConnectionFinding.DifferentClusters _);
+        if (offersMembers && outcome.result().isUsable() && !isSplit) {
+            ConnectionSettings access = checked.orElseThrow();
+            running = background.runInterruptibly(
+                    () -> OtherMembers.find(access), found -> otherMembers.set(offersMembers ? found : List.of()));
+        }
+    }
+
+    private boolean isClean() {
+        CheckResult now = result.get();
+        return now.isUsable() && now.steps().values().stream().noneMatch(step -> isWarning(now, step));
     }
 
     /**

@@ -88,7 +88,8 @@ public record Connection(
                 typed.separator(),
                 access.sshHost().map(SshHost::text).orElse(""),
                 route instanceof Route.Command command ? command.line() : "",
-                access.metricsUrl().map(URI::toString).orElse(""));
+                access.metricsUrl().map(URI::toString).orElse(""),
+                access.sshHost().map(SshHost::keyFile).orElse(""));
         return new Connection(name, group, kind, colour, Optional.of(access.api()), secrets, now);
     }
 

@@ -14,39 +14,49 @@ public final class Connections {
     private Connections() {}
 
     /**
-     * Returns a copy of the list that contains {@code connection}. It replaces any entry that has the same name or is
-     * named {@code oldName}. If there is no such entry, it is appended.
+     * Whether another connection has this one's name. A new connection that equals a saved one is that connection.
+     *
+     * @param oldName the name of the connection that is being edited; empty for a new one
+     */
+    public static boolean isNameTaken(List<Connection> all, Optional<String> oldName, Connection connection) {
+        String name = connection.name();
+        boolean isOwnName = oldName.map(name::equals).orElseGet(() -> all.contains(connection.withoutPasswords()));
+        return !isOwnName && all.stream().anyMatch(each -> each.name().equals(name));
+    }
+
+    /**
+     * Returns a copy of the list in which {@code connection} replaces the entry named {@code oldName}, or else is
+     * appended. It never replaces another entry: if its name is taken, it gets a free one.
      */
     public static List<Connection> with(List<Connection> all, Optional<String> oldName, Connection connection) {
-        List<Connection> next = new ArrayList<>();
-        boolean isPut = false;
-        for (Connection each : all) {
-            boolean isOld = oldName.filter(each.name()::equals).isPresent();
-            if (!isOld && !each.name().equals(connection.name())) {
-                next.add(each);
-            } else if (!isPut) {
-                next.add(connection);
-                isPut = true;
-            }
-        }
-        if (!isPut) {
-            next.add(connection);
+        Connection named =
+                isNameTaken(all, oldName, connection) ? connection.named(freeName(all, connection.name())) : connection;
+        List<Connection> next = new ArrayList<>(all);
+        int index = all.stream().map(Connection::name).toList().indexOf(oldName.orElse(named.name()));
+        if (index < 0) {
+            next.add(named);
+        } else {
+            next.set(index, named);
         }
         return List.copyOf(next);
     }
 
     /**
-     * Appends {@code others} to {@code all}, and skips exact duplicates. If an appended connection's name is already
-     * taken, it gets a new name.
+     * Appends {@code others} to {@code all}, and skips those that it has already, even under a numbered name. If an
+     * appended connection's name is taken, it gets a free one.
      */
     public static List<Connection> join(List<Connection> all, List<Connection> others) {
         List<Connection> next = new ArrayList<>(all);
         for (Connection other : others) {
-            if (!next.contains(other)) {
+            if (!next.contains(other) && all.stream().noneMatch(saved -> isNumberedCopy(saved, other))) {
                 next.add(other.named(freeName(next, other.name())));
             }
         }
         return List.copyOf(next);
+    }
+
+    private static boolean isNumberedCopy(Connection copy, Connection original) {
+        return copy.named(copy.name().replaceFirst(" \\d+$", "")).equals(original);
     }
 
     /**

@@ -42,6 +42,7 @@ public final class ConnectionsJson {
             "mapping",
             "start",
             "ssh",
+            "sshKey",
             "command",
             "metrics");
 
@@ -150,6 +151,7 @@ public final class ConnectionsJson {
                 .with("passwords", connection.secrets())
                 .with("addresses", nonEmpty(guard + form.addresses()))
                 .with("ssh", nonEmpty(form.ssh()))
+                .with("sshKey", nonEmpty(form.sshKey()))
                 .with("command", nonEmpty(form.command()))
                 .with("metrics", nonEmpty(form.metrics()))
                 .with("tlsFiles", hasLocalFiles ? JsonObject.NULL : form.files().location())
@@ -219,7 +221,8 @@ public final class ConnectionsJson {
                                 : TreePath.SLASH,
                         json.text("ssh"),
                         json.text("command"),
-                        json.text("metrics")));
+                        json.text("metrics"),
+                        json.text("sshKey")));
     }
 
     private static List<String> words(Enum<?>[] values) {

@@ -18,9 +18,11 @@ import java.util.stream.Stream;
  */
 public record KeychainEdit(Map<String, String> stored, Set<String> deleted, Map<String, String> moved) {
 
-    /** Stores passwords again that were deleted. */
-    public static KeychainEdit restoring(Map<String, String> passwords) {
-        return new KeychainEdit(passwords, Set.of(), Map.of());
+    /** Stores passwords again that were deleted, except in entries that other connections have used since. */
+    public static KeychainEdit restoring(Map<String, String> passwords, List<Connection> others) {
+        Map<String, String> unused = new HashMap<>(passwords);
+        entries(others).forEach(unused::remove);
+        return new KeychainEdit(Map.copyOf(unused), Set.of(), Map.of());
     }
 
     /** Deletes the entries that only the connections in {@code before} use. */

@@ -24,11 +24,17 @@ import java.util.stream.Collectors;
  * @param options the values of the fields. The endpoints are empty if the user has to enter them.
  * @param hasRoute whether the command runs on another machine or in a container
  * @param ssh the SSH host; may be empty
+ * @param sshKey the SSH key file; may be empty
  * @param tunnel a tunnel command to the command's pod; may be empty
  * @param notes what the user must know before connecting
  */
 record PastedConnection(
-        Map<ConnectionOption, String> options, boolean hasRoute, String ssh, String tunnel, List<Note> notes) {
+        Map<ConnectionOption, String> options,
+        boolean hasRoute,
+        String ssh,
+        String sshKey,
+        String tunnel,
+        List<Note> notes) {
 
     /** A message, named by the end of its key. */
     record Note(String name, String subject, String address) {}
@@ -50,6 +56,9 @@ record PastedConnection(
     private static PastedConnection of(PastedCommand command) throws InvalidFieldException, UnsupportedSyntaxException {
         Map<ConnectionOption, String> options = options(command);
         List<Hop> hops = new ArrayList<>(command.hops());
+        String sshKey = !hops.isEmpty() && hops.getFirst() instanceof Hop.Ssh login
+                ? login.keyFile().value()
+                : "";
         String ssh = takeSshHost(hops);
         String address = options.getOrDefault(ConnectionOption.ENDPOINTS, DEFAULT_ADDRESS);
         Optional<Endpoint> loopback = loopback(address, options);
@@ -83,7 +92,7 @@ record PastedConnection(
             options.put(ConnectionOption.ENDPOINTS, address);
         }
         command.possibleFlags().ifPresent(word -> notes.add(new Note("skipped", word.text(), "")));
-        return new PastedConnection(options, !command.hops().isEmpty(), ssh, tunnel, notes);
+        return new PastedConnection(options, !command.hops().isEmpty(), ssh, sshKey, tunnel, notes);
     }
 
     private static Map<ConnectionOption, String> options(PastedCommand command)
@@ -107,10 +116,10 @@ record PastedConnection(
         return options;
     }
 
-    /** Removes a leading ssh and returns its host. Rejects what the SSH host field cannot express. */
+    /** Removes a leading ssh and returns its host. Rejects what the SSH fields cannot express. */
     private static String takeSshHost(List<Hop> hops) throws InvalidFieldException, UnsupportedSyntaxException {
         String host = "";
-        if (!hops.isEmpty() && hops.getFirst() instanceof Hop.Ssh(Word destination, Optional<String> option)) {
+        if (!hops.isEmpty() && hops.getFirst() instanceof Hop.Ssh(Word destination, var _, Optional<String> option)) {
             if (option.isPresent() || destination.text().isEmpty()) {
                 throw new InvalidFieldException(Field.PASTED_OPTION, "ssh " + option.orElse(""));
             }

@@ -15,6 +15,7 @@ enum Setting {
     SERVER_NAME,
     /** The SSH host or the tunnel command, whichever is in use. */
     TUNNEL,
+    SSH_KEY,
     START,
     METRICS,
     MAPPING;
@@ -25,6 +26,7 @@ enum Setting {
             case USER -> USER;
             case TLS -> CA;
             case SSH, COMMAND, TWO_TUNNELS -> TUNNEL;
+            case SSH_KEY -> SSH_KEY;
             case METRICS -> METRICS;
             case MAPPING -> MAPPING;
         };

@@ -19,6 +19,7 @@ import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -30,6 +31,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import javafx.stage.Window;
 
 /**
  * Shows badges (chips) that mark a read-only or production cluster, and asks the user to confirm dangerous changes.
@@ -151,8 +153,18 @@ public final class Safeguard {
 
     /** Like {@link #confirmIfProduction(String, Runnable)}, for a change whose keys the user has not seen yet. */
     public void confirmIfProduction(String what, List<String> keys, int keyCount, Runnable change) {
+        confirmIfProduction(host::window, what, keys, keyCount, change);
+    }
+
+    /** Like {@link #confirmIfProduction(String, Runnable)}, once the form has been filled in and submitted. */
+    public void confirmIfProduction(String what, Form form) {
+        form.askingLast((owner, change) -> confirmIfProduction(() -> owner, what, List.of(), 0, change));
+    }
+
+    private void confirmIfProduction(
+            Supplier<Window> owner, String what, List<String> keys, int keyCount, Runnable change) {
         if (isProduction.get()) {
-            askTypedConfirmation(what, keys, keyCount, change);
+            askTypedConfirmation(owner.get(), what, keys, keyCount, change);
         } else {
             change.run();
         }
@@ -283,13 +295,13 @@ public final class Safeguard {
         return texts.get(name, arguments);
     }
 
-    private void askTypedConfirmation(String what, List<String> keys, int keyCount, Runnable change) {
+    private void askTypedConfirmation(Window owner, String what, List<String> keys, int keyCount, Runnable change) {
         Controls ui = new Controls(context.texts(), "production");
         TextField word = ui.id("word", new TextField());
         String wanted = ui.text("typed");
         VBox names = RequestDialog.paths(keys, keyCount, context.texts());
         Nodes.show(names, !keys.isEmpty());
-        new Form(host.window(), Icon.WARNING, context.texts(), "production")
+        new Form(owner, Icon.WARNING, context.texts(), "production")
                 .destructive()
                 .add(Nodes.paragraph(what, "dialog-path"))
                 .add(names)

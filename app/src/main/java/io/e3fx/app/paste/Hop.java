@@ -13,9 +13,10 @@ public sealed interface Hop {
      * A login with ssh.
      *
      * @param destination {@code [user@]host[:port]}
+     * @param keyFile the value of {@code -i}; may be empty
      * @param otherOption the first option that the destination cannot express, such as a jump host
      */
-    record Ssh(Word destination, Optional<String> otherOption) implements Hop {
+    record Ssh(Word destination, Word keyFile, Optional<String> otherOption) implements Hop {
         @Override
         public String label() {
             return destination.text() + " (ssh)";

@@ -77,6 +77,7 @@ final class Wrappers {
         String user = "";
         String host = "";
         String port = "";
+        String keyFile = "";
         List<String> others = new ArrayList<>();
         while (!words.isEmpty() && (host.isEmpty() || words.getFirst().text().startsWith("-"))) {
             String word = words.removeFirst().marked();
@@ -93,10 +94,17 @@ final class Wrappers {
             switch (option.charAt(0)) {
                 case 'l' -> user = value + "@";
                 case 'p' -> port = ":" + value;
+                case 'i' -> {
+                    if (value.isEmpty() || !keyFile.isEmpty()) {
+                        others.add("-i");
+                    }
+                    keyFile = value;
+                }
                 default -> others.add("-" + option.charAt(0));
             }
         }
-        context.enter(new Hop.Ssh(new Word(user + host + port), others.stream().findFirst()));
+        context.enter(new Hop.Ssh(
+                new Word(user + host + port), new Word(keyFile), others.stream().findFirst()));
         if (!words.isEmpty()) {
             // ssh joins the remaining words, and the remote shell splits them again.
             Word script = Word.join(List.copyOf(words), " ");

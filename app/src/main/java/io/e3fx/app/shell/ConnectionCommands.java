@@ -43,6 +43,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private final Tunnels tunnels;
     private final ConnectionOpener opener;
     private final KeychainUpdates keychain;
+    private final MemberOffer memberOffer;
 
     /**
      * Creates the commands for one window.
@@ -59,6 +60,11 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         this.context = context;
         this.show = show;
         this.keychain = new KeychainUpdates(new KeychainPasswords(), this::all, host, context);
+        this.memberOffer = new MemberOffer(
+                host,
+                context,
+                settingsStore.connectionsProperty(),
+                extended -> dialog(nameOf(extended)).showAtAddresses(extended));
         this.tunnels = new Tunnels(
                 ConnectPrompts.sshHandler(host::window, context.background().mailbox(), context.texts()));
         this.opener = new ConnectionOpener(
@@ -120,7 +126,10 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     @Override
     public void edit(Connection connection) {
-        dialog(nameOf(connection)).show(connection);
+        context.background()
+                .run(
+                        () -> opener.withKeychain(connection),
+                        filled -> dialog(nameOf(filled)).show(filled));
     }
 
     /** Edits the connection of an open tab. Both Connect and Save pass the new settings to {@code apply}. */
@@ -145,7 +154,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         List<Connection> all = all();
         Connection other = connection.named(Connections.freeName(all, connection.name()));
         store(Optional.empty(), other);
-        edit(other);
+        // The copy is usually meant for another cluster, so it starts without the passwords.
+        dialog(nameOf(other)).show(other);
     }
 
     @Override
@@ -162,8 +172,9 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 text("connection.deleted", connection.name()),
                 text("changes.undo"),
                 () -> {
-                    store(Optional.empty(), connection);
-                    keychain.submit(connection.name(), () -> KeychainEdit.restoring(deleted), _ -> {});
+                    List<Connection> others = all();
+                    store(Optional.empty(), connection.named(Connections.freeName(others, connection.name())));
+                    keychain.submit(connection.name(), () -> KeychainEdit.restoring(deleted, others), _ -> {});
                 },
                 settingsStore.connectionsProperty().map(saved -> saved.contains(connection)));
     }
@@ -199,13 +210,26 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private Runnable read(Path file) {
         try {
             List<Connection> imported = ConnectionsJson.parse(UserFiles.text(file));
-            return () -> ConnectPrompts.confirmImport(host.window(), imported, context.texts(), () -> {
-                settingsStore.connectionsProperty().set(Connections.join(all(), imported));
-                host.toast(text("connections.taken", imported.size()));
-            });
+            return () -> ConnectPrompts.confirmImport(host.window(), imported, context.texts(), () -> append(imported));
         } catch (InvalidFileException invalid) {
             String problem = text("file.fault." + invalid.fault(), invalid.arguments());
             return () -> host.warn(text("connections.notImported", file, problem));
+        }
+    }
+
+    private void append(List<Connection> imported) {
+        List<Connection> joined = Connections.join(all(), imported);
+        List<Connection> added = joined.subList(all().size(), joined.size());
+        List<String> renamed = added.stream()
+                .filter(each -> !imported.contains(each))
+                .map(Connection::name)
+                .toList();
+        settingsStore.connectionsProperty().set(joined);
+        String done = text("connections.taken", added.size());
+        if (renamed.isEmpty()) {
+            host.toast(done);
+        } else {
+            host.warn(text("connections.renamed", done, String.join(", ", renamed)));
         }
     }
 
@@ -249,9 +273,15 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 context.failureMessages(),
                 new ConnectDialog.Actions() {
                     @Override
+                    public boolean isNameTaken(Connection connection) {
+                        return Connections.isNameTaken(all(), oldName, connection);
+                    }
+
+                    @Override
                     public void open(ConnectionSettings access, Connection connection) {
                         if (!connection.name().isEmpty()) {
                             store(oldName, connection);
+                            memberOffer.afterConnecting(connection, access);
                         }
                         target.accept(access, connection);
                     }
@@ -260,6 +290,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                     public void save(Connection connection) {
                         store(oldName, connection);
                         host.toast(text("connection.saved", connection.name()));
+                        memberOffer.afterSaving(connection);
                         onSaved.accept(connection);
                     }
                 });

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
  *
  * @param text {@code [user@]host[:port]}; the host may be an alias from {@code ~/.ssh/config}, or an IPv6 address in
  *     brackets
+ * @param keyFile the private key to log in with; empty to leave the choice to ssh, which also expands {@code ~/}
  */
-public record SshHost(String text) {
+public record SshHost(String text, String keyFile) {
 
     private static final Pattern FORM = Pattern.compile("(?:(?<user>\\w[\\w.@-]{0,254})@)?"
             + "(?:(?<name>\\w[\\w.-]{0,254})|\\[(?<ipv6>[0-9A-Fa-f:.]{2,45})])(?::(?<port>[1-9][0-9]{0,4}))?");
@@ -27,16 +28,24 @@ public record SshHost(String text) {
         }
     }
 
+    public SshHost(String text) {
+        this(text, "");
+    }
+
     public static boolean isValid(String text) {
         Matcher parts = FORM.matcher(text);
         return parts.matches() && (parts.group("port") == null || Integer.parseInt(parts.group("port")) <= MAX_PORT);
     }
 
-    /** The ssh arguments that name the destination. They must come last. */
+    /** The ssh arguments that name the key and the destination. They must come last. */
     List<String> arguments() {
         Matcher parts = FORM.matcher(text);
         var _ = parts.matches();
         List<String> arguments = new ArrayList<>();
+        if (!keyFile.isEmpty()) {
+            // Otherwise ssh tries the agent's keys first, which can use up the host's login attempts.
+            arguments.addAll(List.of("-i", keyFile, "-o", "IdentitiesOnly=yes"));
+        }
         if (parts.group("user") != null) {
             arguments.addAll(List.of("-l", parts.group("user")));
         }

@@ -42,12 +42,16 @@ public record TunnelFailure(Route route, Kind kind, String details) {
 
     /** Classifies a failure from the last output lines of an ssh process that has exited. */
     static TunnelFailure of(Route route, List<String> lines) {
+        String keyProblem = "";
         for (String line : lines) {
+            if (line.startsWith("Load key ")) {
+                keyProblem = line + ". ";
+            }
             if (line.startsWith("Host key verification failed")) {
                 return new TunnelFailure(route, Kind.UNKNOWN_KEY, "");
             }
             if (line.contains("Permission denied (") || line.contains("Too many authentication failures")) {
-                return new TunnelFailure(route, Kind.DENIED, line);
+                return new TunnelFailure(route, Kind.DENIED, keyProblem + line);
             }
         }
         return new TunnelFailure(route, Kind.DISCONNECTED, tail(lines));

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,6 +34,7 @@ public final class Form extends RequestDialog {
     private final List<Supplier<Optional<String>>> checks = new ArrayList<>();
     private Optional<Node> initialFocus = Optional.empty();
     private Work work = _ -> {};
+    private BiConsumer<Window, Runnable> lastQuestion = (_, proceed) -> proceed.run();
 
     public Form(Window owner, Icon icon, Texts texts, String name, Object... arguments) {
         super(owner, icon, texts, name, arguments);
@@ -117,6 +119,15 @@ public final class Form extends RequestDialog {
         });
     }
 
+    /**
+     * Asks a question between the validation and the work. It receives this dialog's window, and what to run if the user
+     * agrees. Otherwise the dialog stays open with its input.
+     */
+    public Form askingLast(BiConsumer<Window, Runnable> question) {
+        lastQuestion = question;
+        return this;
+    }
+
     /** Shows the dialog. If the user confirms, closes the dialog and then runs the action. */
     public void confirm(Runnable confirmed) {
         submit(_ -> {
@@ -138,10 +149,17 @@ public final class Form extends RequestDialog {
 
     @Override
     protected void send() {
-        checks.stream().flatMap(check -> check.get().stream()).findFirst().ifPresentOrElse(this::showError, () -> {
-            action().setDisable(true);
-            work.begin(problem -> problem.ifPresentOrElse(this::showError, this::close));
-        });
+        checks.stream()
+                .flatMap(check -> check.get().stream())
+                .findFirst()
+                .ifPresentOrElse(
+                        this::showError,
+                        () -> lastQuestion.accept(action().getScene().getWindow(), this::begin));
+    }
+
+    private void begin() {
+        action().setDisable(true);
+        work.begin(problem -> problem.ifPresentOrElse(this::showError, this::close));
     }
 
     /** Labels the action with a text that depends on the input. */

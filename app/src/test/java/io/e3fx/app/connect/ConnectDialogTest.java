@@ -75,6 +75,11 @@ class ConnectDialogTest {
                 new FailureMessages(texts),
                 new ConnectDialog.Actions() {
                     @Override
+                    public boolean isNameTaken(Connection connection) {
+                        return false;
+                    }
+
+                    @Override
                     public void open(ConnectionSettings access, Connection connection) {
                         opened.add(access);
                     }
@@ -95,13 +100,28 @@ class ConnectDialogTest {
     void pastedSshCommandSetsTunnelAndRemoteFiles(FxRobot robot) {
         robot.interact(() -> {
             dialog.show(Connection.of(ConnectForm.of("")).named("n"));
-            type(robot, "#address", "ssh node etcdctl --endpoints 127.0.0.1:1 --cacert /ca get a");
+            type(robot, "#address", "ssh -i '/my key' node etcdctl --endpoints 127.0.0.1:1 --cacert /ca get a");
             robot.lookup("#connection-save").queryButton().fire();
             robot.lookup("#connection-save").queryButton().fire();
         });
 
         assertThat(saved.getFirst().form().ssh()).isEqualTo("node");
+        assertThat(saved.getFirst().form().sshKey()).isEqualTo("/my key");
         assertThat(saved.getFirst().form().files().location()).isEqualTo(ConnectForm.Location.SSH);
+    }
+
+    @Test
+    void sshCommandAsHostFillsOnlyTheTunnel(FxRobot robot) {
+        robot.interact(() -> {
+            dialog.show(Connection.of(ConnectForm.of("a:1")).named("n"));
+            type(robot, "#connect-ssh", "ssh -i ~/.ssh/ops.pem -p 2222 me@node");
+            robot.lookup("#connection-save").queryButton().fire();
+            robot.lookup("#connection-save").queryButton().fire();
+        });
+
+        assertThat(saved.getFirst().form())
+                .extracting(ConnectForm::addresses, ConnectForm::ssh, ConnectForm::sshKey)
+                .containsExactly("a:1", "me@node:2222", "~/.ssh/ops.pem");
     }
 
     @Test
@@ -283,7 +303,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     void savesAllFieldsOnceConnectionIsNamed(FxRobot robot) throws Exception {
         robot.interact(() -> dialog.show(Connection.of(ConnectForm.of("https://a:2379"))));
         robot.interact(() -> robot.lookup("#connection-save").queryButton().fire());
-        assertThat(robot.lookup("#dialog-problem").query().isVisible()).isTrue();
+        assertThat(robot.lookup("#connection-name-problem").query().isVisible()).isTrue();
         assertThat(saved).isEmpty();
         robot.interact(() -> {
             type(robot, "#connection-name", " orders ");
@@ -322,6 +342,10 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
             ((Menu) choice.getItems().getFirst()).getItems().getFirst().fire();
             assertThat(robot.lookup("#address").queryAs(TextField.class).getText())
                     .isEqualTo("http://kept:1");
+            type(robot, "#connection-name", "twin");
+            dialog.fill(kept);
+            robot.lookup("#connection-save").queryButton().fire();
+            assertThat(saved).containsExactly(kept.named("twin"));
         });
     }
 
@@ -345,7 +369,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
         var files = new ConnectForm.Files("/ca", "", "", "", TlsFiles.Check.ON, ConnectForm.Location.SSH, "");
         assertThat(saved.getFirst().form())
                 .isEqualTo(new ConnectForm(
-                        "https://127.0.0.1:1", "me", "pw", files, "", "", Set.of(), '/', "node", "", ""));
+                        "https://127.0.0.1:1", "me", "pw", files, "", "", Set.of(), '/', "node", "", "", ""));
     }
 
     @ParameterizedTest

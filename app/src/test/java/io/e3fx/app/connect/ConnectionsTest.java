@@ -30,7 +30,10 @@ class ConnectionsTest {
     @Test
     void keepsNamesUnique() {
         Connection other = connection("b", "http://other:1");
-        assertThat(Connections.with(List.of(A, B), Optional.of("a"), other)).containsExactly(other);
+        assertThat(Connections.with(List.of(A, B), Optional.of("a"), other)).containsExactly(other.named("b 2"), B);
+        assertThat(Connections.with(List.of(B), Optional.empty(), other)).containsExactly(B, other.named("b 2"));
+        assertThat(Connections.with(List.of(A, B), Optional.of("b"), other)).containsExactly(A, other);
+        assertThat(Connections.with(List.of(A, B), Optional.empty(), B)).containsExactly(A, B);
         assertThat(Connections.with(List.of(A), Optional.empty(), B)).containsExactly(A, B);
     }
 
@@ -38,6 +41,8 @@ class ConnectionsTest {
     void importNeverReplacesExistingConnection() {
         Connection other = connection("a", "http://other:1");
         assertThat(Connections.join(List.of(A, B), List.of(B, other))).containsExactly(A, B, other.named("a 2"));
+        assertThat(Connections.join(List.of(A, other.named("a 2")), List.of(other)))
+                .hasSize(2);
     }
 
     @Test

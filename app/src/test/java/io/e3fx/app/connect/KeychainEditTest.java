@@ -62,6 +62,13 @@ class KeychainEditTest {
     }
 
     @Test
+    void undoKeepsThePasswordOfANewerConnection() {
+        Map<String, String> deleted = Map.of("ann at a:2379", "old", "key other.key", "phrase");
+
+        assertThat(KeychainEdit.restoring(deleted, List.of(ANN)).stored()).containsOnlyKeys("key other.key");
+    }
+
+    @Test
     void storesOnlyTypedPasswords() {
         KeychainEdit edit = edit(ANN.with(ANN.form().withPasswords("hunter2", "")));
 

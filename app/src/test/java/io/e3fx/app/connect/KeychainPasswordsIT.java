@@ -79,7 +79,7 @@ class KeychainPasswordsIT {
         String second = KeychainEdit.userEntry(form("second")).orElseThrow();
         Map<String, KeychainEdit> edits = Map.of(
                 "store",
-                KeychainEdit.restoring(Map.of(first, PASSWORD)),
+                KeychainEdit.restoring(Map.of(first, PASSWORD), List.of()),
                 "move",
                 new KeychainEdit(Map.of(), Set.of(first), Map.of(first, second)),
                 "delete",

@@ -154,6 +154,8 @@ class PastedConnectionTest {
                 "etcdctl -d example.com",
                 "ssh $NODE etcdctl get k",
                 "ssh -J a b etcdctl get k",
+                "ssh -i $KEY b etcdctl get k",
+                "ssh -i one -i two b etcdctl get k",
                 "ssh a ssh b etcdctl get k"
             })
     void rejectsUnknownOptionsJumpHostsAndSrvDiscovery(String text) {
@@ -171,7 +173,8 @@ class PastedConnectionTest {
             })
     void findsHostOfEnclosingSshCommand(String text) throws Exception {
         assertThat(PastedConnection.parse(text))
-                .isEqualTo(new PastedConnection(Map.of(ENDPOINTS, "127.0.0.1:2379"), true, "me@n1:22", "", List.of()));
+                .isEqualTo(
+                        new PastedConnection(Map.of(ENDPOINTS, "127.0.0.1:2379"), true, "me@n1:22", "", "", List.of()));
     }
 
     @Test

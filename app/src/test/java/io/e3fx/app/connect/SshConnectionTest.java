@@ -15,11 +15,14 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.json.JsonObject;
 import io.e3fx.keyspace.formats.InvalidFileException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,6 +50,25 @@ class SshConnectionTest {
         assertThatThrownBy(() -> form(host).access(tunnels)).isInstanceOf(ConnectForm.InvalidFieldException.class);
         assertThatThrownBy(() -> ConnectionsJson.parse(ConnectionsJson.render(List.of(Connection.of(form(host))))))
                 .isInstanceOf(InvalidFileException.class);
+    }
+
+    @Test
+    void storesKeyFileWithoutChangingWhichClusterIsMeant(@TempDir Path folder) throws Exception {
+        Path key = folder.resolve("key");
+        ConnectForm form = ConnectionsJson.connection(
+                        ConnectionsJson.json(Connection.of(form("a"))).with("sshKey", key.toString()))
+                .form();
+        assertThatThrownBy(() -> form.access(tunnels))
+                .isInstanceOfSatisfying(
+                        ConnectForm.InvalidFieldException.class,
+                        e -> assertThat(e.field()).isEqualTo(ConnectForm.Field.SSH_KEY));
+
+        Files.createFile(key);
+        ConnectionSettings access = form.access(tunnels);
+        String exported = ConnectionsJson.render(
+                List.of(Connection.of(form("")).with(access).withoutPasswords()));
+        assertThat(ConnectionsJson.parse(exported).getFirst().form().sshKey()).isEqualTo(key.toString());
+        assertThat(access.storageKeys()).isEqualTo(form("a").storageKeys());
     }
 
     @Test
@@ -132,6 +154,7 @@ class SshConnectionTest {
     }
 
     static ConnectForm form(String ssh) {
-        return new ConnectForm("127.0.0.1:2379", "", "", ConnectForm.Files.none(), "", "", Set.of(), '/', ssh, "", "");
+        return new ConnectForm(
+                "127.0.0.1:2379", "", "", ConnectForm.Files.none(), "", "", Set.of(), '/', ssh, "", "", "");
     }
 }

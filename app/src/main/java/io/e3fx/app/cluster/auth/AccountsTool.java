@@ -59,7 +59,7 @@ public final class AccountsTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        view = Optional.of(new AccountsView(page, poll, accounts.user(), this::start));
+        view = Optional.of(new AccountsView(page, poll, accounts.user(), this::showForm));
         panes.addPage(ID, page.text("page.access"), Icon.USERS, view.get());
         commands.on(OPEN, () -> panes.open(ID));
         panes.onLink(Link.SignIn.class, _ -> showForm(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
@@ -89,18 +89,13 @@ public final class AccountsTool implements Tool {
         return Duration.ofSeconds(Math.max(MIN_POLL_SECONDS, count));
     }
 
-    private void start(Action action, AccountSelection selection) {
-        if (action == Action.SIGN_IN) {
-            showForm(action, selection);
-        } else {
-            String title = page.text("accounts." + action + ".title", action.targetName(selection));
-            page.safeguard().confirmIfProduction(title, () -> showForm(action, selection));
-        }
-    }
-
     private void showForm(Action action, AccountSelection selection) {
         Form form = page.form(
                 action.isRemoval() ? Icon.DELETE : Icon.USERS, "accounts." + action, action.targetName(selection));
+        if (action != Action.SIGN_IN) {
+            String title = page.text("accounts." + action + ".title", action.targetName(selection));
+            page.safeguard().confirmIfProduction(title, form);
+        }
         if (action.isRemoval() || action == Action.DISABLE) {
             form.destructive();
         }

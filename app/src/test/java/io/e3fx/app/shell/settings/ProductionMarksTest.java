@@ -99,7 +99,7 @@ class ProductionMarksTest {
     private static Connection saved(String addresses, String ssh) {
         Set<WriteCaution> cautions = Set.of(WriteCaution.PRODUCTION);
         return Connection.of(new ConnectForm(
-                        addresses, "", "", ConnectForm.Files.none(), "", "", cautions, '/', ssh, "", ""))
+                        addresses, "", "", ConnectForm.Files.none(), "", "", cautions, '/', ssh, "", "", ""))
                 .named("orders");
     }
 }

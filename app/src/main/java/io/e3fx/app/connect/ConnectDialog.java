@@ -189,7 +189,7 @@ public final class ConnectDialog extends RequestDialog {
         Connection typed = fields.connection();
         boolean isTaken = !typed.name().isEmpty() && actions.isNameTaken(typed);
         if (isTaken) {
-            fields.rejectName(texts.get("connection.nameTaken", typed.name()));
+            fields.rejectName(texts.get("connection.nameTaken"));
         }
         return isTaken;
     }

@@ -22,6 +22,7 @@ import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -230,6 +231,32 @@ public record ConnectForm(
 
     public boolean hasTunnel() {
         return !ssh.isEmpty() || !command.isEmpty();
+    }
+
+    /** Returns a copy for another user, without that user's password. */
+    public ConnectForm withLogin(String otherUser, String directory) {
+        return new ConnectForm(
+                addresses, otherUser, "", files, mapping, directory, cautions, separator, ssh, command, metrics,
+                sshKey);
+    }
+
+    public ConnectForm withCautions(Set<WriteCaution> others) {
+        return new ConnectForm(
+                addresses, user, password, files, mapping, start, others, separator, ssh, command, metrics, sshKey);
+    }
+
+    /** Returns a copy that is read-only if either form is. */
+    public ConnectForm withReadOnlyOf(ConnectForm other) {
+        Set<WriteCaution> both = new HashSet<>(cautions);
+        if (other.cautions.contains(WriteCaution.READ_ONLY)) {
+            both.add(WriteCaution.READ_ONLY);
+        }
+        return withCautions(Set.copyOf(both));
+    }
+
+    /** Whether the forms differ at most in their passwords and safeguards. */
+    public boolean connectsLike(ConnectForm other) {
+        return withCautions(other.cautions).withPasswords("", "").equals(other.withPasswords("", ""));
     }
 
     /** Whether the form has a user name but no password. */

@@ -16,16 +16,18 @@ public final class KeychainPasswords {
 
     public KeychainPasswords() {}
 
-    /** Returns the form with its passwords filled in from the keychain. */
+    /** Returns the form with its missing passwords filled in from the keychain. */
     public ConnectForm fill(ConnectForm form) {
         try (Keyring keychain = Keyring.create()) {
             return form.withPasswords(
                     KeychainEdit.userEntry(form)
+                            .filter(_ -> form.password().isEmpty())
                             .flatMap(entry -> find(keychain, entry))
-                            .orElse(""),
+                            .orElse(form.password()),
                     KeychainEdit.keyEntry(form)
+                            .filter(_ -> form.files().password().isEmpty())
                             .flatMap(entry -> find(keychain, entry))
-                            .orElse(""));
+                            .orElse(form.files().password()));
         } catch (Exception | LinkageError _) {
             return form;
         }

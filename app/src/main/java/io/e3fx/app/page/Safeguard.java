@@ -2,6 +2,7 @@ package io.e3fx.app.page;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.Availability.Need;
+import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
@@ -19,6 +20,7 @@ import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.BooleanProperty;
@@ -106,6 +108,12 @@ public final class Safeguard {
         this.doubt = doubt;
         isMarked.set(isMarkedNow);
         isProduction.set(isMarkedNow || doubt.isPresent());
+    }
+
+    /** Applies the safeguards of an edited connection. */
+    public void setCautions(Set<WriteCaution> cautions) {
+        cluster.session().setCautions(cautions);
+        availability.update();
     }
 
     /** Whether keys may be changed; if not, the user sees a warning. */

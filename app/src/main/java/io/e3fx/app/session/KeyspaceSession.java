@@ -4,6 +4,7 @@ import io.e3fx.app.session.activity.ClusterActivity;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
@@ -84,6 +85,9 @@ public interface KeyspaceSession extends AutoCloseable {
     KeyAccess keys();
 
     ConnectionWriteRule writeRule();
+
+    /** Replaces the safeguards in {@link #access}, and enforces them from the next request on. A snapshot has none. */
+    default void setCautions(Set<WriteCaution> cautions) {}
 
     /** The current revision, by a linearizable read; absent if the keyspace has no revisions. Blocks. */
     OptionalLong revision() throws EtcdException, InterruptedException;

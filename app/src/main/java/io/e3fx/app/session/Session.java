@@ -5,6 +5,7 @@ import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
 import io.e3fx.app.session.connection.Polling;
+import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.session.history.EtcdRevisions;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
@@ -77,7 +78,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private static final Duration POLL_CONNECT = Duration.ofMillis(700);
     private static final Duration POLL_RESPONSE = Duration.ofMillis(1500);
 
-    private final ConnectionSettings access;
+    private volatile ConnectionSettings access;
     private final ClusterIdentity cluster;
     private final ConnectionWriteRule writeRule;
     private final ClusterClient client;
@@ -262,6 +263,16 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public OptionalLong revision() throws EtcdException, InterruptedException {
         return access.api() == ApiVersion.V3 ? client.confirm().etcdIndex() : OptionalLong.empty();
+    }
+
+    @Override
+    public synchronized void setCautions(Set<WriteCaution> cautions) {
+        access = access.withCautions(cautions);
+        if (cautions.contains(WriteCaution.READ_ONLY)) {
+            writeRule.forbid();
+        } else {
+            writeRule.allow();
+        }
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.RunningTasks;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.recovery.Backup;
@@ -33,8 +34,7 @@ final class ClusterTabs implements AutoCloseable {
      * The identity of a tab.
      *
      * @param key identifies the cluster
-     * @param connection the connection with which the app reopens the tab on the next launch; empty for local clusters
-     *     and snapshots
+     * @param connection what the tab was opened with, or has followed since; empty for local clusters and snapshots
      */
     private record Place(Object key, Optional<Connection> connection) {}
 
@@ -140,26 +140,16 @@ final class ClusterTabs implements AutoCloseable {
         return welcome.isSelected();
     }
 
-    /**
-     * Returns the connections to reopen on the next launch, in tab order. Each one records whether its tab shows the v2
-     * or the v3 keyspace.
-     */
-    List<Connection> connections() {
-        return pane.getTabs().stream().flatMap(tab -> connection(tab).stream()).toList();
+    /** Returns the connection of a remote cluster's tab, as it was entered. */
+    static Optional<Connection> connection(Tab tab) {
+        return tab.getUserData() instanceof Place place ? place.connection() : Optional.empty();
     }
 
-    /** Returns the selected tab's connection, which the app reopens at the next launch. */
-    Optional<Connection> connection() {
-        return connection(pane.getSelectionModel().getSelectedItem());
-    }
-
-    /** Replaces the selected tab's connection, and names the tab after it. */
-    void setConnection(Connection connection) {
-        Tab tab = pane.getSelectionModel().getSelectedItem();
-        tab.setUserData(new Place(((Place) tab.getUserData()).key(), Optional.of(connection)));
-        if (!connection.name().isEmpty()) {
-            tab.setText(connection.name());
-        }
+    /** Replaces the connection of a tab, and shows its colour and the title. */
+    void setConnection(Tab tab, Connection connection, String title) {
+        tab.setUserData(new Place(pages(tab).orElseThrow().access().identity(), Optional.of(connection)));
+        tab.setText(title);
+        mark(tab);
     }
 
     /** Runs the action when a tab is opened or closed, or another page is shown. */
@@ -180,15 +170,19 @@ final class ClusterTabs implements AutoCloseable {
         pane.getSelectionModel().select(welcome);
     }
 
-    /**
-     * Shows a keyspace in the cluster's existing tab, or in a new one.
-     *
-     * @param connection if present, the app uses it to reopen the tab on the next launch
-     */
-    void open(String title, ConnectionSettings access, Supplier<ClusterPages> pages, Optional<Connection> connection) {
-        Tab tab = withKey(access.identity())
-                .orElseGet(() -> add(title, new Place(access.identity(), connection), pages.get()));
-        pages(tab).orElseThrow().show(access.api());
+    /** Returns the tab that was opened with the same {@linkplain ConnectionSettings#identity identity}. */
+    Optional<Tab> openedWith(ConnectionSettings access) {
+        return withKey(access.identity());
+    }
+
+    /** Adds a tab without selecting it. */
+    Tab open(String title, ClusterPages pages, Optional<Connection> connection) {
+        return add(title, new Place(pages.access().identity(), connection), pages);
+    }
+
+    /** Selects the tab and, within it, this keyspace. */
+    void select(Tab tab, ApiVersion api) {
+        pages(tab).orElseThrow().show(api);
         pane.getSelectionModel().select(tab);
     }
 
@@ -206,11 +200,6 @@ final class ClusterTabs implements AutoCloseable {
 
     private Tab add(String title, Place place, Node content) {
         Tab tab = new Tab(title, content);
-        tab.setGraphic(place.connection()
-                .map(Connection::colour)
-                .filter(colour -> colour != Connection.Colour.NONE)
-                .<Node>map(ConnectionsView::mark)
-                .orElseGet(() -> new IconView(Icon.CLUSTER)));
         tab.setOnCloseRequest(request -> {
             request.consume();
             requestClose(tab);
@@ -233,7 +222,6 @@ final class ClusterTabs implements AutoCloseable {
                 .ifPresent(this::close);
         String title = title(snapshot.name(), snapshot);
         Tab tab = new Tab(find(title).isEmpty() ? title : title(snapshot.path().toString(), snapshot), pages);
-        tab.setGraphic(new IconView(Icon.SAVE));
         tab.setOnClosed(_ -> closeContent(tab));
         tab.setUserData(place);
         showTotal(tab);
@@ -289,13 +277,24 @@ final class ClusterTabs implements AutoCloseable {
     }
 
     private void showTotal(Tab tab) {
-        Node icon = tab.getGraphic();
         tab.getStyleClass().add("marked-tab");
         tab.contentProperty().subscribe(_ -> {
-            Node total = pages(tab).map(ClusterPages::total).orElseGet(Group::new);
-            tab.setGraphic(new TabMark(icon, tab.getText(), total, texts));
+            mark(tab);
             countLive();
         });
+    }
+
+    private void mark(Tab tab) {
+        boolean isSnapshot =
+                pages(tab).filter(pages -> pages.shown().isSnapshot()).isPresent();
+        Node icon = ((Place) tab.getUserData())
+                .connection()
+                .map(Connection::colour)
+                .filter(colour -> colour != Connection.Colour.NONE)
+                .<Node>map(ConnectionsView::mark)
+                .orElseGet(() -> new IconView(isSnapshot ? Icon.SAVE : Icon.CLUSTER));
+        Node total = pages(tab).map(ClusterPages::total).orElseGet(Group::new);
+        tab.setGraphic(new TabMark(icon, tab.getText(), total, texts));
     }
 
     void close(Tab tab) {
@@ -322,14 +321,7 @@ final class ClusterTabs implements AutoCloseable {
                 .findFirst();
     }
 
-    private static Optional<Connection> connection(Tab tab) {
-        return tab.getUserData() instanceof Place place
-                ? place.connection()
-                        .map(from -> from.with(pages(tab).orElseThrow().access()))
-                : Optional.empty();
-    }
-
-    private static Optional<ClusterPages> pages(Tab tab) {
+    static Optional<ClusterPages> pages(Tab tab) {
         return tab != null && tab.getContent() instanceof ClusterPages pages ? Optional.of(pages) : Optional.empty();
     }
 

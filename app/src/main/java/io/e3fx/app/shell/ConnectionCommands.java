@@ -40,6 +40,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private final SettingsStore settingsStore;
     private final PageContext context;
     private final BiConsumer<ConnectionSettings, Connection> show;
+    private final BiConsumer<Connection, Connection> onEdited;
     private final Tunnels tunnels;
     private final ConnectionOpener opener;
     private final KeychainUpdates keychain;
@@ -49,16 +50,19 @@ final class ConnectionCommands implements WelcomePage.Connecting {
      * Creates the commands for one window.
      *
      * @param show opens a cluster in a tab
+     * @param onEdited receives a saved connection before and after an edit
      */
     ConnectionCommands(
             PageHost host,
             SettingsStore settingsStore,
             PageContext context,
-            BiConsumer<ConnectionSettings, Connection> show) {
+            BiConsumer<ConnectionSettings, Connection> show,
+            BiConsumer<Connection, Connection> onEdited) {
         this.host = host;
         this.settingsStore = settingsStore;
         this.context = context;
         this.show = show;
+        this.onEdited = onEdited;
         this.keychain = new KeychainUpdates(new KeychainPasswords(), this::all, host, context);
         this.memberOffer = new MemberOffer(
                 host,
@@ -119,6 +123,11 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         opener.cancel(connection);
     }
 
+    /** Passes on the connection's settings, even if its cluster does not respond. Prompts for a missing password. */
+    void prepare(Connection connection, BiConsumer<ConnectionSettings, Connection> target) {
+        opener.reopen(List.of(connection), target);
+    }
+
     /** Reopens the tabs of the previous run in order, even if their clusters do not respond. */
     void reopen(List<Connection> pages) {
         opener.reopen(pages, show);
@@ -132,21 +141,21 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                         filled -> dialog(nameOf(filled)).show(filled));
     }
 
-    /** Edits the connection of an open tab. Both Connect and Save pass the new settings to {@code apply}. */
+    /** Edits the connection of an open tab. Connect and the first Save pass the new settings to {@code apply}. */
     void editOpen(Connection ofTab, ConnectionSettings current, BiConsumer<ConnectionSettings, Connection> apply) {
-        // The saved connection may have been edited since. A tab of another user must not overwrite it.
+        // A tab of another user must not overwrite it.
         Connection edited = all().stream()
                 .filter(saved -> saved.name().equals(ofTab.name()))
                 .filter(saved -> saved.form().user().equals(ofTab.form().user()))
                 .findFirst()
                 .orElseGet(() -> ofTab.named(""));
+        Consumer<Connection> onSaved = edited.name().isEmpty() ? saved -> opener.open(saved, apply) : _ -> {};
         ConnectForm form = edited.form()
                 .withPasswords(current.credentials().map(Credentials::password).orElse(""), "");
         context.background()
                 .run(
                         () -> opener.withKeychain(edited.with(form)),
-                        filled -> dialog(nameOf(filled), apply, saved -> opener.open(saved, apply))
-                                .showAtAddresses(filled));
+                        filled -> dialog(nameOf(filled), apply, onSaved).showAtAddresses(filled));
     }
 
     @Override
@@ -305,6 +314,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 before.stream().filter(each -> oldName.equals(nameOf(each))).findFirst();
         KeychainEdit edit = KeychainEdit.between(before, all()).saving(old, connection);
         keychain.submit(connection.name(), () -> edit, _ -> {});
+        old.ifPresent(was -> onEdited.accept(was, connection));
     }
 
     private static Optional<String> nameOf(Connection connection) {

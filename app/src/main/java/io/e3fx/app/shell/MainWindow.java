@@ -17,7 +17,6 @@ import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.session.members.PollPace;
 import io.e3fx.app.shell.settings.PreferencesDialog;
 import io.e3fx.app.shell.settings.SettingsStore;
@@ -90,6 +89,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private final WelcomePage welcome;
     private final RunningTasks runningTasks;
     private final ClusterTabs tabs;
+    private final RemoteTabs remoteTabs;
     private final CommandPalette palette;
     private final CommandTable commands = new CommandTable();
     private final Subscriptions subscriptions = new Subscriptions();
@@ -113,7 +113,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         this.context = context;
         this.statusLine = new StatusLine(context);
         this.diagnostics = new Diagnostics(log, this, context);
-        this.connections = new ConnectionCommands(this, settingsStore, context, this::openRemote);
+        this.connections =
+                new ConnectionCommands(this, settingsStore, context, this::openRemote, this::connectionEdited);
         this.welcome = new WelcomePage(
                 clusters,
                 local,
@@ -123,6 +124,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 context);
         this.runningTasks = new RunningTasks(this, context);
         this.tabs = new ClusterTabs(welcome, runningTasks, context.texts());
+        this.remoteTabs = new RemoteTabs(this, connections, settingsStore, context);
         ObservableValue<Optional<Workspace>> shown = tabs.workspaceProperty();
         MenuModel menu = new MenuModel(
                 context.texts(),
@@ -156,7 +158,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         settingsStore.restore(stage);
         showRecent();
         subscriptions.add(settingsStore.connectionsProperty().subscribe(welcome::showConnections));
-        subscriptions.add(tabs.selectedProperty().subscribe(this::tabChanged));
+        subscriptions.add(tabs.selectedProperty()
+                .flatMap(tab -> tab.isClosable() ? tab.textProperty() : null)
+                .orElse("")
+                .subscribe(this::showTitle));
         subscriptions.add(shown.subscribe(_ -> {
             refreshLocalClusters();
             showStatus();
@@ -193,8 +198,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     /** Shows the window, reopens the previous tabs, and opens the local clusters that are running. */
     public void show() {
         stage.show();
-        connections.reopen(settingsStore.settings().clusters().open());
-        subscriptions.add(tabs.onChange(() -> settingsStore.rememberOpen(tabs.connections())));
+        subscriptions.add(remoteTabs.restore());
         clusters.forEachRunning(local::show);
     }
 
@@ -212,7 +216,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         connections.open(access);
     }
 
-    private void showRecent() {
+    void showRecent() {
         welcome.showRecent(settingsStore.settings().clusters().recent(), address -> {
             settingsStore.forgetRecent(address);
             showRecent();
@@ -220,48 +224,16 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     private void openRemote(ConnectionSettings found, Connection from) {
-        ConnectionSettings access = from.api().isPresent() ? found : settingsStore.withLastKeyspace(found);
-        remember(access, from);
-        tabs.open(
-                from.name().isEmpty() ? access.title() : from.name(),
-                access,
-                () -> pages(access, MemberActions.none()),
-                Optional.of(from));
-        focusPage();
+        remoteTabs.open(found, from);
     }
 
-    private void remember(ConnectionSettings access, Connection from) {
-        // Do not add a tunnelled connection to the recent addresses, which are reopened without a tunnel.
-        if (from.name().isEmpty() && access.via().isEmpty()) {
-            settingsStore.rememberRecent(String.join(",", access.addressTexts()));
-            showRecent();
-        }
-        if (access.cautions().contains(WriteCaution.PRODUCTION)) {
-            settingsStore.markProduction(access.storageKeys());
-        }
+    private void connectionEdited(Connection old, Connection now) {
+        remoteTabs.edited(old, now);
     }
 
     @Override
     public void editConnection() {
-        ClusterPages old = tabs.selected().orElseThrow();
-        tabs.connection()
-                .ifPresent(connection -> connections.editOpen(
-                        connection,
-                        old.access(),
-                        (access, edited) -> runningTasks.beforeClosing(old, () -> reconnect(old, access, edited))));
-    }
-
-    private void reconnect(ClusterPages old, ConnectionSettings found, Connection edited) {
-        if (!tabs.all().contains(old)) {
-            return;
-        }
-        ConnectionSettings access =
-                edited.api().isPresent() ? found : found.with(old.access().api());
-        remember(access, edited);
-        tabs.show(old.shown().cluster());
-        tabs.setConnection(edited);
-        showOtherCluster(access);
-        run(AppCommand.CLUSTER_PAGE);
+        remoteTabs.editSelected();
     }
 
     /** Opens the cluster at these endpoints without credentials. */
@@ -342,9 +314,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     @Override
     public void open(ConnectionSettings access) {
-        MemberActions actions = workspace().orElseThrow().cluster().memberActions();
-        tabs.open(access.title(), access, () -> pages(access, actions), tabs.connection());
-        focusPage();
+        remoteTabs.openAs(access, workspace().orElseThrow().cluster().memberActions());
     }
 
     @Override
@@ -368,7 +338,6 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     public void showOtherCluster(ConnectionSettings access) {
         MemberActions actions = workspace().orElseThrow().cluster().memberActions();
         tabs.renewSelected(access, () -> pages(access, actions));
-        tabChanged(tabs.selectedProperty().getValue());
     }
 
     @Override
@@ -530,9 +499,9 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         return new ClusterPages(access, actions, settingsStore, context, this);
     }
 
-    private void tabChanged(Tab tab) {
+    private void showTitle(String tabTitle) {
         String name = context.texts().get("app.name");
-        stage.setTitle(tab != null && tab.isClosable() ? context.texts().get("app.title", tab.getText(), name) : name);
+        stage.setTitle(tabTitle.isEmpty() ? name : context.texts().get("app.title", tabTitle, name));
     }
 
     /** Reads the local clusters that are displayed: all on Home, and otherwise those with a tab. */

@@ -322,8 +322,12 @@ public record ConnectionSettings(
     public ConnectionSettings with(WriteCaution caution) {
         Set<WriteCaution> more = EnumSet.of(caution);
         more.addAll(cautions);
+        return withCautions(more);
+    }
+
+    public ConnectionSettings withCautions(Set<WriteCaution> others) {
         return new ConnectionSettings(
-                endpoints, credentials, tls, addresses, start, api, more, separator, via, metricsUrl, environment);
+                endpoints, credentials, tls, addresses, start, api, others, separator, via, metricsUrl, environment);
     }
 
     /** Returns the directory whose keys are shown. For v2, its separator is always a slash. */

@@ -33,6 +33,11 @@ public final class ConnectionWriteRule implements WriteRule {
         state.compareAndSet(State.READ_ONLY, State.ALLOWED);
     }
 
+    /** Rejects all writes that have not been sent yet. */
+    public void forbid() {
+        state.compareAndSet(State.ALLOWED, State.READ_ONLY);
+    }
+
     @Override
     public boolean allowsWrites() {
         return currentState() == State.ALLOWED;

@@ -16,7 +16,7 @@ import java.util.SequencedMap;
  * What the app remembers about clusters between runs. Immutable.
  *
  * @param connections the saved connections, with unique names
- * @param open the connections of the open cluster tabs, from left to right
+ * @param open the open cluster tabs, from left to right
  * @param recent recently used addresses, most recent first
  * @param tabs the keys that are open in tabs, by cluster ID, most recently used cluster first
  * @param production the clusters marked as production
@@ -27,7 +27,7 @@ import java.util.SequencedMap;
  */
 public record KnownClusters(
         List<Connection> connections,
-        List<Connection> open,
+        List<OpenCluster> open,
         List<String> recent,
         Map<String, OpenTabs> tabs,
         ProductionMarks production,
@@ -66,7 +66,7 @@ public record KnownClusters(
 
     public KnownClusters {
         connections = connections.stream().map(Connection::withoutPasswords).toList();
-        open = open.stream().map(Connection::withoutPasswords).toList();
+        open = List.copyOf(open);
         recent = List.copyOf(recent);
         tabs = Collections.unmodifiableMap(new LinkedHashMap<>(tabs));
         marks = Collections.unmodifiableMap(new LinkedHashMap<>(marks));
@@ -83,7 +83,12 @@ public record KnownClusters(
         return new KnownClusters(saved, open, recent, tabs, production, marks, keyspaces, browsing);
     }
 
-    KnownClusters withOpen(List<Connection> pages) {
+    /** Returns the connections with which the tabs reopen, from left to right. */
+    public List<Connection> openConnections() {
+        return open.stream().flatMap(tab -> tab.resolve(connections).stream()).toList();
+    }
+
+    KnownClusters withOpen(List<OpenCluster> pages) {
         return new KnownClusters(connections, pages, recent, tabs, production, marks, keyspaces, browsing);
     }
 

@@ -96,6 +96,17 @@ public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen
                 except(declined, no -> marked.contains(no.address())));
     }
 
+    /** Unmarks the addresses that a saved connection has kept while it ceased to be production. */
+    public ProductionMarks afterEdit(Connection old, Connection now) {
+        if (old.kind() != Connection.Kind.PRODUCTION || now.kind() == Connection.Kind.PRODUCTION) {
+            return this;
+        }
+        List<String> removed = old.form().storageKeys().stream()
+                .filter(now.form().storageKeys()::contains)
+                .toList();
+        return new ProductionMarks(except(addresses, removed::contains), seen, declined);
+    }
+
     /**
      * Records the ID and the members of a cluster whose entered address is marked. A cluster that is only recognized is
      * not recorded, so that a mark cannot spread by mistake.

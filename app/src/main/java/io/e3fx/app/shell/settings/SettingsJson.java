@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Converts settings to and from JSON. Missing fields get their defaults, and unknown fields are ignored. Pure. */
 final class SettingsJson {
 
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
 
     private SettingsJson() {}
 
@@ -87,7 +87,7 @@ final class SettingsJson {
                                 .map(each -> json(each.getKey(), each.getValue()))
                                 .toList())
                 .with("connections", json(clusters.connections()))
-                .with("open", json(clusters.open()));
+                .with("open", clusters.open().stream().map(SettingsJson::json).toList());
         // Omit the bounds of a window that was never shown, because its position is NaN.
         return settings.bounds()
                 .filter(at -> Double.isFinite(at.x() + at.y()))
@@ -105,13 +105,19 @@ final class SettingsJson {
      * never overwrite a file in a newer format.
      */
     private static int version(KnownClusters clusters) {
-        return Stream.concat(clusters.connections().stream(), clusters.open().stream())
+        if (clusters.open().stream().anyMatch(OpenCluster.Saved.class::isInstance)) {
+            return 5;
+        }
+        return Stream.concat(clusters.connections().stream(), clusters.openConnections().stream())
                 .mapToInt(connection -> version(connection.form()))
                 .max()
                 .orElse(2);
     }
 
     private static int version(ConnectForm form) {
+        if (!form.sshKey().isEmpty()) {
+            return 5;
+        }
         if (!form.files().serverName().isEmpty()) {
             return 4;
         }
@@ -123,6 +129,38 @@ final class SettingsJson {
 
     private static List<JsonObject> json(List<Connection> connections) {
         return connections.stream().map(ConnectionsJson::json).toList();
+    }
+
+    private static JsonObject json(OpenCluster tab) {
+        return switch (tab) {
+            case OpenCluster.Unsaved(Connection own) -> ConnectionsJson.json(own);
+            case OpenCluster.Saved(String name, Optional<ApiVersion> api, String user, String start) -> {
+                JsonObject json = JsonObject.EMPTY
+                        .with("connection", name)
+                        .with("api", api)
+                        .withoutNulls();
+                yield user.isEmpty() ? json : json.with("user", user).with("start", start);
+            }
+        };
+    }
+
+    private static List<OpenCluster> open(JsonObject json) {
+        List<Connection> saved = connections(json, "connections");
+        if (number(json, "version").orElse(0.0) < 5) {
+            return Connections.oneTabPerCluster(connections(json, "open")).stream()
+                    .map(tab -> OpenCluster.link(tab, saved))
+                    .toList();
+        }
+        return json.objects("open").stream().map(tab -> openCluster(tab, saved)).toList();
+    }
+
+    private static OpenCluster openCluster(JsonObject json, List<Connection> saved) {
+        Connection own = ConnectionsJson.connection(json);
+        String name = json.text("connection");
+        return name.isEmpty()
+                ? OpenCluster.link(own, saved)
+                : new OpenCluster.Saved(
+                        name, own.api(), own.form().user(), own.form().start());
     }
 
     private static List<JsonObject> seenJson(List<ProductionMarks.Seen> clusters) {
@@ -227,7 +265,7 @@ final class SettingsJson {
                         .toList()),
                 new KnownClusters(
                         connections(json, "connections"),
-                        Connections.oneTabPerCluster(connections(json, "open")),
+                        open(json),
                         json.texts("recent"),
                         tabs(json),
                         new ProductionMarks(

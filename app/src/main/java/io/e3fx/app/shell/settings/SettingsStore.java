@@ -133,8 +133,8 @@ public final class SettingsStore {
         return connections;
     }
 
-    /** Saves the connections of the open cluster tabs, from left to right. */
-    public void rememberOpen(List<Connection> pages) {
+    /** Saves the open cluster tabs, from left to right. */
+    public void rememberOpen(List<OpenCluster> pages) {
         clusters.set(clusters.get().withOpen(pages));
     }
 

@@ -13,6 +13,7 @@ import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Keyspaces;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
@@ -141,6 +142,11 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
     public void uncover() {
         holder.setVisible(true);
         getChildren().retainAll(holder);
+    }
+
+    /** Changes the safeguards of both keyspaces without reconnecting, so that drafts, tasks and undo remain. */
+    public void setCautions(Set<WriteCaution> cautions) {
+        pages.values().forEach(page -> page.safeguard().setCautions(cautions));
     }
 
     /** Pauses or resumes the health checks and the reads of the members' metrics. */

@@ -3,6 +3,7 @@ package io.e3fx.app.shell.workspace;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.FirstKeyExample;
@@ -97,6 +98,7 @@ final class EmptyKeyspace extends VBox {
                         sceneProperty(),
                         page.counts(),
                         cluster.statusProperty(),
+                        page.availability().denied(Need.MAINTAIN),
                         page.safeguard().markedProperty());
         local.ifPresent(model -> page.scope().onChange(this::update, model.stateProperty()));
     }

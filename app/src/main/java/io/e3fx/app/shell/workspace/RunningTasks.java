@@ -30,6 +30,10 @@ public final class RunningTasks {
         confirm("tasks.closeTab", List.of(tab), close);
     }
 
+    public void beforeReconnecting(ClusterPages tab, Runnable reconnect) {
+        confirm("tasks.reconnect", List.of(tab), reconnect);
+    }
+
     /** The clusters of these tabs in which a task is running. */
     public static List<ClusterViewModel> busyClusters(List<ClusterPages> tabs) {
         return tabs.stream()

@@ -315,6 +315,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return !isCovered() && panes.showsKeys() && tabs.closeShown();
     }
 
+    Safeguard safeguard() {
+        return safeguard;
+    }
+
     ToolPanes panes() {
         return panes;
     }

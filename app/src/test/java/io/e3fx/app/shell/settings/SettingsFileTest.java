@@ -2,6 +2,7 @@ package io.e3fx.app.shell.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
@@ -95,12 +96,18 @@ class SettingsFileTest {
         expected.remove("version");
         // Saving drops this obsolete setting, which recorded whether the member cards were collapsed.
         expected.remove("members");
+        Object open = expected.remove("open");
         SettingsFile file = new SettingsFile(recorded);
 
         Settings settings = file.load().settings();
         file.save(settings);
 
         assertThat(JsonObject.parse(Files.readString(json)).fields()).containsAllEntriesOf(expected);
+        KnownClusters migrated = file.load().settings().clusters();
+        assertThat(migrated.open()).hasOnlyElementsOfType(OpenCluster.Saved.class);
+        assertThat(JsonObject.parse(ConnectionsJson.render(migrated.openConnections()))
+                        .fields())
+                .containsEntry("connections", open);
         assertThat(ConnectionsJson.parse(Files.readString(recorded.resolve("connections.json"))))
                 .hasSize(3)
                 .isEqualTo(settings.clusters().connections());
@@ -110,7 +117,10 @@ class SettingsFileTest {
     void serverNameMigratesRecordedSettingsToFormat4(@TempDir Path recorded) throws Exception {
         RecordedFiles.copy("release-1.2.0", recorded);
         Path json = recorded.resolve("settings.json");
-        String named = Files.readString(json).replace("\"check\":", "\"serverName\":\"etcd.svc\",\"check\":");
+        String named = Files.readString(json)
+                .replace("\"check\":", "\"serverName\":\"etcd.svc\",\"check\":")
+                // A tab of a saved connection would need format 5.
+                .replaceFirst("\"open\":\\[.*]", "\"open\":[]");
         Settings settings = SettingsJson.parse(named);
 
         new SettingsFile(recorded).save(settings);
@@ -120,6 +130,29 @@ class SettingsFileTest {
                         .fields());
         List<Connection> connections = settings.clusters().connections();
         assertThat(ConnectionsJson.parse(ConnectionsJson.render(connections))).isEqualTo(connections);
+    }
+
+    @Test
+    void tabsThatDifferFromTheirConnectionsKeepTheirClustersAndProtections() throws Exception {
+        RecordedFiles.copy("release-1.5.0", folder);
+        SettingsFile file = new SettingsFile(folder);
+        Settings settings = file.load().settings();
+        file.save(settings);
+
+        Set<WriteCaution> readOnly = Set.of(WriteCaution.READ_ONLY);
+        assertThat(settings.clusters().openConnections())
+                .extracting(
+                        Connection::name,
+                        tab -> tab.form().addresses(),
+                        tab -> tab.form().cautions())
+                .containsExactly(
+                        tuple("orders", "127.0.0.1:2379", readOnly),
+                        tuple("", "http://127.0.0.1:12379", readOnly),
+                        tuple("", "http://127.0.0.1:22379", Set.of(WriteCaution.PRODUCTION)));
+        assertThat(folder.resolve("settings.json"))
+                .content()
+                .contains("\"version\":5", "\"open\":[{\"connection\":\"orders\",\"api\":\"v3\"},");
+        assertThat(file.load().settings()).isEqualTo(settings);
     }
 
     @Test
@@ -146,7 +179,9 @@ class SettingsFileTest {
                 RecentExports.NONE.with(Path.of("/exports/app.yaml"), "/app/"),
                 new KnownClusters(
                         List.of(ORDERS),
-                        List.of(ORDERS.named(""), ORDERS),
+                        List.of(
+                                new OpenCluster.Unsaved(ORDERS.named("")),
+                                new OpenCluster.Saved("orders", Optional.of(ApiVersion.V2), "ada", "/app")),
                         List.of("http://a:1"),
                         Map.of(
                                 "id",
@@ -190,7 +225,7 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"version\":5}", "{\"version\":5,\"appearance\":\"SEPIA\"}"})
+    @ValueSource(strings = {"{\"version\":6}", "{\"version\":6,\"appearance\":\"SEPIA\"}"})
     void settingsOfANewerFormatAreNeverOverwrittenOrRenamed(String text) throws IOException {
         SettingsFile file = new SettingsFile(folder);
         file.save(Settings.defaults());
@@ -205,7 +240,7 @@ class SettingsFileTest {
 
     @Test
     void readsProductionAddressesEvenIfFileFormatIsNewer() throws IOException {
-        Files.writeString(folder.resolve("settings.json"), "{\"version\":5,\"production\":[\"a\"]}");
+        Files.writeString(folder.resolve("settings.json"), "{\"version\":6,\"production\":[\"a\"]}");
         assertThat(new SettingsFile(folder)
                         .load()
                         .settings()
@@ -222,7 +257,9 @@ class SettingsFileTest {
         "connections,tlsFiles,3",
         "open,metrics,3",
         "connections,serverName,4",
-        "open,serverName,4"
+        "open,serverName,4",
+        "connections,sshKey,5",
+        "open,sshKey,5"
     })
     void writesOldestFormatThatLosesNoField(String list, String field, int version) throws IOException {
         Settings settings = SettingsJson.parse("{'version':2,'%s':[{'addresses':'a:1','ssh':'h','%s':'sudo'}]}"
@@ -333,7 +370,8 @@ class SettingsFileTest {
                 "",
                 Set.of(),
                 '/'));
-        KnownClusters known = KnownClusters.none().with(List.of(secret)).withOpen(List.of(secret));
+        KnownClusters known =
+                KnownClusters.none().with(List.of(secret)).withOpen(List.of(new OpenCluster.Unsaved(secret)));
         new SettingsFile(folder).save(with(Settings.defaults(), known));
         assertThat(folder.resolve("settings.json")).content().doesNotContain("s3cret");
         assertThat(ConnectionsJson.render(List.of(secret))).doesNotContain("s3cret");

@@ -144,6 +144,6 @@ public sealed interface TaskFailure {
             return true;
         }
         return this instanceof Unsuccessful(var _, WriteOutcome.Rejected(var failure), var _)
-                && !(failure instanceof RejectedException);
+                && (failure.is(EtcdException.Reason.READ_ONLY) || !(failure instanceof RejectedException));
     }
 }
